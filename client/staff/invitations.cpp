@@ -8,6 +8,7 @@
 #include "client/staff/drafts.hpp"
 #include "common/requests/people.hpp"
 #include "common/sale/parties.hpp"
+#include "common/text/person_details.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -60,9 +61,27 @@ cli::ClusterResult<void> update_guests(cli::Cluster& cluster, Request request,
     for (std::size_t i = first; i < end; ++i) request.people.push_back(guests[i]->person);
     const auto reply = cluster.call(request);
     if (!reply) return cli::fail(reply.error());
-    for (std::size_t i = first; i < end; ++i) guests[i]->status = reply->people.at(i - first).status;
+    for (std::size_t i = first; i < end; ++i) {
+      guests[i]->status = reply->people.at(i - first).status;
+      guests[i]->notice = reply->people.at(i - first).notice;
+    }
   }
   return {};
+}
+
+/// The guests who were skipped for a shared address, unless an account with that verified address also has a paddle.
+/// Each of them may be that account's owner under another name.
+cli::ClusterResult<std::vector<ListedGuest*>> possible_account_owners(cli::Cluster& cluster, cli::RemoteSale& remote,
+                                                                      std::vector<ListedGuest*> guests) {
+  std::erase_if(guests, [](const ListedGuest* guest) { return guest->status != InviteeStatus::shared_address; });
+  if (guests.empty()) return guests;
+  const auto buyers = list_buyers(cluster, remote);
+  if (!buyers) return cli::fail(buyers.error());
+  std::set<std::string> registered;
+  for (const Buyer& buyer : *buyers)
+    if (buyer.person.email_verified) registered.insert(people::email_key(buyer.person.details.email));
+  std::erase_if(guests, [&](const ListedGuest* guest) { return registered.contains(people::email_key(guest->email)); });
+  return guests;
 }
 
 cli::ClusterResult<void> check_open_to_guests(cli::Cluster& cluster, const cli::RemoteSale& remote) {
@@ -87,16 +106,23 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
   if (!buyers) return cli::fail(buyers.error());
   const auto consignors = consignors_of_current_sales(cluster);
   if (!consignors) return cli::fail(consignors.error());
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  const bool invites_returning = has(*level, Feature::returning_guests);
 
   std::vector<ListedGuest> guests;
   guests.reserve(buyers->size());
   std::vector<ListedGuest*> candidates;
+  std::vector<ListedGuest*> with_login;
   for (const Buyer& buyer : *buyers) {
     const people::Person& person = buyer.person;
     ListedGuest& guest =
         guests.emplace_back(ListedGuest{buyer.entry.paddle, person.id, buyer.name(), person.details.email});
     if (!person.account.empty() || buyer.entry.party.kind == PartyKind::account) {
       guest.status = InviteeStatus::has_login;
+      if (invites_returning) guest.notice = buyer.entry.blocked ? InviteeStatus::blocked : InviteeStatus::no_address;
+      if (!buyer.entry.blocked && !person.account.empty() && person.state == people::State::active)
+        with_login.push_back(&guest);
     } else if (buyer.entry.blocked) {
       guest.status = InviteeStatus::blocked;
     } else if (!guest.email.empty()) {
@@ -109,8 +135,20 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
     }
     if (progress) progress(guests.size(), buyers->size());
   }
-  step = selection.dry_run ? update_guests(cluster, people::AskInvitees{remote.id()}, candidates)
-                           : update_guests(cluster, people::InviteGuests{remote.id(), {}, selection.again}, candidates);
+  const auto update = [&](const people::InviteGuests& invite, const std::vector<ListedGuest*>& chosen) {
+    if (!selection.dry_run) return update_guests(cluster, invite, chosen);
+    return update_guests(cluster, people::AskInvitees{.sale = invite.sale, .returning = invite.returning}, chosen);
+  };
+  step = update({.sale = remote.id(), .again = selection.again}, candidates);
+  if (!step) return cli::fail(step.error());
+  if (!invites_returning) return guests;
+
+  const auto owners = possible_account_owners(cluster, remote, candidates);
+  if (!owners) return cli::fail(owners.error());
+  step = update({.sale = remote.id(), .again = selection.again, .returning = true}, *owners);
+  // A reminder to all guests is only for those who have not accepted yet.
+  const bool repeats_notices = selection.again && !selection.paddles.empty();
+  if (step) step = update({.sale = remote.id(), .again = repeats_notices, .returning = true}, with_login);
   if (!step) return cli::fail(step.error());
   return guests;
 }

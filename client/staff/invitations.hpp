@@ -1,6 +1,7 @@
 // Invites the registered bidders of a sale to set up their logins. For admins.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,7 +24,9 @@ struct ListedGuest {
   std::string name = {};
   std::string email = {};
   people::InviteeStatus status = people::InviteeStatus::no_address;
-  GAVEL_FIELDS(paddle, person, name, email, status);
+  /// For a guest who has a login: the state of their one message about the sale. Empty if the cluster is not upgraded.
+  std::optional<people::InviteeStatus> notice = {};
+  GAVEL_FIELDS(paddle, person, name, email, status, notice);
 };
 
 /// Lists every selected guest, including those who were skipped. Repeating an interrupted call completes it.

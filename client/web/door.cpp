@@ -15,6 +15,10 @@ namespace {
 constexpr std::uint32_t kWeightOfPassword = 100;
 /// A sign-up guesses no password, so an address may use a minute's worth at once. That is 300 at the default rate.
 constexpr Duration kSignUpBurst = 60s;
+/// A login link cannot be guessed, and each mailbox has its own limit. At the default rate, 300 guests can each request
+/// and use two links at once.
+constexpr std::uint32_t kWeightOfLink = 50;
+constexpr Duration kLinkBurst = 120s;
 /// The guests of a venue share one address, and open the catalogue together. At the default rate, each of 300 phones
 /// gets 25 reads and 100 photographs at once.
 constexpr Duration kReadBurst = 15s;
@@ -54,7 +58,8 @@ Door::Place& Door::place_of(TimePoint now, const std::string& address) {
     std::erase_if(places_, [now](const auto& each) {
       const Place& place = each.second;
       return place.seat.use_count() == 1 && place.reads.is_whole(now) && place.writes.is_whole(now) &&
-             place.passwords.is_whole(now) && place.photos.is_whole(now) && place.sign_ups.is_whole(now);
+             place.passwords.is_whole(now) && place.photos.is_whole(now) && place.sign_ups.is_whole(now) &&
+             place.links.is_whole(now);
     });
   }
   return places_[address];
@@ -114,6 +119,12 @@ std::optional<Response> Door::charge_sign_up(TimePoint now, const Request& reque
   if (bus::is_loopback(request.address)) return {};
   if (spend(now, place_of(now, request.address).sign_ups, kWeightOfPassword, kSignUpBurst)) return {};
   return address_over_limit("has created too many accounts; retry in a minute");
+}
+
+std::optional<Response> Door::charge_link(TimePoint now, const Request& request) {
+  if (bus::is_loopback(request.address)) return {};
+  if (spend(now, place_of(now, request.address).links, kWeightOfLink, kLinkBurst)) return {};
+  return address_over_limit("has requested or used too many links; retry in a moment");
 }
 
 std::optional<Response> Door::check(TimePoint now, Exchange& exchange) {

@@ -22,9 +22,10 @@ class Door {
   std::optional<Response> charge(TimePoint now, const Request& request, std::size_t weight);
   /// A catalogue shows dozens of photographs, so they have a limit of their own too.
   std::optional<Response> charge_photo(TimePoint now, const Request& request);
-  /// Passwords and sign-ups have limits of their own, so that they cannot keep an address from loading pages.
+  /// Passwords, sign-ups and links have limits of their own, so that they cannot keep an address from loading pages.
   std::optional<Response> charge_password(TimePoint now, const Request& request);
   std::optional<Response> charge_sign_up(TimePoint now, const Request& request);
+  std::optional<Response> charge_link(TimePoint now, const Request& request);
 
  private:
   struct Place {
@@ -34,6 +35,7 @@ class Door {
     Allowance passwords;
     Allowance photos;
     Allowance sign_ups;
+    Allowance links;
   };
 
   /// Returns false, and spends nothing, if the allowance is already used for `burst` ahead.

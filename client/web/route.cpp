@@ -57,8 +57,9 @@ bool Route::is_in_path(std::string_view field) const {
 bool Route::accepts(std::string_view field) const { return !row || !(is_in_path(field) || is_filled_in(*row, field)); }
 
 bool Route::logs_in() const {
-  return row && (row->kind == desk::Enter::kKind || row->kind == desk::SignIn::kKind ||
-                 row->kind == desk::SignUp::kKind || row->kind == desk::SignInByLink::kKind);
+  return row &&
+         (row->kind == desk::Enter::kKind || row->kind == desk::SignIn::kKind || row->kind == desk::SignUp::kKind ||
+          row->kind == desk::SignInByLink::kKind || row->kind == desk::SignInByResetLink::kKind);
 }
 
 }  // namespace gavel::web

@@ -90,6 +90,9 @@ GAVEL_REQUEST(desk::SignInByLink, customers::SessionNow, Group::customers, needs
               kNoSubject, kNotLogged, secret_except("remember"),
               public_post("/api/account/sign-in/link",
                           "Log in with the token from a verification link, and the password"));
+GAVEL_REQUEST(desk::SignInByResetLink, customers::SessionNow, Group::customers, needs(Role::everybody, "logging in"),
+              kNoSubject, kNotLogged, kAllSecret,
+              public_post("/api/account/sign-in/reset-link", "Log in for 30 days with the token from a reset link"));
 GAVEL_REQUEST(desk::CheckPassword, customers::Done, Group::customers, needs(Role::everybody, "logging in"), kNoSubject,
               kNotLogged, kAllSecret, kNoRoute);
 
@@ -143,6 +146,8 @@ GAVEL_REQUEST(customers::OpenAccount, customers::SessionNow, Group::customers, k
 GAVEL_REQUEST(customers::SetPassword, customers::LoggedOut, Group::customers, kInternal, kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::SetPasswordByLink, customers::AccountNow, Group::customers, kInternal, kNoSubject, kNotLogged,
+              kAllSecret, kNoRoute);
+GAVEL_REQUEST(customers::BeginLoginByLink, customers::SessionNow, Group::customers, kInternal, kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::SetTotp, customers::LoggedOut, Group::customers, kInternal, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);

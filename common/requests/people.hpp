@@ -22,7 +22,7 @@ GAVEL_REQUEST(people::VerifyAddress, people::LinkOutcome, Group::people, needs(R
               post("/api/person/verify", "Verify your e-mail address with the token from its link"));
 GAVEL_REQUEST(people::RequestReset, people::LinkOutcome, Group::people, needs(Role::everybody, "logging in"),
               kNoSubject, kNotLogged, kAllSecret,
-              public_post("/api/person/reset", "Request a link that resets a password"));
+              public_post("/api/person/reset", "Request a link that logs in or resets a password"));
 GAVEL_REQUEST(people::IssueLink, people::LinkOutcome, Group::people, needs(Role::owners, "issuing a link"), kNoSubject,
               kNotLogged, secret_except("purpose"), kNoRoute);
 GAVEL_REQUEST(people::CancelAddressChange, people::LinkOutcome, Group::people, needs(Role::guest, "using an account"),
@@ -63,7 +63,7 @@ GAVEL_REQUEST(people::DeleteOwnAccount, people::Saved, Group::people, needs(Role
               post("/api/person/delete", "Request the deletion of your account, or cancel the request"));
 // The mail adapter's commands are routine, so they are not logged.
 GAVEL_REQUEST(mail::TakeMail, mail::MailTaken, Group::people, needs(Role::owners, "sending e-mail"), kNoSubject,
-              kNotLogged, secret_except("lease level"), kNoRoute);
+              kNotLogged, secret_except("lease level delivers"), kNoRoute);
 GAVEL_REQUEST(mail::AddUnsubscribeLink, mail::MailDone, Group::people, needs(Role::owners, "sending e-mail"),
               kNoSubject, kNotLogged, secret_except("job"), kNoRoute);
 GAVEL_REQUEST(mail::ReportMail, mail::MailDone, Group::people, needs(Role::owners, "sending e-mail"), kNoSubject,
@@ -106,6 +106,12 @@ GAVEL_REQUEST(people::AskInvitation, people::InvitedGuest, Group::people, needs(
 GAVEL_REQUEST(people::AskInvitedAccount, people::InvitedAccount, Group::people, needs(Role::everybody, "logging in"),
               kNoSubject, kNotLogged, kAllSecret,
               public_get("/api/person/invitation/account", "Check whether an account has the invited address"));
+GAVEL_REQUEST(people::AskInvitedOwner, people::InvitedAccount, Group::people, needs(Role::everybody, "logging in"),
+              kNoSubject, kNotLogged, kAllSecret,
+              public_get("/api/person/invitation/owner", "Check whether an account has verified the invited address"));
+GAVEL_REQUEST(mail::AskLoginLinks, mail::LoginLinks, Group::people, needs(Role::everybody, "logging in"), kNoSubject,
+              kNotLogged, kAllSecret,
+              public_get("/api/person/login-links", "Check whether bidders can get a login link by e-mail"));
 GAVEL_REQUEST(people::AskPeople, people::People, Group::people, needs(Role::staff, "managing people"), kNoSubject,
               kNotLogged, kAllSecret, get("/api/people", "List bidders and consignors"));
 GAVEL_REQUEST(people::AskListedPeople, people::People, Group::people, needs(Role::staff, "managing people"), kNoSubject,

@@ -115,11 +115,45 @@ customers::Reply CustomersService::on(const Context& context, const customers::S
   return end_logins(account->name, set.session);
 }
 
+bool CustomersService::is_link_used(const std::string& account, WallTime issued) const {
+  if (shop::broken(shop::Mistake::accepts_used_link)) return false;
+  const auto login = link_logins_.find(account);
+  return issued <= sessions_.password_changed(account) || (login && issued <= login->issued);
+}
+
+/// A retry must not bring back a login that a logout or a new password has ended.
+bool CustomersService::is_retry(const customers::BeginLoginByLink& begin) const {
+  const auto first = link_logins_.find(begin.account);
+  return first && first->issued == begin.issued && first->retry_key == begin.retry_key &&
+         sessions_.find({begin.account, first->session}) && sessions_.password_changed(begin.account) < begin.issued;
+}
+
+customers::Reply CustomersService::on(const Context& context, const customers::BeginLoginByLink& begin) {
+  if (const auto wrong = shop::check_login(begin.login)) return refusal_for(wrong);
+  const auto account = sessions_.account(begin.account);
+  if (!account || begin.issued + people::kResetLinkLifetime <= context.time ||
+      (is_link_used(account->name, begin.issued) && !is_retry(begin)))
+    return customers::Refused{shop::Refusal::link_invalid, std::string(people::kLinkInvalid)};
+  if (const shop::Profile profile = profiles_.of(account->name);
+      profile.role == shop::AccountRole::house || profile.clerk || second_factors_.is_on(account->name))
+    return with_code("password_required"_code,
+                     customers::Refused{shop::Refusal::forbidden,
+                                        "staff and accounts with a second factor cannot log in with a link. Log in "
+                                        "with your password, or use the link to choose a new one"});
+  const auto begun = sessions_.begin(context, *account, begin.login, begin.place);
+  if (!begun.objection) {
+    if (const auto earlier = link_logins_.find(account->name)) link_logins_.remove(*earlier);
+    link_logins_.insert({.account = account->name,
+                         .issued = begin.issued,
+                         .session = begin.login.session,
+                         .retry_key = begin.retry_key});
+  }
+  return reply_to(begun);
+}
+
 customers::Reply CustomersService::on(const Context& context, const customers::SetPasswordByLink& set) {
   const auto account = sessions_.account(set.account);
-  const bool used = account && set.issued <= sessions_.password_changed(account->name) &&
-                    !shop::broken(shop::Mistake::accepts_used_link);
-  if (!account || used || set.issued + people::kResetLinkLifetime <= context.time)
+  if (!account || is_link_used(account->name, set.issued) || set.issued + people::kResetLinkLifetime <= context.time)
     return customers::Refused{shop::Refusal::link_invalid, std::string(people::kLinkInvalid)};
   // The link's time is that of another group, whose clock may be ahead.
   Context later = context;
@@ -211,6 +245,7 @@ void CustomersService::remove_account(const std::string& name) {
   carts_.forget_saved(account->name);
   for (const auto& row : watchlists_.of(account->name)) watchlists_.remove(row.account, row.sale, row.lot);
   second_factors_.remove(account->name);
+  if (const auto login = link_logins_.find(account->name)) link_logins_.remove(*login);
   profiles_.set(account->name, {});
   sessions_.remove(*account);
 }

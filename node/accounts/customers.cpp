@@ -54,6 +54,7 @@ CustomersService::CustomersService(SQLite::Database& database)
       watchlists_(database, sum_),
       second_factors_(database, sum_),
       policy_(database, sum_),
+      link_logins_(database, sum_),
       account_people_(database, sum_),
       changes_(database, sum_),
       counters_(database, sum_),
@@ -352,7 +353,7 @@ Digest CustomersService::digest() const { return shop::digest_from(sum_.stored()
 Digest CustomersService::count_digest() const {
   return shop::digest_from(sessions_.count() + profiles_.count() + carts_.count() + ratings_.count() + book_.count() +
                            watchlists_.count() + second_factors_.count() + policy_.count() + account_people_.count() +
-                           changes_.count() + counters_.count() + notices_.count());
+                           changes_.count() + counters_.count() + notices_.count() + link_logins_.count());
 }
 
 }  // namespace gavel

@@ -37,6 +37,19 @@ struct PolicyRow {
   GAVEL_FIELDS(id, strong_passwords, minimum_length, staff_totp);
 };
 
+/// The newest reset link with which an account has logged in.
+struct LinkLoginRow {
+  static constexpr std::string_view kTable = "link_logins";
+  static constexpr Level kTableLevel = level_of(Feature::link_logins);
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::string account = {};
+  WallTime issued = {};
+  SessionKey session = {};
+  customers::Secret retry_key = {};
+  GAVEL_FIELDS(account, issued, session, retry_key);
+};
+
 }  // namespace gavel::shop
 
 namespace gavel {
@@ -122,6 +135,7 @@ class CustomersService {
   customers::Reply on(const Context& context, const customers::OpenAccount& open);
   customers::Reply on(const Context& context, const customers::SetPassword& set);
   customers::Reply on(const Context& context, const customers::SetPasswordByLink& set);
+  customers::Reply on(const Context& context, const customers::BeginLoginByLink& begin);
   customers::Reply on(const Context& context, const customers::SetTotp& set);
   customers::Reply on(const Context& context, const customers::ResetTotp& reset);
   customers::Reply on(const Context& context, const customers::SetSignInPolicy& set);
@@ -131,6 +145,8 @@ class CustomersService {
   customers::Answer on(const customers::AskCredentials& ask) const;
   customers::SignInPolicy policy() const;
   bool needs_setup() const;
+  bool is_link_used(const std::string& account, WallTime issued) const;
+  bool is_retry(const customers::BeginLoginByLink& begin) const;
   customers::LastAdmin last_admin() const;
   /// Returns a refusal if the cluster would have no admin without this account.
   std::optional<customers::Refused> check_not_last_admin(const Context& context, const std::string& account) const;
@@ -160,6 +176,7 @@ class CustomersService {
   shop::Watchlists watchlists_;
   shop::SecondFactors second_factors_;
   shop::Table<shop::PolicyRow> policy_;
+  shop::Table<shop::LinkLoginRow> link_logins_;
   shop::AccountPeople account_people_;
   shop::ChangeLog changes_;
   shop::Counters counters_;

@@ -447,7 +447,7 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   const bool no_room = attached == Calls::Attached::refused || client.calls >= most || calls_.full_for(call);
   if (no_room || !(replica ? replica->accepts_requests() : passing_.has_room()))
     return decline(now, routing_id, client, call.group, busy(call));
-  if (const auto wait = request ? passwords_.wait_for(routing_id, guard_.address_of(client)) : std::nullopt) {
+  if (const auto wait = request ? passwords_.wait_for(*request, routing_id, guard_.address_of(client)) : std::nullopt) {
     ++counters_.calls_busy;
     return answer(routing_id,
                   declined(call, wire::AnswerStatus::busy, "too many password checks are queued on this node", *wait));

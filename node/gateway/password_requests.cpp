@@ -31,6 +31,7 @@ bool is_released(const desk::Request& request) {
 }
 
 Level level_needed_by(const desk::Request& request) {
+  if (is_one_of<desk::SignInByResetLink>(request)) return desk::SignInByResetLink::kSince;
   if (is_one_of<desk::SignInByLink, desk::CheckPassword>(request)) return level_of(Feature::account_safeguards);
   return is_released(request) ? kFirstLevel : desk::SignIn::kSince;
 }
@@ -42,7 +43,22 @@ bool proves_password(const desk::Request& request) {
 }
 
 const Bytes& password_in(const desk::Request& request) {
-  return std::visit([](const auto& one) -> const Bytes& { return one.password.bytes; }, request);
+  static const Bytes kNoPassword;
+  return std::visit(
+      [](const auto& one) -> const Bytes& {
+        if constexpr (requires { one.password; })
+          return one.password.bytes;
+        else
+          return kNoPassword;
+      },
+      request);
+}
+
+/// Null if the request uses no reset link.
+const Bytes* reset_token_in(const desk::Request& request) {
+  if (const auto* reset = std::get_if<desk::FinishReset>(&request)) return &reset->token.bytes;
+  if (const auto* in = std::get_if<desk::SignInByResetLink>(&request)) return &in->token.bytes;
+  return nullptr;
 }
 
 /// Null if the request sets no password.
@@ -50,7 +66,7 @@ const Bytes* new_password_in(const desk::Request& request) {
   if (const auto* enter = std::get_if<desk::Enter>(&request))
     return enter->next.bytes.empty() ? nullptr : &enter->next.bytes;
   if (const auto* change = std::get_if<desk::ChangePassword>(&request)) return &change->next.bytes;
-  return proves_password(request) ? nullptr : &password_in(request);
+  return proves_password(request) || is_one_of<desk::SignInByResetLink>(request) ? nullptr : &password_in(request);
 }
 
 std::string name_in(const desk::Request& request) {
@@ -130,12 +146,18 @@ std::string PasswordRequests::check(const desk::Request& request) {
       request);
 }
 
-std::optional<Duration> PasswordRequests::wait_for(BytesView routing_id, const std::string& address) const {
-  const auto own = std::ranges::count_if(pending_, [&](const auto& each) {
-    return each.second.sender.routing_id == routing_id && each.second.sender.address == address;
-  });
-  if (pending_.size() < kMost && static_cast<std::size_t>(own) < kMostOfOne) return {};
-  return kOneHash * static_cast<std::int64_t>(pending_.size() / 2 + 1);
+std::optional<Duration> PasswordRequests::wait_for(const desk::Request& request, BytesView routing_id,
+                                                   const std::string& address) const {
+  const bool by_link = is_one_of<desk::SignInByResetLink>(request);
+  std::size_t all = 0;
+  std::size_t own = 0;
+  for (const auto& [id, other] : pending_) {
+    if (is_one_of<desk::SignInByResetLink>(other.request) != by_link) continue;
+    ++all;
+    if (other.sender.routing_id == routing_id && other.sender.address == address) ++own;
+  }
+  if (all < (by_link ? kMostLinks : kMost) && own < (by_link ? kMostLinksOfOne : kMostOfOne)) return {};
+  return by_link ? LogIns::kMoment : kOneHash * static_cast<std::int64_t>(all / 2 + 1);
 }
 
 PasswordRequests::Outcome PasswordRequests::begin(Now now, order::SubmitId id, Sender sender, const wire::Call& call,
@@ -168,8 +190,8 @@ PasswordRequests::Outcome PasswordRequests::start(const Turn& turn) {
                       "that is not this cluster's setup token. Copy it from the output of gavel-node --bootstrap, or "
                       "run on a node's machine: gavel account add NAME --role house"});
   }
-  if (const auto* reset = std::get_if<desk::FinishReset>(&pending.request)) {
-    const people::LinkQuestion question = people::AskResetLink{{people::token_hash(reset->token.bytes)}};
+  if (const Bytes* token = reset_token_in(pending.request)) {
+    const people::LinkQuestion question = people::AskResetLink{{people::token_hash(*token)}};
     return ask_people(turn, Step::link, wire::encode_any(question));
   }
   if (const auto* by_link = std::get_if<desk::SignInByLink>(&pending.request)) {
@@ -277,6 +299,7 @@ PasswordRequests::Outcome PasswordRequests::on_read(const Turn& turn, BytesView 
     return refusal({shop::Refusal::link_invalid, std::string(people::kLinkInvalid)});
   pending.name = owner.account;
   pending.link_issued = owner.issued;
+  if (is_one_of<desk::SignInByResetLink>(pending.request)) return submit(turn, {});
   return ask(turn, Step::credentials, pending.call.group, credentials_question(pending));
 }
 
@@ -390,6 +413,13 @@ customers::Command PasswordRequests::command_for(const Pending& pending, shop::P
   if (is_one_of<desk::ResetPassword>(request)) return customers::ReplacePassword{account, hash};
   if (is_one_of<desk::FinishReset>(request))
     return customers::SetPasswordByLink{name, pending.link_issued, hash, proof.place};
+  if (const auto* in = std::get_if<desk::SignInByResetLink>(&request))
+    return customers::BeginLoginByLink{
+        .account = name,
+        .issued = pending.link_issued,
+        .login = {.session = digest_of_session(in->session), .remember = true, .device = in->device},
+        .place = proof.place,
+        .retry_key = {people::token_hash(in->retry_key.bytes.empty() ? in->session.bytes : in->retry_key.bytes)}};
   if (const auto* up = std::get_if<desk::SignUp>(&request))
     return customers::OpenAccount{name,
                                   hash,

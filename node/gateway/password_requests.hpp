@@ -19,6 +19,9 @@ class PasswordRequests {
  public:
   static constexpr std::size_t kMost = 32;      ///< Requests in progress, of all clients.
   static constexpr std::size_t kMostOfOne = 4;  ///< Of one client.
+  /// A login by a link needs no hash, so it has its own limits, which allow for a whole venue.
+  static constexpr std::size_t kMostLinks = 2048;
+  static constexpr std::size_t kMostLinksOfOne = 512;
 
   PasswordRequests(host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered)
       : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered) {}
@@ -26,7 +29,8 @@ class PasswordRequests {
   /// Returns what is wrong with the request's fields, or an empty string.
   static std::string check(const desk::Request& request);
   /// How long the client has to wait before its request can begin, or nothing if it can begin now.
-  std::optional<Duration> wait_for(BytesView routing_id, const std::string& address) const;
+  std::optional<Duration> wait_for(const desk::Request& request, BytesView routing_id,
+                                   const std::string& address) const;
 
   struct Sender {
     Bytes routing_id;

@@ -10,6 +10,7 @@
 #include "common/wire/people/invitations.hpp"
 #include "common/wire/people/notices.hpp"
 #include "node/people/invited_sales.hpp"
+#include "node/people/notified_guests.hpp"
 
 namespace gavel::people {
 
@@ -69,6 +70,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
                "CREATE INDEX IF NOT EXISTS invitation_links_by_person ON invitation_links (person);"
                "CREATE INDEX IF NOT EXISTS invitation_links_by_end ON invitation_links (until);"),
         sales_(database, sum),
+        notified_(database, sum),
         all_invitations_(database, "ORDER BY person"),
         first_invitations_(database, "ORDER BY until, person LIMIT ?"),
         first_links_(database, "ORDER BY until, hash LIMIT ?"),
@@ -107,10 +109,12 @@ class GuestInvitations final : public Part, public OpenInvitations {
       return wire::encode_any(InvitationAnswer(guest_with(link->token)));
     if (const auto* link = std::get_if<AskInvitedAccount>(&*decoded))
       return wire::encode_any(InvitationAnswer(InvitedAccount{!signed_up_account(link->token).account.empty()}));
+    if (const auto* link = std::get_if<AskInvitedOwner>(&*decoded))
+      return wire::encode_any(InvitationAnswer(InvitedAccount{has_owner(guest_with(link->token).email)}));
     const auto& ask = std::get<AskInvitees>(*decoded);
     if (ask.people.size() > kPage) return {};
     Invitees found;
-    for (const PersonId id : ask.people) found.people.push_back(invitee(person_with(id), ask.sale));
+    for (const PersonId id : ask.people) found.people.push_back(invitee(person_with(id), ask.sale, ask.returning));
     return wire::encode_any(InvitationAnswer(std::move(found)));
   }
 
@@ -135,14 +139,18 @@ class GuestInvitations final : public Part, public OpenInvitations {
   }
 
   void on_change(const Context& /*context*/, const Person& before, const Person& after) override {
+    const bool has_new_address = email_key(before.details.email) != email_key(after.details.email);
     if (after.state != State::active || !after.account.empty() || (before.approved && !after.approved) ||
-        email_key(before.details.email) != email_key(after.details.email))
+        has_new_address)
       cancel(after.id);
+    // After staff have corrected an address, the guest needs the message again.
+    if (after.state == State::deleted || (has_new_address && !after.email_verified)) notified_.forget(after.id);
   }
 
   void on_merge(const Context& /*context*/, PersonId duplicate, PersonId into) override {
     cancel(duplicate);
     cancel(into);
+    notified_.merge(duplicate, into);
     mail_.drop_invitation(into);  // The queue has moved the duplicate's messages.
   }
 
@@ -163,7 +171,9 @@ class GuestInvitations final : public Part, public OpenInvitations {
     sales_.remove_expired(context.time, kPage);
   }
 
-  std::uint64_t count() const override { return invitations_.count() + links_.count() + sales_.count(); }
+  std::uint64_t count() const override {
+    return invitations_.count() + links_.count() + sales_.count() + notified_.count();
+  }
 
  private:
   /// Each attempt to send makes a link, and an attempt that seems to fail may have arrived.
@@ -173,9 +183,12 @@ class GuestInvitations final : public Part, public OpenInvitations {
 
   bool has_bank_account(PersonId person) const { return bank_accounts_.value_or(std::uint64_t{0}, person) > 0; }
 
+  bool has_owner(const std::string& email) const { return !email.empty() && !addresses_.owner_of(email).empty(); }
+
   /// Anyone can type a guest's address, so a visitor's unverified entry must not stop the invitation.
-  bool is_shared(const std::string& email) const {
-    const std::uint64_t ignored = forgives_ ? unverified_entries_.value_or(std::uint64_t{0}, email_key(email)) : 0;
+  bool is_shared(const std::string& email, bool ignores_owner) const {
+    std::uint64_t ignored = forgives_ ? unverified_entries_.value_or(std::uint64_t{0}, email_key(email)) : 0;
+    if (ignores_owner && has_owner(email)) ++ignored;
     return with_address_.value_or(std::uint64_t{0}, email_key(email)) > 1 + ignored;
   }
 
@@ -192,7 +205,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
     sales_.put({row.person, row.sale, {address_hash(person_with(row.person).details.email)}, row.until});
   }
 
-  Invitee invitee(const Person& person, const std::string& sale) const {
+  Invitee invitee(const Person& person, const std::string& sale, bool returning) const {
     const auto to_sale = sales_.find(person.id, sale);
     const InvitationRow open = to_sale ? InvitationRow{person.id, sale, to_sale->until}
                                        : invitations_.find(person.id).value_or(InvitationRow{});
@@ -201,10 +214,25 @@ class GuestInvitations final : public Part, public OpenInvitations {
       if (!person.account.empty()) return InviteeStatus::has_login;
       if (person.details.email.empty()) return InviteeStatus::no_address;
       if (has_bank_account(person.id)) return InviteeStatus::consignor;
-      if (is_shared(person.details.email)) return InviteeStatus::shared_address;
+      if (is_shared(person.details.email, returning)) return InviteeStatus::shared_address;
       return open.person != 0 && open.sale == sale ? InviteeStatus::pending : InviteeStatus::ready;
     };
-    return {status(), open.sale, open.until};
+    Invitee found{.status = status(), .sale = open.sale, .until = open.until};
+    if (returning && found.status == InviteeStatus::has_login) found.notice = notice_status(person, sale);
+    return found;
+  }
+
+  InviteeStatus notice_status(const Person& person, const std::string& sale) const {
+    if (person.details.email.empty()) return InviteeStatus::no_address;
+    return notified_.contains(person.id, sale) ? InviteeStatus::pending : InviteeStatus::ready;
+  }
+
+  /// The message has no token, because the guest logs in on the site.
+  InviteeStatus send_notice(WallTime now, PersonId person, const std::string& sale) {
+    if (!mail_.add(now, {.person = person, .document = std::string(mail::kReturningGuest) + sale}))
+      return InviteeStatus::queue_full;
+    notified_.add(now, person, sale);
+    return InviteeStatus::invited;
   }
 
   InvitedGuest guest_with(const LinkToken& token) const {
@@ -225,7 +253,9 @@ class GuestInvitations final : public Part, public OpenInvitations {
     std::vector<PersonId> invited;
     for (const PersonId id : invite.people) {
       const Person person = person_with(id);
-      Invitee& one = outcome.people.emplace_back(invitee(person, invite.sale));
+      Invitee& one = outcome.people.emplace_back(invitee(person, invite.sale, invite.returning));
+      if (one.notice == InviteeStatus::ready || (one.notice == InviteeStatus::pending && invite.again))
+        one.notice = send_notice(context.time, person.id, invite.sale);
       if (one.status == InviteeStatus::ready || (one.status == InviteeStatus::pending && invite.again))
         one = send(context.time, person.id, invite.sale);
       if (one.status == InviteeStatus::invited) invited.push_back(person.id);
@@ -255,14 +285,15 @@ class GuestInvitations final : public Part, public OpenInvitations {
     if (!invitation || address_hash(person_with(issue.person).details.email) != issue.email.bytes)
       return {LinkVerdict::no_address, "the invitation was cancelled"};
     if (links_.find(issue.token)) return {};
-    if (forgives_) return issue_for_sale(context.time, issue, invitation->sale);
+    if (forgives_) return issue_for_sale(context, issue, invitation->sale);
     add_link({issue.token, issue.person, context.time + kInvitationLifetime});
     renew({issue.person, invitation->sale, context.time + kInvitationLifetime});
     return {};
   }
 
   /// The message in the queue shows which sale the link is for. Only a message from staff moves the expiry.
-  LinkOutcome issue_for_sale(WallTime now, const IssueInvitation& issue, const std::string& latest_sale) {
+  LinkOutcome issue_for_sale(const Context& context, const IssueInvitation& issue, const std::string& latest_sale) {
+    const WallTime now = context.time;
     const auto job = mail_.invitation_being_sent(issue.person);
     const std::string sale = job ? job->document.substr(mail::kInvitationTo.size()) : latest_sale;
     const bool is_from_staff = job && mail::fixed_address_in(*job).empty();
@@ -271,6 +302,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
     if (!open || open->until <= now) return {LinkVerdict::no_address, "the invitation has expired"};
     add_link({issue.token, issue.person, open->until});
     sales_.add_link({issue.token, sale, !is_from_staff});
+    if (has(context.level, Feature::returning_guests)) notified_.add(now, issue.person, sale);
     return {};
   }
 
@@ -315,6 +347,9 @@ class GuestInvitations final : public Part, public OpenInvitations {
     if (has(context.level, Feature::confirmed_guests) && !accept.same_person && !own_name.empty() &&
         own_name != guest_name_key(person.details))
       return refuse_other_name();
+    // The link may be older than the list of notified guests.
+    if (has(context.level, Feature::returning_guests))
+      notified_.add(context.time, person.id, guest_with(accept.token).sale);
     if (own) return invitation_reply(merge_account(context, *own, std::move(person)));
     addresses_.add_verified(accept.account, person.details.email);
     // A person without an account gets no e-mail about the approval.
@@ -366,6 +401,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
   shop::Table<InvitationRow> invitations_;
   shop::Table<InvitationLinkRow> links_;
   InvitedSales sales_;
+  NotifiedGuests notified_;
   shop::Selection<InvitationRow> all_invitations_;
   shop::Selection<InvitationRow> first_invitations_;
   shop::Selection<InvitationLinkRow> first_links_;

@@ -33,7 +33,8 @@ std::string among_awaited_links(const char* rest) {
 }
 
 /// The messages that need an adapter of a certain level, by the start of their document. Add every new message here.
-constexpr std::array kNewerMessages{std::pair{kRestored, Feature::restore_warnings}};
+constexpr std::array kNewerMessages{std::pair{kRestored, Feature::restore_warnings},
+                                    std::pair{kReturningGuest, Feature::returning_guests}};
 
 /// The condition for jobs that an adapter can send. Its one parameter is the adapter's level.
 std::string known_to_adapter() {
@@ -48,6 +49,7 @@ std::string known_to_adapter() {
 
 /// Invitations come in hundreds, but a guest waits for one that is resent or is sent alone.
 bool is_bulk_invitation(const JobRow& row) {
+  if (is_notice(row)) return row.document.starts_with(kReturningGuest);
   if (!is_invitation(row)) return false;
   const StoredLots stored = wire::decode<StoredLots>(row.lots.bytes).value_or(StoredLots{});
   return stored.address.empty() && !stored.expedited;

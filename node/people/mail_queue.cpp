@@ -259,6 +259,11 @@ Reply Queue::on(WallTime now, const QueueMail& queue) {
 }
 
 Reply Queue::on(WallTime now, const TakeMail& take) {
+  if (has(take.level, Feature::link_logins)) {
+    const auto delivery = delivery_.find(0);
+    if (take.delivers && !delivery) delivery_.insert({.since = now});
+    if (!take.delivers && delivery) delivery_.remove(*delivery);
+  }
   TotalsRow totals = jobs_.totals();
   totals.last_taken = now;
   jobs_.save(totals);

@@ -33,10 +33,25 @@ inline constexpr std::size_t kMaxWaiting = 100'000;
 /// Beyond this number, a new failure removes the oldest one.
 inline constexpr std::size_t kMaxFailed = 10'000;
 
+/// The table has its one row while the adapters deliver mail (TakeMail::delivers).
+struct DeliveryRow {
+  static constexpr std::string_view kTable = "mail_delivery";
+  static constexpr Level kTableLevel = level_of(Feature::link_logins);
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::uint64_t id = 0;
+  WallTime since = {};
+  GAVEL_FIELDS(id, since);
+};
+
 class Queue final : public people::Part {
  public:
   Queue(SQLite::Database& database, shop::RowSum& sum, people::Records& records)
-      : records_(records), jobs_(database, sum), choices_(database, sum), pauses_(database, sum) {}
+      : records_(records),
+        jobs_(database, sum),
+        choices_(database, sum),
+        pauses_(database, sum),
+        delivery_(database, sum) {}
 
   /// Adds a job, or merges the request into a job that has not been attempted. Returns false if it did neither.
   bool add(WallTime now, const Request& request);
@@ -57,7 +72,9 @@ class Queue final : public people::Part {
   std::optional<Bytes> query(BytesView question) const override;
   void on_change(const Context& context, const people::Person& before, const people::Person& after) override;
   void on_merge(const Context& context, people::PersonId duplicate, people::PersonId into) override;
-  std::uint64_t count() const override { return jobs_.count() + choices_.count() + pauses_.count(); }
+  std::uint64_t count() const override {
+    return jobs_.count() + choices_.count() + pauses_.count() + delivery_.count();
+  }
 
  private:
   Reply on(WallTime now, const QueueMail& queue);
@@ -77,6 +94,7 @@ class Queue final : public people::Part {
   Answer on(const AskMailJobs& ask) const;
   Answer on(const AskMailPreferences& ask) const;
   Answer on(const AskMailRecipient& ask) const;
+  Answer on(const AskLoginLinks& /*ask*/) const { return LoginLinks{delivery_.find(0).has_value()}; }
 
   /// The waiting job to which the request's lot can be added.
   std::optional<JobRow> job_to_join(WallTime now, people::PersonId person, const Request& request) const;
@@ -94,6 +112,7 @@ class Queue final : public people::Part {
   JobTable jobs_;
   Choices choices_;
   Pauses pauses_;
+  shop::Table<DeliveryRow> delivery_;
   Level level_ = kFirstLevel;  ///< Of the command that is being applied.
 };
 

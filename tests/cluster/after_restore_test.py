@@ -1,6 +1,7 @@
 """What a restored or copied house must not do, and how a house recovers from a lost PDF or a full disk."""
 
 import contextlib
+import email.policy
 import hashlib
 import json
 import os
@@ -66,7 +67,10 @@ class AfterRestore(FileStoreTest):
         until("health reports both holds", lambda: self.holds() == {"sale_held", "mail_held"})
         self.assertIn("paused", self.gavel("bid winter/1 --max 50 --bidder person:1", REJECTED))
         self.assertIn("held after a restore", self.gavel("mail status"))
-        self.assertEqual(list(inbox.glob("*.eml")), [])
+        until("the bidder is warned", lambda: list(inbox.glob("*.eml")))
+        [warning] = [email.message_from_bytes(file.read_bytes(), policy=email.policy.default) for file in inbox.glob("*.eml")]
+        self.assertEqual(warning["Subject"], "Check your bids in Winter")
+        self.assertRegex(warning.get_body(("plain",)).get_content(), r"Bids placed after \d{4}-.* may be missing")
         self.gavel("sale end winter --reason checked")
         self.gavel("mail release")
         until("the invoice is sent", lambda: any(b"autumn-0001.pdf" in file.read_bytes() for file in inbox.glob("*.eml")))

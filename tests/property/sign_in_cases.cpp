@@ -54,7 +54,52 @@ std::string first_violation(std::uint64_t seed) {
   return {};
 }
 
+/// Uses each link for a login and then again for both purposes, and kills a node in between.
+std::string first_link_login_violation(std::uint64_t seed) {
+  Random random(seed);
+  SignInSite site(3);
+  std::vector logins{site.sign_up("ann")};
+  const auto person = site.give_verified_address(logins.front(), "ann@example.org");
+  for (const std::string token : {"first", "second"}) {
+    REQUIRE(site.issue(LinkPurpose::reset, person, "ann@example.org", token) == LinkVerdict::ok);
+    const desk::SignInByResetLink request{{token}, site.new_session()};
+    if (site.send(request) != "ok") return "a new link is refused";
+    logins.push_back({"ann", request.session});
+    const std::uint64_t node = 1 + random.next() % 3;
+    site.world.kill(node);
+    site.start(node);
+    site.world.run(3s);
+    site.guest = site.visit(1 + random.next() % 3, 'g');
+    if (site.send(request) != "ok") return "a retry is refused";
+    if (site.send(desk::SignInByResetLink{{token}, site.new_session()}) == "ok") return "a link logs in twice";
+    if (site.send(desk::FinishReset{{token}, {kOtherPassword}}) == "ok") return "a used link sets a password";
+    for (const shop::Caller& login : logins)
+      if (!site.is_logged_in(login)) return "a login is lost";
+  }
+  return site.sign_in("ann") == "ok" ? "" : "a link changes the password";
+}
+
 }  // namespace
+
+TEST_CASE("a reset link logs in exactly once, and the checker finds one that logs in twice") {
+  for (std::uint64_t seed = 1; seed <= random_cases(3); ++seed)
+    CHECK_THAT(first_link_login_violation(seed), Catch::Equals(""));
+  shop::active_mistake() = shop::Mistake::accepts_used_link;
+  CHECK(first_link_login_violation(1) == "a link logs in twice");
+  shop::active_mistake() = shop::Mistake::none;
+}
+
+TEST_CASE("a node without the accounts logs in with a reset link, but never with a verification link") {
+  SignInSite site(8);
+  REQUIRE_FALSE(site.world.node(8).replica(site.people));
+  const auto login = site.sign_up("ann");
+  const auto person = site.give_address(login, "ann@example.org");
+  REQUIRE(site.issue(LinkPurpose::verify, person, "ann@example.org", "verify") == LinkVerdict::ok);
+  CHECK(site.send(desk::SignInByResetLink{{"verify"}, site.new_session()}) == "link invalid");
+  REQUIRE(site.verify(login, "verify") == LinkVerdict::ok);
+  REQUIRE(site.issue(LinkPurpose::reset, person, "ann@example.org", "reset") == LinkVerdict::ok);
+  CHECK(site.send(desk::SignInByResetLink{{"reset"}, site.new_session()}) == "ok");
+}
 
 TEST_CASE("an old remembered login cannot change the e-mail address or delete the account") {
   SignInSite site(1, kIdleSlowdown);

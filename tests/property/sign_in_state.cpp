@@ -134,6 +134,40 @@ TEST_CASE("a reset link works for an hour, and not after the password has change
   CHECK(service.outcome(from_fast_clock) == "link invalid");
 }
 
+TEST_CASE("a link login can be retried until the link expires, the login ends or the password changes") {
+  AccountsDriver service;
+  const WallTime issued = service.now;
+  const auto log_in = [&](char session, const Bytes& retry_key) {
+    return service.outcome(
+        customers::BeginLoginByLink{"ann", issued, {session_key(session), true}, "hall", {retry_key}});
+  };
+  CHECK(log_in('b', "phone") == "ok");
+  CHECK(log_in('c', "laptop") == "link invalid");
+  CHECK(log_in('c', "phone") == "ok");
+  const Caller phone{"ann", session_key('c')};
+  SECTION("time") { service.pass(people::kResetLinkLifetime); }
+  SECTION("logout") { service.outcome(customers::LogOut{phone}); }
+  SECTION("password") { service.outcome(customers::SetPassword{{"ann", true}, phone.session, {"changed"}}); }
+  CHECK(log_in('d', "phone") == "link invalid");
+}
+
+TEST_CASE("staff and accounts with a second factor can use a link only to choose a password") {
+  AccountsDriver service;
+  customers::SetRights rights{};
+  rights.name = "ann";
+  SECTION("admin") { rights.role = AccountRole::house; }
+  SECTION("clerk") { rights.clerk = true; }
+  SECTION("cashier") { rights.cashier = true; }
+  SECTION("second factor") {
+    service.outcome(
+        customers::SetTotp{{"ann", true, {}, {}, {service.code()}}, service.ann.session, {Bytes(kRfcSecret)}});
+  }
+  REQUIRE(service.outcome(rights) == "ok");
+  const WallTime issued = service.now;
+  CHECK(service.outcome(customers::BeginLoginByLink{"ann", issued, {session_key('b'), true}}) == "forbidden");
+  CHECK(service.outcome(customers::SetPasswordByLink{"ann", issued, {"new"}}) == "ok");
+}
+
 TEST_CASE("a verification link expires, and an account can request five links an hour") {
   Driver<LinksPlay> service;
   service.bytes(

@@ -177,8 +177,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await german.fill('dialog [name=email]', email);
     await press(german, 'Link senden');
     await shows(german, 'dialog', 'Falls diese Adresse zu einem Konto gehört');
-    const link = linkIn(await nextMail(email, /^Reset/), '/account/reset');
+    const link = linkIn(await nextMail(email, /reset your password/), '/account/reset');
     await german.goto(link);
+    await german.click('#form button:text("Anmelden")');
+    await shows(german, '#about', 'nicht per Link anmelden');
     await german.fill('[name=password]', password);
     await look(german, 'reset');
     await press(german, 'Speichern');

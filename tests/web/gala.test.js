@@ -66,7 +66,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual(catalogue.lots.map(lot => Boolean(lot.view.end)), [true, false, true]);
   });
 
-  await claim('an invited guest chooses a password and bids with the imported paddle', async () => {
+  await claim('an invited guest bids with the imported paddle', async () => {
     await importInto('Bidders', guests);
     await shows(page, 'h2', 'Registered for this sale: 3');
     await follow(page, 'Invite guests');
@@ -74,8 +74,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'tbody', /Ann Ash.*Invited.*Cy Cole.*No e-mail address/);
     await look(page, 'gala-invitations');
     const link = linkIn(await nextMail('ann@example.org', /invitation to Spring Gala/), '/account/invitation');
-    const [ann, late] = [await open(link, { ...phone, locale: 'en-US' }), await open(link)];
-    for (const one of [ann, late]) await one.fill('[name=password]', password);
+    const [ann, late] = [await open(link, { ...phone, locale: 'en-US' }), await open('about:blank')];
+    // In a house without login links, a guest chooses a password.
+    await late.route('**/api/person/login-links', route => route.fulfill({ json: { offered: false } }));
+    await late.goto(link);
+    await late.fill('[name=password]', password);
+    await shows(ann, '#form', 'You need no password');
     await look(ann, 'gala-link');
     // In a crowd, a login would use up the address's passwords, and the sign-up queue may be full.
     let logins = 0;

@@ -44,8 +44,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   await claim('the routes without a login are the known ones', () => {
     const posts = Object.keys(paths).filter(path => paths[path].post?.security?.length === 0);
-    assert.deepEqual(posts.sort(), ['account/create', 'account/login', 'account/password/reset', 'account/sign-in', 'account/sign-in/link', 'account/sign-up',
-      'ledger/link/pay', 'person/reset', 'person/unsubscribe']
+    assert.deepEqual(posts.sort(), ['account/create', 'account/login', 'account/password/reset', 'account/sign-in', 'account/sign-in/link',
+      'account/sign-in/reset-link', 'account/sign-up', 'ledger/link/pay', 'person/reset', 'person/unsubscribe']
       .map(path => `/api/${path}`).concat('/unsubscribe'));
   });
 

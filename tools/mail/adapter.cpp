@@ -11,6 +11,7 @@
 #include "common/base/escape.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/endpoint.hpp"
 #include "common/bus/watchdog.hpp"
 #include "common/requests/directory.hpp"
 #include "common/wire/people/notices.hpp"
@@ -100,6 +101,8 @@ cli::ClusterResult<bool> Adapter::send_next() {
     if (!level) return cli::fail(level.error());
     states_level_ = has(*level, Feature::mailer_levels);
     check_level_at_ = bus::steady_now() + kLongestWait;
+    // The site offers login links only after the first request, so that one does not wait for a job.
+    was_busy_ = was_busy_ || states_level_;
   }
   if (!was_busy_) {
     // One replica responds, so that an idle sender adds nothing to the log.
@@ -163,6 +166,7 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
   Content content{{house_fields(house, options_.site)}};
   content.values.fields["name"] = is_stranger ? "" : to.name;
   content.values.fields["account"] = is_stranger ? "" : to.account;
+  content.values.fields["login_links"] = take_request().delivers ? "yes" : "";
   const Gathering from{cluster_, queue_.value(), job,
                        to,       options_.site,  templates_.language_for(name, to.language),
                        files_,   shared_,        *requested};
@@ -193,7 +197,11 @@ Duration Adapter::lease() const {
 
 TakeMail Adapter::take_request() const {
   if (!states_level_) return {.lease = lease()};
-  return {.lease = lease(), .level = kLevel};
+  // Messages in a folder reach their reader only in a trial on one computer.
+  const std::string host = host_of(options_.site);
+  return {.lease = lease(),
+          .level = kLevel,
+          .delivers = !options_.smtp.url.empty() || host == "localhost" || bus::is_loopback(host)};
 }
 
 Delivery Adapter::transmit(const Job& job, const Message& message) {

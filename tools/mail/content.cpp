@@ -179,6 +179,24 @@ ClusterResult<void> add_backup_time(const Gathering& from, const NoticedSale& ab
   return {};
 }
 
+ClusterResult<sale::Paddle> paddle_of_recipient(const Gathering& from, const cli::RemoteSale& remote) {
+  if (remote.listed().archived) return sale::Paddle{0};
+  const auto ask = [&](const std::string& bidder) {
+    return Pending(from.cluster, remote.listed().group, sale::AskMailLots{bidder}).wait();
+  };
+  auto mine = ask(people::name_for(from.recipient.person));
+  if (mine && mine->paddle == 0 && !from.recipient.account.empty()) mine = ask(from.recipient.account);
+  if (!mine) return cli::fail(mine.error());
+  return mine->paddle;
+}
+
+ClusterResult<void> add_guest_paddle(const Gathering& from, const NoticedSale& about, Content& content) {
+  const auto paddle = paddle_of_recipient(from, about.remote);
+  if (!paddle) return cli::fail(paddle.error());
+  content.values.fields["paddle"] = *paddle == 0 ? "" : std::to_string(*paddle);
+  return {};
+}
+
 ClusterResult<void> add_sale_notice(const Gathering& from, Content& content) {
   const std::string& document = from.job.document;
   const std::string id = document.substr(document.find('/') + 1);
@@ -197,6 +215,7 @@ ClusterResult<void> add_sale_notice(const Gathering& from, Content& content) {
   content.values.fields["sale_url"] = from.site + "/sales/" + url_segment(id);
   if (document.starts_with(kReopened)) return add_reopened_lots(from, about, content);
   if (document.starts_with(kRestored)) return add_backup_time(from, about, content);
+  if (document.starts_with(kReturningGuest)) return add_guest_paddle(from, about, content);
   return add_schedule(from, about, content);
 }
 
@@ -227,14 +246,6 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
   content.values.fields["link_hours"] = std::to_string(lifetime / std::chrono::hours(1));
   content.values.fields["link_minutes"] = std::to_string(lifetime / std::chrono::minutes(1));
   return {};
-}
-
-ClusterResult<sale::Paddle> paddle_of_recipient(const Gathering& from, const cli::RemoteSale& remote) {
-  if (remote.listed().archived) return sale::Paddle{0};
-  const auto mine =
-      Pending(from.cluster, remote.listed().group, sale::AskMailLots{people::name_for(from.recipient.person)}).wait();
-  if (!mine) return cli::fail(mine.error());
-  return mine->paddle;
 }
 
 ClusterResult<void> add_invitation(const Gathering& from, Content& content) {

@@ -27,6 +27,10 @@ std::vector<sale::Paddle> typed_guest_paddles(const TypedWords& typed) {
   return paddles;
 }
 
+std::string_view words_for_guest_notice(people::InviteeStatus notice) {
+  return notice == people::InviteeStatus::pending ? "already invited" : words_for(notice);
+}
+
 void invite_sale_guests(Context& context, const TypedWords& typed) {
   const staff::GuestSelection selection{typed_guest_paddles(typed), typed.has("--again"), typed.has("--dry-run")};
   OpenedSale opened = open_sale(context, typed["SALE"]);
@@ -38,7 +42,8 @@ void invite_sale_guests(Context& context, const TypedWords& typed) {
     guests = need(staff::invite_guests(context.cluster(), opened.sale, selection,
                                        [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
-  Section section = sale_section("guests", "paddle name email status", "the sale has no bidders; import them first");
+  Section section =
+      sale_section("guests", "paddle name email status notice", "the sale has no bidders; import them first");
   for (const staff::ListedGuest& guest : guests)
     section.rows.push_back(SaleRow()
                                .number("paddle", guest.paddle)
@@ -46,9 +51,13 @@ void invite_sale_guests(Context& context, const TypedWords& typed) {
                                .text("name", guest.name)
                                .text("email", guest.email)
                                .text("status", words_for(guest.status))
+                               .text("notice", guest.notice ? words_for_guest_notice(*guest.notice) : "")
                                .row);
   context.output().list(section);
-  if (std::ranges::count(guests, people::InviteeStatus::queue_full, &staff::ListedGuest::status) > 0)
+  const auto found_no_room = [](const staff::ListedGuest& guest) {
+    return guest.notice.value_or(guest.status) == people::InviteeStatus::queue_full;
+  };
+  if (std::ranges::any_of(guests, found_no_room))
     fail_with(Exit::rejected, "the mail queue is full. Check that gavel-mail is running, then run this again");
 }
 
@@ -111,7 +120,8 @@ void list_guest_pledges(Context& context, const TypedWords& typed) {
 void add_sale_guests(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, invite_sale_guests, "invite",
               "Send registered bidders a link that sets up their login (admin)\n\n"
-              "It skips and lists shared addresses, consignors and people who have a login.",
+              "A guest who has a login gets one notice with their paddle instead. To repeat it,\n"
+              "name the paddle and add --again. Shared addresses and consignors get no link.",
               "sale invite winter --dry-run\nsale invite winter 218 --again")
       .of_sale()
       .takes_many("PADDLE", "The guests to invite (default: all)")

@@ -132,6 +132,7 @@ std::vector<PartyFinding> review_parties(const SalePeople& sale) {
   add_ambiguous_sellers(sale, roster, records, findings);
   add_consignor_lookalikes(sale, roster, records, findings);
   for (const sale::LotEntry& lot : sale.lots) {
+    if (lot.terms.billing.ownership == sale::Ownership::donated) continue;  // A donor may bid on their gift.
     const SaleParty* leader = roster.holder(lot.view.leader);
     const people::Person* person = records.find(leader);
     if (leader != nullptr && person != nullptr && person == records.find(roster.seller(lot.terms.seller)))

@@ -11,6 +11,7 @@
 #include "common/bus/clock.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
 #include "common/wire/people/messages.hpp"
 #include "common/wire/services/likes.hpp"
@@ -402,9 +403,13 @@ void forward_request(const Call& call) {
     auto& queue = call.services.state<SignUpQueue>(call.services.loop);
     return queue.add(visit, [&link, &route](const Visit& turn) { carry_out(link, route, {}, turn); });
   }
-  if (route.row->route.manner == Manner::password || route.request.shape->has_field("password"))
+  if (route.row->kind == people::RequestReset::kKind || route.row->kind == desk::SignInByResetLink::kKind) {
+    if (auto refused = call.services.door.charge_link(bus::steady_now(), visit->request))
+      return visit->answer(*std::move(refused));
+  } else if (route.row->route.manner == Manner::password || route.request.shape->has_field("password")) {
     if (auto refused = call.services.door.charge_password(bus::steady_now(), visit->request))
       return visit->answer(*std::move(refused));
+  }
   if (route.row->kind == likes::Like::kKind) return like_lot(link, route, call.named, visit);
   if (route.row->kind == customers::WatchLot::kKind) return watch_lot(link, route, call.named, visit);
   carry_out(link, route, call.named, visit);

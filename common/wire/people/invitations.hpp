@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -23,7 +24,11 @@ struct InviteGuests {
   std::string sale = {};
   std::vector<PersonId> people = {};
   bool again = false;  ///< Also sends one to those who are `pending`.
-  GAVEL_FIELDS(sale, people, again);
+  /// Sends a notice to those who have a login, and invites those whose address another person's account has verified.
+  /// The sender has checked that this other person has no paddle in the sale.
+  bool returning = false;
+  GAVEL_FIELDS(sale, people, again, returning);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::returning_guests) ? 4 : 3; }
 };
 /// From the mail adapter, as IssueLink. The reply is LinkOutcome.
 struct IssueInvitation {
@@ -53,7 +58,9 @@ struct AskInvitees {
   static constexpr Level kSince = level_of(Feature::guest_invitations);
   std::string sale = {};
   std::vector<PersonId> people = {};
-  GAVEL_FIELDS(sale, people);
+  bool returning = false;  ///< As in InviteGuests.
+  GAVEL_FIELDS(sale, people, returning);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::returning_guests) ? 3 : 2; }
 };
 /// Reads an invitation without using its link. The response is InvitedGuest.
 struct AskInvitation {
@@ -69,7 +76,14 @@ struct AskInvitedAccount {
   LinkToken token = {};
   GAVEL_FIELDS(token);
 };
-using InvitationQuestion = std::variant<AskInvitees, AskInvitation, AskInvitedAccount>;
+/// Has an account verified the invited address? Only that account can then accept. The response is InvitedAccount.
+struct AskInvitedOwner {
+  static constexpr std::uint64_t kKind = 6628;
+  static constexpr Level kSince = level_of(Feature::returning_guests);
+  LinkToken token = {};
+  GAVEL_FIELDS(token);
+};
+using InvitationQuestion = std::variant<AskInvitees, AskInvitation, AskInvitedAccount, AskInvitedOwner>;
 
 enum class InviteeStatus : std::uint8_t {
   ready = 0,
@@ -95,7 +109,10 @@ struct Invitee {
   InviteeStatus status = InviteeStatus::ready;
   std::string sale = {};  ///< Of the person's open invitation, if there is one.
   WallTime until = {};
-  GAVEL_FIELDS(status, sale, until);
+  /// For `has_login` in a request with `returning`: the state of the guest's notice. `pending` means sent earlier.
+  std::optional<InviteeStatus> notice = {};
+  GAVEL_FIELDS(status, sale, until, notice);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::returning_guests) ? 4 : 3; }
 };
 /// In the order of the request.
 struct Invitees {

@@ -151,8 +151,9 @@ struct TakeMail {
   Duration lease = {};
   /// The adapter's feature level. It gets no newer kind of message, because it has no template for one.
   Level level = 0;
-  GAVEL_FIELDS(lease, level);
-  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::mailer_levels) ? 2 : 1; }
+  bool delivers = false;  ///< Its messages reach their readers, so that the site can offer login links.
+  GAVEL_FIELDS(lease, level, delivers);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::mailer_levels) ? 3 : 1; }
 };
 /// Stores the hash (sale::hash_of) of the token in a job's unsubscribe link.
 struct AddUnsubscribeLink {
@@ -274,6 +275,12 @@ struct AskMailRecipient {
   std::uint64_t job = 0;
   GAVEL_FIELDS(job);
 };
+/// The answer is LoginLinks.
+struct AskLoginLinks {
+  static constexpr std::uint64_t kKind = 6724;
+  static constexpr Level kSince = level_of(Feature::link_logins);
+  GAVEL_FIELDS();
+};
 
 // Replies and answers.
 
@@ -353,12 +360,20 @@ struct MailRecipient {
   std::optional<Recipient> recipient = {};
   GAVEL_FIELDS(recipient);
 };
+struct LoginLinks {
+  static constexpr std::uint64_t kKind = 6747;
+  static constexpr Level kSince = level_of(Feature::link_logins);
+  bool offered = false;  ///< TakeMail::delivers of the last adapter that stated its level.
+  GAVEL_FIELDS(offered);
+};
 
 using Command = std::variant<QueueMail, TakeMail, AddUnsubscribeLink, ReportMail, RetryMail, DiscardMail,
                              SetMailPreferences, Unsubscribe, ReportMailTrouble, RenewMailLease, ReleaseMail>;
 using Reply = std::variant<Refused, MailDone, MailTaken, MailPreferences>;
-using Question = std::variant<AskMailStatus, AskMailJobs, AskMailPreferences, AskMailRecipient, AskMailPause>;
-using Answer = std::variant<Refused, MailDone, MailPreferences, MailStatus, MailJobs, MailRecipient, MailPause>;
+using Question =
+    std::variant<AskMailStatus, AskMailJobs, AskMailPreferences, AskMailRecipient, AskMailPause, AskLoginLinks>;
+using Answer =
+    std::variant<Refused, MailDone, MailPreferences, MailStatus, MailJobs, MailRecipient, MailPause, LoginLinks>;
 
 }  // namespace gavel::mail
 

@@ -28,8 +28,10 @@ inline constexpr std::string_view kBankAccountChanged = "bank_account_changed";
 inline constexpr std::string_view kRescheduled = "rescheduled/";
 inline constexpr std::string_view kReopened = "reopened/";
 inline constexpr std::string_view kRestored = "restored/";
+inline constexpr std::string_view kReturningGuest = "returning_guest/";
 constexpr bool is_sale_notice(std::string_view document) {
-  return document.starts_with(kRescheduled) || document.starts_with(kReopened) || document.starts_with(kRestored);
+  return document.starts_with(kRescheduled) || document.starts_with(kReopened) || document.starts_with(kRestored) ||
+         document.starts_with(kReturningGuest);
 }
 /// The sale's note whose time a `restored/` notice shows. The backup has every bid up to that time.
 inline constexpr std::string_view kBackupNote = "backed up";

@@ -194,11 +194,11 @@ struct Sweep {
   static constexpr std::uint64_t kKind = 372;
   GAVEL_FIELDS();
 };
-using Command =
-    std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart, GiveFeedback,
-                 RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword, WatchLot, UnwatchLot,
-                 RevokeLogin, SetSignInPolicy, ResetTotp, BeginLogin, OpenAccount, SetPassword, SetPasswordByLink,
-                 SetTotp, SetPerson, SetRegistrationRules, ListWatchers, RecordChange, SecurityNoticesQueued>;
+using Command = std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart,
+                             GiveFeedback, RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights,
+                             ReplacePassword, WatchLot, UnwatchLot, RevokeLogin, SetSignInPolicy, ResetTotp, BeginLogin,
+                             OpenAccount, SetPassword, SetPasswordByLink, SetTotp, SetPerson, SetRegistrationRules,
+                             ListWatchers, RecordChange, SecurityNoticesQueued, BeginLoginByLink>;
 
 // Replies to commands.
 

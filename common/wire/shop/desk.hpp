@@ -146,7 +146,19 @@ struct CheckPassword {
   Password password = {};
   GAVEL_FIELDS(name, password);
 };
+/// Logs in for 30 days with the token from a reset link, and uses up the link. Staff and accounts with a second factor
+/// cannot do this. The reply is SessionNow.
+struct SignInByResetLink {
+  static constexpr std::uint64_t kKind = 5006;
+  static constexpr Level kSince = level_of(Feature::link_logins);
+  Password token = {};
+  shop::SessionKey session = {};
+  std::string device = {};
+  /// A random secret that identifies a retry whose `session` differs, as it does through a web server.
+  Password retry_key = {};
+  GAVEL_FIELDS(token, session, device, retry_key);
+};
 using Request = std::variant<Enrol, Enter, AddAccount, ResetPassword, SignUp, SignIn, ChangePassword, FinishReset,
-                             EnableTotp, DisableTotp, SignInByLink, CheckPassword>;
+                             EnableTotp, DisableTotp, SignInByLink, CheckPassword, SignInByResetLink>;
 
 }  // namespace gavel::desk

@@ -167,6 +167,18 @@ struct SetPasswordByLink {
   std::string place = {};
   GAVEL_FIELDS(account, issued, next, place);
 };
+/// Begins a login with a reset link, and keeps the other logins. That link and earlier ones then work for neither
+/// purpose.
+struct BeginLoginByLink {
+  static constexpr std::uint64_t kKind = 4004;
+  static constexpr Level kSince = level_of(Feature::link_logins);
+  std::string account = {};
+  WallTime issued = {};
+  NewLogin login = {};
+  std::string place = {};
+  Secret retry_key = {};  ///< A digest, which is the same for each retry.
+  GAVEL_FIELDS(account, issued, login, place, retry_key);
+};
 /// Turns the second factor on, or off if `secret` is empty.
 struct SetTotp {
   static constexpr std::uint64_t kKind = 4024;

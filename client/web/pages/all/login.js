@@ -1,8 +1,8 @@
-// The dialogs for logging in, creating an account and requesting a password reset.
+// The dialogs for logging in and creating an account.
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { button, checkbox, el, field, fill, set } from './dom.js';
 import { tellLinkSent } from './person.js';
-import { account, ask, become, complain, gavel, hasLogin, inform, verdictOf } from './site.js';
+import { account, ask, become, complain, gavel, hasLogin, isStaff, tellNotLoaded, verdictOf } from './site.js';
 import { isGenerated } from './user_names.js';
 import { language, t } from './words.js';
 
@@ -11,9 +11,10 @@ import { language, t } from './words.js';
 /** @typedef {'login' | 'create' | 'forgot'} Step */
 
 const verbatim = { autocapitalize: 'none', spellcheck: 'false' };
-const emailField = (/** @type {boolean} */ required) =>
+export const emailField = (/** @type {boolean} */ required, value = '') =>
   field(t('E-mail address'), {
     name: 'email',
+    value,
     inputmode: 'email',
     autocomplete: 'email',
     pattern: '\\s*[^@\\s]+@[^@\\s]+\\.[^@\\s]+\\s*',
@@ -44,6 +45,17 @@ export function newPasswordField(label, name) {
   whole.append(hint);
   return whole;
 }
+
+/** It stays hidden in a house without login links. @param {import('./login_link.js').Offer} offer */
+export function linkOffer(offer = {}) {
+  const place = set(el('p.spread'), { hidden: '' });
+  import('./login_link.js').then(links => links.drawLinkOffer(place, offer)).catch(() => {});
+  return place;
+}
+
+/** Staff cannot log in by link. @param {string} name */
+const renewalOffer = name =>
+  !isStaff() && !account.me?.profile.clerk && linkOffer({ name, onlogin: me => become(me, false, false) });
 
 /** Names this browser in the list of logins, such as "Firefox, Android". */
 export function device() {
@@ -91,7 +103,12 @@ async function renewLogin() {
   const name = account.me?.account ?? '';
   const isRenewed = await ask(
     t('Confirm your password'),
-    [el('p', t('For your security, log in again to make this change.')), passwordField(), totp && codeField()],
+    [
+      el('p', t('For your security, log in again to make this change.')),
+      passwordField(),
+      totp && codeField(),
+      totp ? linkOffer() : renewalOffer(name),
+    ],
     t('Confirm'),
     ({ password, code = '' }) =>
       gavel.signIn({
@@ -148,6 +165,7 @@ export function logInAgain(name) {
       ),
       passwordField(),
       secondFactor,
+      renewalOffer(name),
     ],
     t('Log in'),
     async ({ password, code = '' }) => {
@@ -177,7 +195,7 @@ export function askForLogin(note, name = '') {
   const secondFactor = set(el('div'), { hidden: '' });
   return ask(
     t('Log in'),
-    [nameField, passwordField(), secondFactor, rememberBox(), note],
+    [nameField, passwordField(), secondFactor, rememberBox(), linkOffer({ onlogin: become }), note],
     t('Log in'),
     async ({ name, password, code = '', remember }) => {
       try {
@@ -218,6 +236,7 @@ export async function logInByLink(token) {
       passwordField(),
       secondFactor,
       rememberBox(),
+      linkOffer({ onlogin: become }),
     ],
     t('Confirm'),
     async ({ password, code = '', remember }) => {
@@ -303,25 +322,6 @@ function askForAccount(goTo) {
   );
 }
 
-export async function askForReset() {
-  const isSent = await ask(
-    t('Reset your password'),
-    [
-      el('p', t('Enter your account’s address. If it is not verified yet, you get a new verification link instead.')),
-      emailField(true),
-    ],
-    t('Send link'),
-    ({ email }) =>
-      gavel
-        .post('/api/person/reset', { email: email.trim() })
-        .catch(error => verdictOf(error) === 'not_open' || Promise.reject(error)),
-  );
-  if (isSent)
-    inform(t('Check your e-mail'), [
-      el('p', t('If this address belongs to an account, we have sent it a link. The link works for one hour.')),
-    ]);
-}
-
 /**
  * @param {boolean} [creates] an account first
  * @param {string} [name]
@@ -338,7 +338,11 @@ export async function logIn(creates = false, name = '') {
   };
   const otherSteps = el('p.spread', goTo(t('Create an account'), 'create'), goTo(t('Forgot your password?'), 'forgot'));
   await (creates ? askForAccount(goTo) : askForLogin(otherSteps, name));
-  if (next === 'forgot') await askForReset();
+  if (next === 'forgot')
+    await import('./login_link.js').then(
+      async links => (await links.askForReset()) && links.keepThisPage(),
+      tellNotLoaded,
+    );
   else if (next) return logIn(next === 'create');
   return Boolean(account.me);
 }

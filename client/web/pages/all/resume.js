@@ -4,7 +4,9 @@ import { account } from './site.js';
 
 /** @typedef {{sale: string, lot: string, minor: number}} UnplacedBid */
 
-const [bidKey, linkKey] = ['unplaced bid', 'payment link'].map(name => `${name} ${config.base}`);
+const [bidKey, linkKey, pageKey] = ['unplaced bid', 'payment link', 'page before login'].map(
+  name => `${name} ${config.base}`,
+);
 const week = 7 * 24 * 3600000;
 
 /** Without an argument, forgets the bid. @param {UnplacedBid} [bid] */
@@ -18,6 +20,14 @@ export function keepBid(bid) {
 export function keptBid() {
   const kept = navigator.cookieEnabled && JSON.parse(localStorage.getItem(bidKey) ?? 'null');
   return kept && account.me && kept.owner === account.me.account && Date.now() < kept.time + week ? kept : undefined;
+}
+
+/** Stores the page to which a login link returns, and returns the previous one. @returns {string} */
+export function swapPage(href = '') {
+  if (!navigator.cookieEnabled) return '';
+  const kept = JSON.parse(localStorage.getItem(pageKey) ?? '{}');
+  localStorage.setItem(pageKey, JSON.stringify({ href, until: Date.now() + 2 * 3600000 }));
+  return Date.now() < kept.until ? kept.href : '';
 }
 
 /** Stores the token of the link with which this tab goes to a checkout, and returns the previous one. */

@@ -371,6 +371,34 @@ export default {
   'For your security, log in again to make this change.':
     'Melden Sie sich zu Ihrer Sicherheit für diese Änderung erneut an.',
   'Forgot your password?': 'Passwort vergessen?',
+  'E-mail me a link': 'Link per E-Mail senden',
+  'No password?': 'Kein Passwort?',
+  'No password? Choose one with a link.': 'Kein Passwort? Wählen Sie eines über einen Link.',
+  'With the link, you can log in without a password, or choose one. It logs in only the browser in which you use it.':
+    'Mit dem Link können Sie sich ohne Passwort anmelden oder eines wählen. Er meldet nur den Browser an, in dem Sie ihn nutzen.',
+  'Without it, you get no login links. You can then log in only with a password and your user name, {0}. If you have no password, choose one first.':
+    'Ohne sie erhalten Sie keine Anmeldelinks. Sie können sich dann nur mit einem Passwort und Ihrem Benutzernamen {0} anmelden. Falls Sie kein Passwort haben, wählen Sie zuerst eines.',
+  'Remove your e-mail address?': 'E-Mail-Adresse entfernen?',
+  'This address already has an account. Log in to accept the invitation.':
+    'Zu dieser Adresse gibt es schon ein Konto. Melden Sie sich an, um die Einladung anzunehmen.',
+  'Staff and accounts with two-step login cannot log in with a link. Use your password, or choose a new one.':
+    'Mitarbeitende und Konten mit Zwei-Faktor-Anmeldung können sich nicht per Link anmelden. Nutzen Sie Ihr Passwort oder wählen Sie ein neues.',
+  'You are logged in': 'Sie sind angemeldet',
+  'This browser stays logged in as {0} for 30 days.': 'Dieser Browser bleibt 30 Tage als {0} angemeldet.',
+  'Log in to {0}': 'Bei {0} anmelden',
+  'The link works once, and logs in only this browser, for 30 days. If your e-mail app has opened this page, and you bid in another browser, open the link there instead.':
+    'Der Link funktioniert einmal und meldet nur diesen Browser an, für 30 Tage. Falls Ihre E-Mail-App diese Seite geöffnet hat und Sie in einem anderen Browser bieten, öffnen Sie den Link stattdessen dort.',
+  'Choose a password': 'Passwort wählen',
+  'If you have already accepted it, we can send you a link that logs you in. Otherwise, ask {0} for a new invitation.':
+    'Falls Sie die Einladung schon angenommen haben, senden wir Ihnen einen Link zum Anmelden. Andernfalls bitten Sie {0} um eine neue Einladung.',
+  'You need no password. This browser stays logged in for 30 days, and you can get a login link by e-mail at any time.':
+    'Sie brauchen kein Passwort. Dieser Browser bleibt 30 Tage angemeldet, und Sie können jederzeit einen Anmeldelink per E-Mail erhalten.',
+  'The account with this address gets the paddle.': 'Das Konto mit dieser Adresse erhält die Bieternummer.',
+  'You are logged in as {0}.': 'Sie sind als {0} angemeldet.',
+  'Continue with a new account, without a password': 'Mit einem neuen Konto ohne Passwort fortfahren',
+  'Welcome, {0}.': 'Willkommen, {0}.',
+  'A guest who has a login gets one message with their paddle instead.':
+    'Wer schon ein Konto hat, erhält stattdessen eine Nachricht mit der Bieternummer.',
   'Format': 'Format',
   'From': 'Ab',
   'From now on, e-mail documents': 'Belege ab jetzt per E-Mail senden',
@@ -1143,8 +1171,8 @@ export default {
   'This invitation is for {0}': 'Diese Einladung gilt für {0}',
   'Nothing was changed. Each bidder needs their own e-mail address. Use yours, or ask staff for help.':
     'Es wurde nichts geändert. Wer bietet, braucht eine eigene E-Mail-Adresse. Verwenden Sie Ihre oder wenden Sie sich an unser Team.',
-  'Another account has the invited address. If it is yours, enter its password. Otherwise, ask staff to invite you at your own address.':
-    'Ein anderes Konto hat die eingeladene Adresse. Wenn es Ihres ist, geben Sie dessen Passwort ein. Andernfalls bitten Sie unser Team um eine Einladung an Ihre eigene Adresse.',
+  'Another account has the invited address. If it is yours, log in to it. Otherwise, ask staff to invite you at your own address.':
+    'Ein anderes Konto hat die eingeladene Adresse. Wenn es Ihres ist, melden Sie sich damit an. Andernfalls bitten Sie unser Team um eine Einladung an Ihre eigene Adresse.',
   'Have you signed up before?': 'Haben Sie schon ein Konto angelegt?',
   'Create a new account': 'Neues Konto anlegen',
   'Enter the password that you chose when you signed up.':

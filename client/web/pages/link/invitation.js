@@ -2,8 +2,11 @@
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { el } from '../all/dom.js';
 import { askForLogin, device, logInByLink } from '../all/login.js';
-import { become, confirmed, gavel, verdictOf } from '../all/site.js';
+import { hasLoginLinks, hasReturnedByLink } from '../all/login_link.js';
+import { readPerson } from '../all/person.js';
+import { become, confirmed, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
+import { randomSecret } from './secret.js';
 
 /** @import { SalePath } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
@@ -33,7 +36,28 @@ async function acceptTerms(api, revision) {
   throw new Error(t('Your login is ready, but your paddle is not. Try again in a moment.'));
 }
 
-/** Whether the reader has set or entered a password on this page. A login that the browser already had never counts. */
+/**
+ * How the reader gets the account that accepts:
+ * - `new`: the page creates it, with a password that it discards.
+ * - `password`: the reader chooses a password, because the house has no login links.
+ * - `signed_up`: an account has entered the address. It may be a stranger's, so the reader needs its password.
+ * - `owner`: an account has verified the address, and no other can accept.
+ * - `chosen`: the reader has just logged in by a link that they requested on this page.
+ * @typedef {'new' | 'password' | 'signed_up' | 'owner' | 'chosen'} Way
+ */
+
+/** An older cluster cannot answer this. @param {string} token */
+const hasOwner = async token => (await gavel.get('/api/person/invitation/owner', { token }).catch(() => null))?.exists;
+
+/** @param {string} token @returns {Promise<Way>} */
+export async function findWay(token) {
+  if (await hasOwner(token)) return 'owner';
+  if (!(await hasLoginLinks())) return 'password';
+  if ((await hasLogin()) && hasReturnedByLink()) return 'chosen';
+  return (await gavel.get('/api/person/invitation/account', { token })).exists ? 'signed_up' : 'new';
+}
+
+/** Whether the browser has the login that is to accept. An earlier login counts only if it owns the invited address. */
 let hasAccount = false;
 /** A second attempt continues where the first one failed. */
 let isAccepted = false;
@@ -108,14 +132,30 @@ async function claimPaddle(token) {
   return true;
 }
 
+/** Logs in to the account that has verified this address, unless the browser has that login. @param {string} email */
+async function enterOwnersAccount(email) {
+  const person = (await hasLogin()) && (await readPerson());
+  if (person && person.email_verified && person.details.email.toLowerCase() === email.toLowerCase()) return;
+  const reason = t('This address already has an account. Log in to accept the invitation.');
+  if (!(await askForLogin(el('p.small', reason), email))) throw new Error(reason);
+}
+
+/** @param {string} token @param {Way} way @param {string} password */
+async function enterAccount(token, way, password) {
+  const { email } = await readInvitation(token);
+  // An account may have verified the address since the page was opened.
+  if (way === 'owner' || (await hasOwner(token))) return enterOwnersAccount(email);
+  if (way === 'new') return become(await createAccount(randomSecret()));
+  if (way !== 'chosen' && !(await enterSignedUpAccount(token, password))) await become(await createAccount(password));
+}
+
 /**
- * @param {string} token @param {string} password @param {Api['SaleView']} sale
+ * @param {string} token @param {Way} way @param {string} password @param {Api['SaleView']} sale
  * @returns {Promise<boolean>} false if the reader is not the guest
  */
-export async function acceptInvitation(token, password, { terms, revision }) {
+export async function acceptInvitation(token, way, password, { terms, revision }) {
   if (!hasAccount) {
-    await readInvitation(token);
-    if (!(await enterSignedUpAccount(token, password))) await become(await createAccount(password));
+    await enterAccount(token, way, password);
     hasAccount = true;
   }
   isAccepted ||= await claimPaddle(token).catch(error => {
@@ -124,7 +164,7 @@ export async function acceptInvitation(token, password, { terms, revision }) {
     if (verdictOf(error) !== 'address_taken') throw error;
     throw new Error(
       t(
-        'Another account has the invited address. If it is yours, enter its password. Otherwise, ask staff to invite you at your own address.',
+        'Another account has the invited address. If it is yours, log in to it. Otherwise, ask staff to invite you at your own address.',
       ),
       { cause: error },
     );

@@ -1,16 +1,21 @@
-// The page behind a link in an e-mail: it verifies an address, resets a password, accepts an invitation or
+// The page behind a link in an e-mail: it verifies an address, logs in, resets a password, accepts an invitation or
 // unsubscribes. Mail scanners open links, so nothing happens until the visitor presses the button.
+import { Refusal } from '../../../../client/js/src/gavel.js';
 import { config, houseName, lotUrl, saleUrl, url } from '../all/config.js';
 import { $, button, el, field, fill, link, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
-import { askForReset, logIn, logInByLink, newPasswordField } from '../all/login.js';
+import { device, logIn, logInByLink, newPasswordField, passwordField } from '../all/login.js';
+import { askForLoginLink, askForReset, hasLoginLinks, returnToKeptPage } from '../all/login_link.js';
+import { readOwnName } from '../all/person.js';
 import { keptBid } from '../all/resume.js';
 import { account, become, explain, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
 import { rate, t } from '../all/words.js';
-import { acceptInvitation, readInvitation, useOtherAccount } from './invitation.js';
+import { acceptInvitation, findWay, readInvitation, useOtherAccount } from './invitation.js';
+import { randomSecret } from './secret.js';
 
 /** @import { Child } from '../all/dom.js' */
+/** @import { Way } from './invitation.js' */
 
 const token = new URLSearchParams(location.search).get('token') ?? '';
 const form = /** @type {HTMLFormElement} */ ($('form'));
@@ -93,6 +98,51 @@ async function reset(values) {
   );
 }
 
+function offerNewPassword(about = '') {
+  const remedy = button('button', t('Request a new link'), () => askForReset());
+  offer(t('Choose a new password'), about, [newPasswordField(t('New password'), 'password')], t('Save'), reset, remedy);
+}
+
+/** With this key, the link still works for this page after a response was lost. */
+const retryKey = randomSecret();
+
+async function logInHere() {
+  try {
+    await become(await gavel.signInByResetLink({ token, device: device(), retry_key: retryKey }));
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.code !== 'password_required') throw error;
+    return offerNewPassword(
+      t('Staff and accounts with two-step login cannot log in with a link. Use your password, or choose a new one.'),
+    );
+  }
+  if (returnToKeptPage()) return;
+  show(
+    t('You are logged in'),
+    t('This browser stays logged in as {0} for 30 days.', await readOwnName(account.me?.account ?? '')),
+    el('p.line', link('a.button.main', t('All sales'), url('/')), link('a.button', t('My bids'), url('/account'))),
+  );
+}
+
+async function offerLogin() {
+  if (!(await hasLoginLinks().catch(() => true))) return offerNewPassword();
+  offer(
+    t('Log in to {0}', houseName),
+    t(
+      'The link works once, and logs in only this browser, for 30 days. If your e-mail app has opened this page, and you bid in another browser, open the link there instead.',
+    ),
+    [],
+    t('Log in'),
+    logInHere,
+    button('button.main', t('Request a new link'), () => askForLoginLink()),
+  );
+  form.append(
+    el(
+      'p',
+      button('button', t('Choose a password'), () => offerNewPassword()),
+    ),
+  );
+}
+
 /** @param {boolean} all */
 async function unsubscribe(all) {
   /** @type {import('../all/words.js').Api['MailPreferences']} */
@@ -111,9 +161,22 @@ async function unsubscribe(all) {
   );
 }
 
-async function offerInvitation() {
+/** What a guest can do with an invitation that no longer works. */
+async function remedyForInvitation() {
+  if (await hasLoginLinks().catch(() => false))
+    return el(
+      'span.line',
+      el(
+        'span',
+        t(
+          'If you have already accepted it, we can send you a link that logs you in. Otherwise, ask {0} for a new invitation.',
+          houseName,
+        ),
+      ),
+      button('button.main', t('E-mail me a link'), () => askForLoginLink()),
+    );
   const enter = async () => ((await hasLogin()) || (await logIn())) && location.assign(url('/'));
-  const remedy = el(
+  return el(
     'span',
     t(
       'If you have already chosen a password, log in with your e-mail address. Otherwise, ask {0} for a new invitation.',
@@ -122,8 +185,50 @@ async function offerInvitation() {
     ' ',
     button('button.link', t('Log in'), enter),
   );
+}
+
+/** @param {Way} way @param {string} guest the name in the invitation @returns {Promise<Child[]>} */
+async function loginFields(way, guest) {
+  switch (way) {
+    case 'new':
+      return [
+        el(
+          'p.small',
+          t(
+            'You need no password. This browser stays logged in for 30 days, and you can get a login link by e-mail at any time.',
+          ),
+        ),
+      ];
+    case 'owner':
+      return [el('p.small', t('The account with this address gets the paddle.'))];
+    case 'chosen':
+      return [
+        el('p', t('You are logged in as {0}.', await readOwnName(account.me?.account ?? ''))),
+        el('p.small', t('This account gets the paddle and the invoices of {0}. That cannot be undone.', guest)),
+      ];
+    case 'signed_up':
+      return [
+        passwordField(),
+        el('p.small', t('If you have already signed up with this address, enter that password.')),
+        el(
+          'p',
+          button('button.link', t('Continue with a new account, without a password'), () => offerInvitation('new')),
+        ),
+      ];
+    default:
+      return [
+        newPasswordField(t('Password'), 'password'),
+        el('p.small', t('If you have already signed up with this address, enter that password.')),
+      ];
+  }
+}
+
+/** @param {Way} [wanted] */
+async function offerInvitation(wanted) {
+  const remedy = await remedyForInvitation();
   try {
     const guest = await readInvitation(token);
+    const way = wanted ?? (await findWay(token));
     const sale = /** @type {import('../all/words.js').Api['SaleView']} */ (
       (await gavel.get(`/api/sales/${guest.sale}`)).sale
     );
@@ -134,11 +239,12 @@ async function offerInvitation() {
     };
     offer(
       title,
-      t('Welcome, {0}. Choose a password, and you are ready to bid.', guest.name),
+      way === 'password'
+        ? t('Welcome, {0}. Choose a password, and you are ready to bid.', guest.name)
+        : t('Welcome, {0}.', guest.name),
       [
         field(t('E-mail address'), { value: guest.email, readonly: '', autocomplete: 'username' }),
-        newPasswordField(t('Password'), 'password'),
-        el('p.small', t('If you have already signed up with this address, enter that password.')),
+        ...(await loginFields(way, guest.name)),
         el(
           'p.small',
           t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.'),
@@ -146,13 +252,15 @@ async function offerInvitation() {
         premium.length > 0 &&
           el('p.small', t('Buyer’s premium: {0}.', premium.map(band => rate(band.rate)).join(', '))),
         conditions && el('details', el('summary', t('Conditions of sale')), el('p.serif.lines', conditions)),
-        el('p', button('button.link', t('Accept with an account that has another address'), withOtherAccount)),
+        way !== 'owner' &&
+          el('p', button('button.link', t('Accept with an account that has another address'), withOtherAccount)),
         progress,
       ],
       t('Accept the terms and start bidding'),
       async values => {
-        fill(progress, t('Creating your account. This can take up to a minute, so keep this page open.'));
-        const isGuest = await acceptInvitation(token, String(values.get('password')), sale).finally(() =>
+        if (way !== 'owner' && way !== 'chosen')
+          fill(progress, t('Creating your account. This can take up to a minute, so keep this page open.'));
+        const isGuest = await acceptInvitation(token, way, String(values.get('password')), sale).finally(() =>
           fill(progress),
         );
         if (isGuest) return location.replace(saleUrl(guest.sale));
@@ -166,7 +274,14 @@ async function offerInvitation() {
     );
   } catch (error) {
     if (!isDeadLink(error))
-      show(t('Error'), explain(error), el('p', button('button', t('Try again'), offerInvitation)));
+      show(
+        t('Error'),
+        explain(error),
+        el(
+          'p',
+          button('button', t('Try again'), () => offerInvitation(wanted)),
+        ),
+      );
     else if (await hasLogin().catch(() => false))
       show(
         t('You are already logged in'),
@@ -190,15 +305,7 @@ if (config.page === 'verify')
     ),
   );
 else if (config.page === 'invitation') await offerInvitation();
-else if (config.page === 'reset')
-  offer(
-    t('Choose a new password'),
-    '',
-    [newPasswordField(t('New password'), 'password')],
-    t('Save'),
-    reset,
-    button('button', t('Request a new link'), askForReset),
-  );
+else if (config.page === 'reset') await offerLogin();
 else
   offer(
     t('Unsubscribe'),

@@ -9,6 +9,9 @@ import { ListState, action, h, rowAction, runTask, section, status, table } from
 
 const list = new ListState();
 
+/** A guest who has a login gets a notice instead of a link. @param {Guest} guest */
+const progressOf = guest => guest.notice ?? guest.status;
+
 /** @param {Guest} guest @returns {string | undefined} */
 const whySkipped = guest =>
   /** @type {Record<string, string>} */ ({
@@ -17,11 +20,14 @@ const whySkipped = guest =>
     consignor: t('Consignor'),
     blocked: t('Blocked'),
     deleted: t('The record is being deleted'),
-  })[guest.status];
+  })[progressOf(guest)];
 
 /** @param {Guest} guest */
 function stateOf(guest) {
-  if (guest.status === 'has_login') return status('lead', t('Has a login'));
+  if (guest.status === 'has_login') {
+    const progress = whySkipped(guest) ?? (guest.notice === 'ready' ? t('Not invited') : t('Invited'));
+    return [status('lead', t('Has a login')), guest.notice && h('span.cap', null, progress)];
+  }
   if (guest.status === 'pending') return status('move', t('Invited'));
   if (guest.status === 'ready') return status('watch', t('Not invited'));
   return [status('out', t('Skipped')), h('span.cap', null, whySkipped(guest))];
@@ -33,7 +39,7 @@ async function invite(sale, chosen, again = false) {
   const warning = t('Anyone who has a guest’s link can bid in their name, so check the addresses first.');
   if (!(await confirmed(t('Send invitations'), [el('p', whom), el('p', warning)], t('Send')))) return false;
   const { guests } = await runTask(`${sale.api}/invitations`, { paddles: chosen.map(one => one.paddle), again });
-  const queued = guests.filter(one => one.status === 'invited').length;
+  const queued = guests.filter(one => progressOf(one) === 'invited').length;
   notice(queued === chosen.length ? 'lead' : 'watch', t('Invitations on their way: {0} of {1}', queued, chosen.length));
   return true;
 }
@@ -42,18 +48,19 @@ async function invite(sale, chosen, again = false) {
 export async function invitationsTab(sale) {
   const { guests } = await runTask(`${sale.api}/invitations`, { dry_run: true });
   const [ready, pending] = ['ready', 'pending'].map(wanted =>
-    guests.filter(one => one.status === wanted && !sale.isDraft),
+    guests.filter(one => progressOf(one) === wanted && !sale.isDraft),
   );
+  const unanswered = pending.filter(one => !one.notice);
   /** @param {Guest} guest */
   const inviteOne = guest =>
     (ready.includes(guest) || pending.includes(guest)) &&
-    rowAction(guest.status === 'ready' ? t('Invite') : t('Send again'), t('Paddle {0}', guest.paddle), () =>
-      invite(sale, [guest], guest.status === 'pending'),
+    rowAction(ready.includes(guest) ? t('Invite') : t('Send again'), t('Paddle {0}', guest.paddle), () =>
+      invite(sale, [guest], pending.includes(guest)),
     );
   return () => {
     const [tabs, shown] = list.filtered(guests, [
       [t('All'), () => true],
-      [t('Not invited'), one => one.status === 'ready'],
+      [t('Not invited'), one => progressOf(one) === 'ready'],
       [t('Invited'), one => one.status === 'pending'],
       [t('Has a login'), one => one.status === 'has_login'],
       [t('Skipped'), whySkipped],
@@ -62,7 +69,7 @@ export async function invitationsTab(sale) {
       t('Invite guests'),
       [
         list.search(t('Search people')),
-        pending.length > 0 && action(t('Remind invited guests'), () => invite(sale, pending, true)),
+        unanswered.length > 0 && action(t('Remind invited guests'), () => invite(sale, unanswered, true)),
         ready.length > 0 && action(t('Send invitations'), () => invite(sale, ready), 'button.main'),
       ],
       h(
@@ -72,6 +79,8 @@ export async function invitationsTab(sale) {
           ? t('Publish the sale before you invite guests.')
           : t('Each guest gets a link that sets up their login and keeps their paddle. It works once, for 14 days.'),
         ' ',
+        guests.some(one => one.notice === 'ready') &&
+          `${t('A guest who has a login gets one message with their paddle instead.')} `,
         h('a', { href: '#/settings/mail' }, t('Unsent e-mail')),
       ),
       tabs,

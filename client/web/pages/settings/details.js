@@ -5,8 +5,9 @@ import { config } from '../all/config.js';
 import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
 import { button, checkbox, el, fill, labelled, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
+import { hasLoginLinks } from '../all/login_link.js';
 import { readPerson, resendButton, tellLinkSent } from '../all/person.js';
-import { complain, explain, gavel, markField } from '../all/site.js';
+import { account, complain, confirmed, explain, gavel, markField } from '../all/site.js';
 import { language, t } from '../all/words.js';
 
 /** @import { Body } from '../all/api.js' */
@@ -97,6 +98,16 @@ function fieldsFor(person, belowEmail) {
   );
 }
 
+/** Without an address, a bidder who has never chosen a password cannot log in again. */
+async function mayRemoveAddress() {
+  if (!(await hasLoginLinks()) || !(await readPerson())?.email_verified) return true;
+  const warning = t(
+    'Without it, you get no login links. You can then log in only with a password and your user name, {0}. If you have no password, choose one first.',
+    account.me?.account ?? '',
+  );
+  return confirmed(t('Remove your e-mail address?'), [el('p', warning)], t('Remove'));
+}
+
 /** @param {Api['Person'] | undefined} person @param {() => Promise<unknown>} onsaved */
 export function detailsForm(person, onsaved, isSaved = false) {
   const outcome = set(el('p.small', isSaved && el('span.st.lead', t('Saved'))), { role: 'status' });
@@ -132,7 +143,8 @@ export function detailsForm(person, onsaved, isSaved = false) {
     markField(form, null);
     try {
       const typed = read();
-      const values = await retryOnConflict(() => save(typed), ['edit_conflict']);
+      const isWanted = typed.email !== '' || (await mayRemoveAddress());
+      const values = isWanted && (await retryOnConflict(() => save(typed), ['edit_conflict']));
       if (!values) return void fill(outcome, el('span.error', t('Not saved')));
       if (typed.email) tellLinkSent(typed.email);
       const hasTypedOn = !same(read(), typed);

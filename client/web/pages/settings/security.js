@@ -1,6 +1,6 @@
 // The visitor's password, second factor and logins.
 import { $, button, el, fill, set, svg } from '../all/dom.js';
-import { codeField, logOut, newPasswordField, passwordField } from '../all/login.js';
+import { codeField, linkOffer, logOut, newPasswordField, passwordField } from '../all/login.js';
 import { ifThere } from '../all/person.js';
 import { qrShape } from '../all/qr.js';
 import { ask, checkLogin, complain, gavel, inform, notice } from '../all/site.js';
@@ -18,7 +18,7 @@ const changing = change => () =>
 const changePassword = () =>
   ask(
     t('Change your password'),
-    [passwordField(t('Current password')), newPasswordField(t('New password'), 'next')],
+    [passwordField(t('Current password')), newPasswordField(t('New password'), 'next'), linkOffer()],
     t('Save'),
     async ({ password, next }) => {
       await gavel.command('/api/account/password', { password, next });
@@ -46,6 +46,7 @@ async function enableTotp() {
       el('p.key', set(el('a', secret.replace(/(.{4})(?=.)/g, '$1 ')), { href: uri, id: 'totp-key' })),
       codeField(t('Six-digit code from the app')),
       passwordField(),
+      linkOffer(),
     ],
     t('Turn on'),
     ({ code, password }) =>
@@ -63,7 +64,7 @@ async function enableTotp() {
 }
 
 const disableTotp = () =>
-  ask(t('Turn off two-step login'), [passwordField(), codeField()], t('Turn off'), ({ code, password }) =>
+  ask(t('Turn off two-step login'), [passwordField(), codeField(), linkOffer()], t('Turn off'), ({ code, password }) =>
     gavel.command('/api/account/totp/disable', { password, code: code.trim() }),
   );
 

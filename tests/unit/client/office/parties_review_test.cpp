@@ -55,6 +55,8 @@ TEST_CASE("a bidder who resembles a consignor is flagged") {
   CHECK(review_parties(known).empty());
   known.lots[0].view.leader = 7;
   CHECK(review_parties(known).at(0).finding == "own_lot");
+  known.lots[0].terms.billing.ownership = sale::Ownership::donated;
+  CHECK(review_parties(known).empty());
 }
 
 TEST_CASE("an account that is named after a consignor's customer number is flagged") {

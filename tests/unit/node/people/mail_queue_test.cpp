@@ -297,6 +297,45 @@ TEST_CASE("a sign-up with an invited address resends the invitation, and only it
   CHECK(office.service.digest() == office.service.count_digest());
 }
 
+TEST_CASE("a guest who has a login gets one notice for each sale, after more urgent mail") {
+  ForgivingOffice office(GENERATE(as<Level>(), level_of(Feature::returning_guests) - 1, kLevel));
+  office.level = kLevel;
+  REQUIRE(office.accept("gus") == people::LinkVerdict::ok);
+  const auto invite = [&office](const std::string& sale) {
+    office.apply(wire::encode_as<people::InvitationCommand>(people::InviteGuests{sale, {3}, false, true}));
+  };
+  invite("winter");
+  office.invite({3}, true, "spring");  // As a released client sends it.
+  CHECK(office.status().waiting == 0);
+  invite("spring");
+  office.adapter = 0;
+  CHECK_FALSE(office.take_after(0s));
+  office.adapter = kLevel;
+  office.win("7");
+  CHECK(office.send_all_after(1min) == "7, returning_guest");
+  // A sale withdraws the approval of a consignor who has an open invitation. A notice is none.
+  CHECK(office.invitation_to("spring").sale.empty());
+  office.change(people::MergePeople{3, 4});
+  office.now = office.now + 2 * people::kInvitationLifetime;
+  office.change(people::Sweep{});
+  invite("spring");
+  CHECK(office.send_all_after(0s).empty());
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("login links are offered only while an adapter states that it delivers mail") {
+  PostOffice office;
+  const auto is_offered_after = [&office](const TakeMail& take) {
+    office.tell<MailTaken>(take);
+    return office.ask<LoginLinks>(AskLoginLinks{}).offered;
+  };
+  CHECK_FALSE(is_offered_after({40s}));
+  CHECK(is_offered_after({40s, kLevel, true}));
+  CHECK(is_offered_after({40s}));
+  CHECK(office.service.digest() == office.service.count_digest());
+  CHECK_FALSE(is_offered_after({40s, kLevel, false}));
+}
+
 TEST_CASE("an invitation merges two names only after a confirmation") {
   ForgivingOffice office;
   const auto typed = GENERATE(people::Details{.name = "Sam"}, people::Details{.company = "Sam Ltd"});

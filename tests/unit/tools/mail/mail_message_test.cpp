@@ -42,7 +42,7 @@ TEST_CASE("every kind of message has an English and a German template that shows
   const auto templates = Templates::load({}, "en").value();
   std::vector<std::string_view> kinds(kKindNames.begin(), kKindNames.end());
   kinds.insert(kinds.end(), kNoticeNames.begin(), kNoticeNames.end());
-  kinds.emplace_back("restored");
+  kinds.insert(kinds.end(), {"restored", "returning_guest"});
   for (const std::string_view kind : kinds) {
     const std::string name(kind);
     const Message english = rendered(templates, name, "en", one_lot("A lamp"));

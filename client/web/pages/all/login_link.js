@@ -1,0 +1,117 @@
+// Requests the link that logs a bidder in or resets a password, and resumes what the bidder was doing.
+import { config } from './config.js';
+import { button, el, fill } from './dom.js';
+import { emailField } from './login.js';
+import { ifThere, readPerson } from './person.js';
+import { swapPage } from './resume.js';
+import { account, ask, gavel, inform, verdictOf } from './site.js';
+import { t } from './words.js';
+
+/** @import { Api } from './words.js' */
+
+/**
+ * @typedef {object} Offer
+ * @property {(me: Api['SessionNow']) => unknown} [onlogin] runs before a login by link closes the dialog. Without it,
+ *   the dialog needs a password, and the link is a way to choose one.
+ * @property {string} [name] the only account whose login counts
+ */
+
+const returnKey = `returned from login ${config.base}`;
+
+/** False in a house that sends no e-mail, or whose cluster is not upgraded. */
+export const hasLoginLinks = () =>
+  ifThere(gavel.get('/api/person/login-links')).then(
+    links => Boolean(links?.offered),
+    // During an upgrade, an older node may get the query.
+    error => (verdictOf(error) === 'malformed' ? false : Promise.reject(error)),
+  );
+
+/** @param {string} title @param {string} about @param {string} address @returns {Promise<boolean>} false if cancelled */
+async function requestLink(title, about, address) {
+  const isSent = await ask(title, [el('p', about), emailField(true, address)], t('Send link'), ({ email }) =>
+    gavel
+      .post('/api/person/reset', { email: email.trim() })
+      .catch(error => verdictOf(error) === 'not_open' || Promise.reject(error)),
+  );
+  if (isSent)
+    inform(t('Check your e-mail'), [
+      el('p', t('If this address belongs to an account, we have sent it a link. The link works for one hour.')),
+    ]);
+  return isSent;
+}
+
+export const askForReset = (address = '') =>
+  requestLink(
+    t('Reset your password'),
+    t('Enter your account’s address. If it is not verified yet, you get a new verification link instead.'),
+    address,
+  );
+
+export const askForLoginLink = (address = '') =>
+  requestLink(
+    t('E-mail me a link'),
+    t(
+      'With the link, you can log in without a password, or choose one. It logs in only the browser in which you use it.',
+    ),
+    address,
+  );
+
+/** Remembers this page for the link. The bid form over a list stands for its lot. */
+export function keepThisPage() {
+  const lot = /** @type {HTMLAnchorElement | null} */ (document.querySelector('dialog.sheet h2 a'));
+  if (config.page !== 'reset') swapPage((lot ?? location).href);
+}
+
+/** Goes to the page on which this browser requested a link. Returns false if there is none. */
+export function returnToKeptPage() {
+  const href = swapPage();
+  if (!href) return false;
+  sessionStorage.setItem(returnKey, JSON.stringify([href, account.me?.account]));
+  location.replace(href);
+  return true;
+}
+
+/** Whether the visitor requested a link on this page, and has come back with its login. It is true only once. */
+export function hasReturnedByLink() {
+  if (!navigator.cookieEnabled) return false;
+  const returned = sessionStorage.getItem(returnKey);
+  sessionStorage.removeItem(returnKey);
+  return returned === JSON.stringify([location.href, account.me?.account]);
+}
+
+/**
+ * The link opens in another tab. When the visitor comes back with a new login, the dialog ends as after a password.
+ * @param {HTMLDialogElement} dialog @param {Offer} offer
+ */
+function closeAfterLogin(dialog, { onlogin, name }) {
+  const before = account.me?.began;
+  const check = async () => {
+    const me = !document.hidden && (await gavel.get('/api/account').catch(() => null));
+    if (!me || !dialog.open || me.began === before || (name && me.account !== name)) return;
+    await onlogin?.(me);
+    const dialogs = [...document.querySelectorAll('dialog')];
+    if (dialog.open) for (const above of dialogs.slice(dialogs.indexOf(dialog) + 1)) above.close();
+    dialog.close('done');
+  };
+  const listening = new AbortController();
+  for (const event of ['visibilitychange', 'focus']) addEventListener(event, check, { signal: listening.signal });
+  dialog.addEventListener('close', () => listening.abort());
+}
+
+/** Offers the link in a dialog that asks for a password. @param {HTMLElement} place @param {Offer} offer */
+export async function drawLinkOffer(place, offer) {
+  const [isOffered, person] = await Promise.all([hasLoginLinks(), account.me && readPerson().catch(() => null)]);
+  const dialog = place.closest('dialog');
+  if (!isOffered || !dialog) return;
+  const nameField = /** @type {HTMLInputElement | null} */ (dialog.querySelector('[name=name]'));
+  let isWaiting = false;
+  const request = async () => {
+    const address = nameField?.value ?? person?.details.email ?? '';
+    if (!(await (offer.onlogin ? askForLoginLink : askForReset)(address.includes('@') ? address : ''))) return;
+    keepThisPage();
+    if (offer.onlogin && !isWaiting) closeAfterLogin(dialog, offer);
+    isWaiting = true;
+  };
+  const question = offer.onlogin ? t('No password?') : t('No password? Choose one with a link.');
+  fill(place, el('span', question), button('button', t('E-mail me a link'), request)).hidden = false;
+}
