@@ -30,7 +30,8 @@ class RecordParser {
     csv_init(&parser_, options);
     csv_set_delim(&parser_, static_cast<unsigned char>(separator));
     csv_set_blk_size(&parser_, 65'536);
-    csv_set_space_func(&parser_, [](unsigned char c) { return c == ' ' ? 1 : 0; });
+    // By default, spaces and tabs around a cell are padding.
+    if (separator == '\t') csv_set_space_func(&parser_, [](unsigned char c) { return c == ' ' ? 1 : 0; });
   }
   ~RecordParser() { csv_free(&parser_); }
   RecordParser(const RecordParser&) = delete;

@@ -1,13 +1,16 @@
 #include "client/staff/bank_import.hpp"
 
+#include "client/office/bank/kept_lines.hpp"
 #include "client/office/bank/stored_layouts.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/bank_lines.hpp"
 #include "client/staff/closing.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/bank.hpp"
 #include "common/requests/ledger.hpp"
+#include "common/requests/payouts.hpp"
 #include "common/requests/transfers.hpp"
 
 namespace gavel::staff {
@@ -33,7 +36,46 @@ cli::ClusterResult<std::optional<Currency>> currency_before_billing(cli::Cluster
   return std::optional(rules->limit.currency);
 }
 
+cli::ClusterResult<void> add_lines_and_runs(cli::Cluster& cluster, bank::LedgerView& books) {
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  books.keeps_lines = has(*level, Feature::open_bank_lines);
+  auto lines = read_statement_lines(cluster, false);
+  if (!lines) return cli::fail(lines.error());
+  books.lines = *std::move(lines);
+  auto runs = read_run_headers(cluster);
+  if (!runs) return cli::fail(runs.error());
+  books.runs = *std::move(runs);
+  for (payouts::PayoutRun& run : books.runs) {
+    if (run.state == payouts::RunState::confirmed) continue;
+    auto whole = cluster.call(payouts::AskPayoutRun{run.run});
+    if (!whole) return cli::fail(whole.error());
+    run = *std::move(whole);
+  }
+  return {};
+}
+
+cli::ClusterResult<void> send_lines_to_keep(cli::Cluster& cluster, std::vector<ledger::KeepBankLines> commands,
+                                            std::uint64_t last, const StepProgress& progress) {
+  std::size_t done = 0;
+  for (ledger::KeepBankLines& command : commands) {
+    command.last = last;
+    const auto kept = cluster.call(command);
+    if (!kept) return cli::fail(kept.error());
+    last = kept->last;
+    in_step(progress, "storing the lines")(++done, commands.size());
+  }
+  return {};
+}
+
 }  // namespace
+
+cli::ClusterResult<std::vector<payouts::PayoutRun>> read_run_headers(cli::Cluster& cluster) {
+  auto runs = cli::empty_before_upgrade(
+      cli::read_pages(cluster, payouts::AskPayoutRuns{}, &payouts::AskPayoutRuns::before, &payouts::PayoutRuns::runs));
+  if (runs) std::ranges::reverse(*runs);
+  return runs;
+}
 
 cli::ClusterResult<std::vector<ledger::BankLayout>> read_bank_layouts(cli::Cluster& cluster) {
   return cli::empty_before_upgrade(cli::read_pages(cluster, ledger::AskBankLayouts{}, &ledger::AskBankLayouts::after,
@@ -57,6 +99,7 @@ cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
   auto closed = closed_period(cluster);
   if (!closed) return cli::fail(closed.error());
   books.closed = *std::move(closed);
+  if (const auto added = add_lines_and_runs(cluster, books); !added) return cli::fail(added.error());
   if (!books.documents.empty()) return books;
   const auto currency = currency_before_billing(cluster);
   if (!currency) return cli::fail(currency.error());
@@ -66,6 +109,36 @@ cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
 
 bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& options, const bank::LedgerView& books) {
   return bank::read_statement_file(bytes, options, bank::facts_of(books, bus::wall_now()));
+}
+
+Result<std::vector<bank::Proposal>> preview_bank_lines(const bank::StatementFile& file, const bank::LedgerView& books,
+                                                       const bank::Assignments& assignments) {
+  auto proposals = bank::match_lines(file.lines, books, assignments);
+  if (proposals) bank::compare_with_kept_lines(*proposals, books);
+  return proposals;
+}
+
+cli::ClusterResult<void> keep_bank_lines(cli::Cluster& cluster, bank::LedgerView& books,
+                                         std::vector<bank::Proposal>& proposals, const StepProgress& progress) {
+  // Each conflict means that a colleague's import has stored lines, which may be the same transfers.
+  constexpr int kMaxConflicts = 20;
+  bank::compare_with_kept_lines(proposals, books);
+  for (int conflicts = 0; std::ranges::any_of(proposals, &bank::Proposal::is_new); ++conflicts) {
+    auto sent = send_lines_to_keep(cluster, bank::lines_to_keep(proposals),
+                                   books.lines.empty() ? 0 : books.lines.back().id, progress);
+    if (!sent && cli::needs_upgrade(sent.error())) {
+      books.keeps_lines = false;
+    } else if (!sent && (sent.error().code != "edit_conflict"_code || conflicts == kMaxConflicts)) {
+      sent.error().message += ". Import the file again to store its open lines. No line is booked twice";
+      return sent;
+    }
+    auto lines = read_statement_lines(cluster, false);
+    if (!lines) return cli::fail(lines.error());
+    books.lines = *std::move(lines);
+    bank::compare_with_kept_lines(proposals, books);
+    if (sent) break;
+  }
+  return {};
 }
 
 cli::ClusterResult<void> book_bank_lines(cli::Cluster& cluster, const std::vector<bank::Batch>& batches,

@@ -18,5 +18,18 @@ GAVEL_REQUEST(ledger::ForgetBankLayout, ledger::Done, Group::ledger, needs(Role:
 GAVEL_REQUEST(ledger::AskBankLayouts, ledger::StoredBankLayouts, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("after"),
               get("/api/ledger/bank/layouts", "List how each bank's files are read"));
+GAVEL_REQUEST(ledger::KeepBankLines, ledger::BankLinesKept, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, log_as("keep_bank_lines"), kAllSecret, kNoRoute);
+GAVEL_REQUEST(ledger::ReconcileBankLine, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, log_as("book_bank_line", std::to_string(request.line)), secret_except("line"), kNoRoute);
+GAVEL_REQUEST(ledger::DismissBankLines, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject,
+              log_as("dismiss_bank_lines", request.lines.size() == 1 ? std::to_string(request.lines[0]) : ""),
+              kAllSecret, kNoRoute);
+GAVEL_REQUEST(ledger::AskStatementLines, ledger::StatementLines, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, kNotLogged, secret_except("after only_open"), kNoRoute);
+GAVEL_REQUEST(ledger::AskDebitedLots, ledger::DebitedLots, Group::ledger, needs(Role::cashier, "the cashier's desk"),
+              kNoSubject, kNotLogged, secret_except("sale"),
+              get("/api/ledger/debited-lots", "List a sale's lots whose payment an open debit may take back"));
 
 }  // namespace gavel::requests

@@ -67,6 +67,8 @@ namespace gavel::sale {
   X(stores_outdated_layout, "a bank layout overwrites a colleague's change")             \
   X(forgets_bank_lines, "a line of a bank statement is booked again")                    \
   X(books_outdated_preview, "a bank line is booked although its invoice was paid since") \
+  X(debit_holds_no_lots, "an open debit holds only the settlement that it names")        \
+  X(links_record_twice, "one recorded payout explains two debits")                       \
   X(counts_credits_as_money, "a lot is paid out of a credited amount")                   \
   X(forgets_earlier_payouts, "a lot is paid out again after its seller is corrected")    \
   X(overlooks_reversals, "a run's file leaves after a payment was taken back")           \

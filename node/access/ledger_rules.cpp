@@ -110,6 +110,8 @@ void name_cashier(Bytes& message, const std::string& account) {
       return name_cashier_in<ledger::RecordPayment, ledger::Command>(message, account);
     case ledger::BookBankLines::kKind:
       return name_cashier_in<ledger::BookBankLines, ledger::BankCommand>(message, account);
+    case ledger::ReconcileBankLine::kKind:
+      return name_cashier_in<ledger::ReconcileBankLine, ledger::BankCommand>(message, account);
     case payouts::ConfirmPayoutRun::kKind:
       return name_cashier_in<payouts::ConfirmPayoutRun, payouts::Command>(message, account);
     case payouts::ReturnPayout::kKind:

@@ -19,6 +19,7 @@ class BankLines {
   std::optional<Bytes> apply(const Context& context, BytesView bytes);
   std::optional<Bytes> query(BytesView bytes) const;
 
+  bool has_booked(const std::string& key) const { return of_line_.first(key).has_value(); }
   std::uint64_t count() const { return rows_.count() + layouts_.count(); }
 
  private:

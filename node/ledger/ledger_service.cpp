@@ -48,7 +48,8 @@ LedgerService::LedgerService(SQLite::Database& database)
                  [this](const Context& context, const Document& settlement) { return hold_on(context, settlement); }),
       payments_by_time_(database),
       bank_lines_(database, sum_, store_, transfers_),
-      payouts_(database, sum_, store_, transfers_, office_, proceeds_) {
+      payouts_(database, sum_, store_, transfers_, office_, proceeds_),
+      reconciliation_(store_, transfers_, bank_lines_, payouts_, proceeds_, credits_) {
   store_.complete_books_with([this](Books& books) { office_.complete(books); });
   store_.listen_to_refunds([this](const Context& context, const std::string& document, Amount amount) {
     credits_.on_refund(context, document, amount);
@@ -58,7 +59,9 @@ LedgerService::LedgerService(SQLite::Database& database)
 Bytes LedgerService::apply(const Context& context, BytesView command, Events& events) {
   sum_.load();
   store_.numbering().observe(context);
+  const std::uint64_t last_payment = store_.documents().last_payment();
   Bytes reply = booked_.apply_once(context, command, [&] { return dispatch(context, command, events); });
+  reconciliation_.follow(context, command, last_payment);
   wire::fit_refusal_to_level(reply, context.level);
   sum_.store();
   return reply;
@@ -86,6 +89,7 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
   if (has(context.level, Feature::customer_balances) && wire::claims_to_be<TransferCommand>(command))
     return execute_transfer(context, command);
   if (auto reply = bank_lines_.apply(context, command)) return *std::move(reply);
+  if (auto reply = reconciliation_.apply(context, command)) return *std::move(reply);
   if (auto credited = credits_.apply(context, command)) return *std::move(credited);
   if (kPledgeKinds.contains(kind) && has(context.level, Feature::charity_sales)) return office_.apply(context, command);
   if (!kOfficeKinds.contains(kind)) return wire::encode_any(execute(context, command));
@@ -239,6 +243,7 @@ Bytes LedgerService::query(BytesView question) const {
   const std::uint64_t kind = wire::claimed_kind(question).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().query(question);
   if (auto answer = bank_lines_.query(question)) return *std::move(answer);
+  if (auto answer = reconciliation_.query(question)) return *std::move(answer);
   if (auto answer = payouts_.query(question)) return *std::move(answer);
   if (auto answer = links_.query(question)) return *std::move(answer);
   if (auto answer = payments_by_time_.query(question)) return *std::move(answer);

@@ -12,6 +12,7 @@
 #include "node/ledger/payment_links.hpp"
 #include "node/ledger/payments_by_time.hpp"
 #include "node/ledger/payout_runs.hpp"
+#include "node/ledger/reconciliation.hpp"
 #include "node/ledger/sale_requests.hpp"
 #include "node/ledger/shop_credits.hpp"
 #include "node/ledger/shop_invoices.hpp"
@@ -76,6 +77,7 @@ class LedgerService {
   PaymentsByTime payments_by_time_;
   BankLines bank_lines_;
   PayoutBook payouts_;
+  Reconciliation reconciliation_;
 };
 
 /// The ledger's outbox jobs: card payments and e-mail.

@@ -13,6 +13,7 @@
 #include "node/ledger/disputes.hpp"
 #include "node/ledger/due_settlements.hpp"
 #include "node/ledger/holds.hpp"
+#include "node/ledger/open_debits.hpp"
 #include "node/ledger/payout_plan.hpp"
 #include "node/ledger/stored.hpp"
 
@@ -43,8 +44,9 @@ WallTime time_of_payment(const PayoutRun& run, WallTime now) {
 class PayoutBook::Runs {
  public:
   Runs(SQLite::Database& database, shop::RowSum& sum, Store& store, Transfers& transfers, const Office& office,
-       ProceedsBook& proceeds)
-      : store_(store),
+       ProceedsBook& proceeds, const PayoutBook& book)
+      : book_(book),
+        store_(store),
         transfers_(transfers),
         proceeds_(proceeds),
         due_(database, store, office, proceeds),
@@ -181,7 +183,12 @@ class PayoutBook::Runs {
     return payouts::HouseAccountNow{house()};
   }
   Result<payouts::DueSettlements> on(const payouts::AskDueSettlements& ask) const {
-    return due_.page(ask, facts_for(0));
+    payouts::DueSettlements page = due_.page(ask, facts_for(0));
+    if (!ask.with_checks || page.settlements.empty()) return page;
+    const OpenDebits debits = open_debits();
+    for (payouts::DueSettlement& due : page.settlements)
+      if (due.hold.empty()) due.hold = debits.hold_on(due.number);
+    return page;
   }
 
   Result<payouts::PayerAddressNow> on(const payouts::AskPayerAddress& ask) const {
@@ -191,7 +198,11 @@ class PayoutBook::Runs {
   Result<payouts::PayoutChecks> on(const payouts::AskPayoutChecks& ask) const {
     auto checks = due_.check(ask.settlements, facts_for(ask.run));
     if (!checks) return tl::unexpected(checks.error());
-    for (payouts::PayoutCheck& check : *checks) add_paid_accounts(check);
+    const OpenDebits debits = open_debits();
+    for (payouts::PayoutCheck& check : *checks) {
+      add_paid_accounts(check);
+      if (check.settlement.hold.empty()) check.settlement.hold = debits.hold_on(check.settlement.number);
+    }
     return payouts::PayoutChecks{*std::move(checks)};
   }
 
@@ -290,6 +301,7 @@ class PayoutBook::Runs {
     const auto row = house_.find(1);
     return row ? decoded<payouts::HouseAccount>(row->record) : payouts::HouseAccount();
   }
+  OpenDebits open_debits() const { return {store_, transfers_, proceeds_, book_}; }
   HeaderRow header(std::uint64_t run) const { return headers_.find(run).value_or(HeaderRow{}); }
   HeaderRow last() const { return newest_.first(0, 1).value_or(HeaderRow{}); }
   bool is_restored() const { return checks_.find(1).value_or(CheckRow{}).series != store_.numbering().series(); }
@@ -335,9 +347,11 @@ class PayoutBook::Runs {
   /// A dispute can arrive after the client has read what is due. This reads each sale once.
   Result<void> check_not_held(const Context& context, const payouts::CreatePayoutRun& create) const {
     std::map<std::string, std::set<DocumentId>> payable;
+    const OpenDebits debits = open_debits();
     for (const payouts::Payout& payout : create.transfers)
       for (const payouts::PayoutPart& part : payout.parts) {
         const DocumentRow row = settlement_of(part);
+        if (auto why = debits.hold_on(row.number); !why.empty()) return fail("payout_held"_code, std::move(why));
         const auto [ids, is_new] = payable.try_emplace(row.sale);
         if (is_new && !row.sale.empty())
           for (const Statement& one :
@@ -388,6 +402,7 @@ class PayoutBook::Runs {
     return find(run.run);
   }
 
+  const PayoutBook& book_;
   Store& store_;
   Transfers& transfers_;
   ProceedsBook& proceeds_;
@@ -415,7 +430,7 @@ Bytes payout_reply(const Result<Message>& result) {
 
 PayoutBook::PayoutBook(SQLite::Database& database, shop::RowSum& sum, Store& store, Transfers& transfers,
                        const Office& office, ProceedsBook& proceeds)
-    : runs_(std::make_unique<Runs>(database, sum, store, transfers, office, proceeds)) {}
+    : runs_(std::make_unique<Runs>(database, sum, store, transfers, office, proceeds, *this)) {}
 
 PayoutBook::~PayoutBook() = default;
 
@@ -431,6 +446,14 @@ std::optional<Bytes> PayoutBook::query(BytesView question) const {
   const auto message = wire::decode_any<payouts::Question>(question);
   if (!message) return {};
   return std::visit([this](const auto& one) { return payout_reply(runs_->on(one)); }, *message);
+}
+
+RunContents PayoutBook::contents_of(std::uint64_t run) const {
+  const PayoutRun found = runs_->on(payouts::AskPayoutRun{run}).value_or(PayoutRun{});
+  RunContents contents{found.reference};
+  for (const payouts::Payout& payout : found.transfers)
+    for (const payouts::PayoutPart& part : payout.parts) contents.settlements.push_back(part.settlement);
+  return contents;
 }
 
 std::string PayoutBook::first_obligation(const CheckUnpaid& check) const {

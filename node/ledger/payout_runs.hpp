@@ -12,6 +12,11 @@
 
 namespace gavel::ledger {
 
+struct RunContents {
+  std::string reference = {};
+  std::vector<std::string> settlements = {};
+};
+
 class PayoutBook {
  public:
   PayoutBook(SQLite::Database& database, shop::RowSum& sum, Store& store, Transfers& transfers, const Office& office,
@@ -22,6 +27,8 @@ class PayoutBook {
   std::optional<Bytes> apply(const Context& context, BytesView command);
   std::optional<Bytes> query(BytesView question) const;
 
+  /// Empty if there is no such run.
+  RunContents contents_of(std::uint64_t run) const;
   /// Names an open run that pays the person, or returns an empty text.
   std::string first_obligation(const CheckUnpaid& check) const;
   /// Erases the bank accounts of deleted people.

@@ -374,6 +374,12 @@ std::string ProceedsBook::hold_on_payout(const Document& settlement, Level level
   return {};
 }
 
+std::vector<DocumentId> ProceedsBook::invoices_behind(DocumentId settlement) const {
+  std::vector<DocumentId> invoices;
+  for (const Row& row : of_settlement_.all(settlement)) invoices.push_back(row.invoice);
+  return invoices;
+}
+
 std::string ProceedsBook::first_obligation(const CheckUnpaid& check) const {
   SaleBooks cache;
   for (const Row& row : unsettled_.all(0, -1)) {

@@ -41,6 +41,8 @@ class ProceedsBook {
 
   /// Why this settlement should not be paid out now. Empty if it can be.
   std::string hold_on_payout(const Document& settlement, Level level) const;
+  /// The shop's invoices whose proceeds this settlement pays.
+  std::vector<DocumentId> invoices_behind(DocumentId settlement) const;
   void offset_settlements(const Context& context, const PaymentTimes& causes = {});
   /// The first proceeds that still need a settlement with this person. Empty if there are none.
   std::string first_obligation(const CheckUnpaid& check) const;

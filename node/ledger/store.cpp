@@ -67,6 +67,7 @@ std::optional<Payment> unpaid_attempt(const std::vector<Payment>& payments, cons
 Store::Store(SQLite::Database& database, shop::RowSum& sum)
     : numbering_(database, sum),
       closing_(database, sum),
+      lines_(database, sum),
       documents_(database, sum),
       balance_guard_(database, sum),
       reservations_(database, sum, documents_),
@@ -78,7 +79,7 @@ Store::Store(SQLite::Database& database, shop::RowSum& sum)
 
 std::uint64_t Store::count() const {
   return numbering_.count() + documents_.count() + balance_guard_.count() + results_.count() + cards_.count() +
-         files_.count() + reservations_.count() + closing_.count();
+         files_.count() + reservations_.count() + closing_.count() + lines_.count();
 }
 
 std::optional<Books> Store::books_of(const std::string& sale, Level level, Paddle only) const {

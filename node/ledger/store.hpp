@@ -14,6 +14,7 @@
 #include "node/ledger/closing.hpp"
 #include "node/ledger/document_table.hpp"
 #include "node/ledger/files.hpp"
+#include "node/ledger/line_table.hpp"
 #include "node/ledger/numbering.hpp"
 #include "node/ledger/offset_dates.hpp"
 #include "node/ledger/reservations.hpp"
@@ -75,6 +76,8 @@ class Store final : private cards::Invoices {
   Reservations& reservations() { return reservations_; }
   const Closing& closing() const { return closing_; }
   Closing& closing() { return closing_; }
+  const LineTable& lines() const { return lines_; }
+  LineTable& lines() { return lines_; }
   Numbering& numbering() { return numbering_; }
   const cards::Cards& cards() const { return cards_; }
   cards::Cards& cards() { return cards_; }
@@ -99,6 +102,7 @@ class Store final : private cards::Invoices {
   std::function<void(Books&)> complete_;
   Numbering numbering_;
   Closing closing_;
+  LineTable lines_;
   DocumentTable documents_;
   BalanceGuard balance_guard_;
   Reservations reservations_;

@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "client/cli/ledger/bank_layouts.hpp"
+#include "client/cli/ledger/bank_lines.hpp"
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/sale/step_line.hpp"
@@ -15,30 +16,6 @@
 
 namespace gavel::cli {
 namespace {
-
-constexpr std::array<std::string_view, bank::kReasonNames.size()> kBankNotes{"",
-                                                                             "assigned by you",
-                                                                             "similar number",
-                                                                             "replaces the named invoice",
-                                                                             "the amount differs",
-                                                                             "nothing is due",
-                                                                             "another currency",
-                                                                             "same name",
-                                                                             "same amount",
-                                                                             "resembles a typed payment",
-                                                                             "resembles an imported line",
-                                                                             "returned by the bank",
-                                                                             "its payment was reversed",
-                                                                             "already has such a payment",
-                                                                             "",
-                                                                             "an equal payment was reversed",
-                                                                             "a debit may take it back",
-                                                                             "the payer is not the named buyer",
-                                                                             "several buyers fit",
-                                                                             "may take back a payment",
-                                                                             "a payout",
-                                                                             "a returned payout or a repayment",
-                                                                             "the date is in the future"};
 
 std::size_t typed_bank_line(const std::string& option, std::string_view word) {
   std::size_t number = 0;
@@ -140,10 +117,18 @@ bank::StatementFile read_bank_lines(BytesView bytes, const TypedWords& typed, co
   fail_with(Exit::usage, message);
 }
 
+/// Whether a line that imports do not book needs no more work.
+bool is_finished_unbooked(const bank::Proposal& one) {
+  return (one.status == bank::Status::debit || one.status == bank::Status::unmatched) && !one.was_reversed &&
+         one.state && one.state != ledger::BankLineState::open;
+}
+
 std::string bank_note(const bank::Proposal& proposal) {
   if (!proposal.refusal.empty()) return proposal.refusal;
   if (group_of(proposal) == bank::kNameAndAmount) return "same name and amount";
-  std::string note(kBankNotes[static_cast<std::size_t>(proposal.reason)]);
+  if (is_finished_unbooked(proposal))
+    return proposal.state == ledger::BankLineState::dismissed ? "dismissed earlier" : "already recorded";
+  std::string note(bank_reason_note(proposal.reason));
   if (const std::string& words = proposal.line.unknown_words;
       !words.empty() && proposal.status != bank::Status::imported)
     note += (note.empty() ? "unknown word in " : ", unknown word in ") + words;
@@ -172,17 +157,14 @@ Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
     invoices.push_back(std::move(part.row));
   }
   one.text("group", group_of(proposal)).text("extra_text", line.extra_text).text("unknown_words", line.unknown_words);
+  one.text("state", proposal.state_name()).number("id", proposal.kept_id());
   return std::move(one.row);
 }
 
 void list_bank_lines(Context& context, const std::vector<bank::Proposal>& proposals) {
-  constexpr std::size_t kTextWidth = 32;
   Section section =
       sale_section("lines", "line date amount name text status invoices note", "the file has no booked lines");
-  section.columns[3].shown = section.columns[4].shown = [](const Row& value) {
-    const std::string text = cell(value);
-    return width_of(text) > kTextWidth ? fitted(text, kTextWidth) : text;
-  };
+  section.columns[3].shown = section.columns[4].shown = short_bank_text;
   section.columns[6].shown = [](const Row& invoices) {
     std::vector<std::string> shown;
     for (const Row& one : invoices)
@@ -226,6 +208,30 @@ void explain_unknown_words(const std::vector<bank::Proposal>& proposals) {
   }
 }
 
+void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books, bool is_dry_run) {
+  if (!books.keeps_lines)
+    std::cerr << "gavel: no lines are kept until the cluster has feature level 8, so record this file's debits before "
+                 "the next payout run\n";
+  std::size_t open = 0;
+  for (std::size_t i = 0; i < proposals.size(); ++i) {
+    const bank::Proposal& one = proposals[i];
+    const bool is_open = one.state == ledger::BankLineState::open;
+    open += is_open ? 1 : 0;
+    if (one.status != bank::Status::debit) continue;
+    if (one.kept.duplicate_of != 0)
+      std::cerr << "gavel: line " << i + 1 << " repeats bank line " << one.kept_id()
+                << " of another statement. If it is a further transfer, import a statement that has both\n";
+    else if (is_open)
+      std::cerr << "gavel: line " << i + 1 << " is a debit that the books lack. "
+                << (one.is_new ? "The import keeps it open, and payout runs then omit its settlements"
+                               : "Payout runs omit its settlements until you run gavel ledger bank book " +
+                                     std::to_string(one.kept_id()))
+                << '\n';
+  }
+  if (open > 0 && !is_dry_run)
+    std::cerr << "gavel: this file leaves " << plural(open, "line") << " open. See gavel ledger bank lines\n";
+}
+
 void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
   std::map<bank::Status, std::size_t> counts;
   for (const bank::Proposal& proposal : proposals) ++counts[proposal.status];
@@ -243,6 +249,7 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const bank::Proposal& one = proposals[i];
     if (one.status == bank::Status::refused) std::cerr << "gavel: line " << i + 1 << ": " << one.refusal << '\n';
+    if (one.state) continue;
     if (one.reason == bank::Reason::payout_returned)
       std::cerr << "gavel: line " << i + 1
                 << " names a payout. If the bank returned it, run gavel ledger payouts return, or gavel ledger reverse "
@@ -302,9 +309,9 @@ void explain_bank_dates(const std::vector<bank::Proposal>& proposals, const bank
 void import_bank_statement(Context& context, const TypedWords& typed) {
   const bank::Assignments assignments = typed_bank_assignments(typed);
   const Bytes bytes = read_typed_bank_file(typed);
-  const bank::LedgerView books = need(staff::read_ledger_view(context.cluster()));
+  bank::LedgerView books = need(staff::read_ledger_view(context.cluster()));
   bank::StatementFile file = read_bank_lines(bytes, typed, books);
-  auto proposals = typed_right("", bank::match_lines(file.lines, books, assignments));
+  auto proposals = typed_right("", staff::preview_bank_lines(file, books, assignments));
   const std::string fingerprint = bank::fingerprint_of(proposals);
   if (typed.has("--preview") && typed["--preview"] != fingerprint)
     fail_with(Exit::rejected,
@@ -330,12 +337,14 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   if (will_book) need(staff::book_bank_lines(context.cluster(), batches, proposals, step_line()));
   if (!typed.has("--dry-run")) {
     remember_bank_layout(context, file, proposals);
+    need(staff::keep_bank_lines(context.cluster(), books, proposals, step_line()));
     refuse_early_matches(proposals, choices);
   }
   if (!prompts) {
     list_bank_lines(context, proposals);
     explain_bank_dates(proposals, books);
   }
+  report_kept_lines(proposals, books, typed.has("--dry-run"));
   summarize_bank_lines(proposals);
   if (typed.has("--dry-run") && !proposals.empty())
     std::cerr << "gavel: to book only if this preview is still current, add --preview " << fingerprint << '\n';
@@ -345,10 +354,10 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
 
 void add_ledger_bank(args::Command& ledger, Context& context) {
   args::Command& noun =
-      SaleCommand::group(ledger, "bank", "Book payments from bank statements", "ledger bank import december.xml");
+      SaleCommand::group(ledger, "bank", "Reconcile bank statements with the books", "ledger bank import december.xml");
   SaleCommand(
       noun, context, import_bank_statement, "import",
-      "Book the credits of a statement that match invoices. No line is booked twice",
+      "Book the credits of a statement that match invoices, and keep its open lines. No line is booked twice",
       "ledger bank import december.xml --dry-run\nledger bank import december.xml --accept 3,7 --assign 9=winter-0012\n"
       "ledger bank import december.xml --accept name_and_amount\n"
       "ledger bank import export.csv --currency GBP --map Memo=text --booked-word Status=Final")
@@ -374,6 +383,7 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       .takes("--encoding NAME", "Read a CSV file in this encoding (default: Unicode or Windows-1252)");
   for (const char* repeatable : {"--accept", "--assign", "--skip", "--map", "--booked-word"})
     noun.find_subcommand("import")->find_option(repeatable)->join('\n');
+  add_bank_lines(noun, context);
   add_bank_layouts(noun, context);
 }
 

@@ -1,9 +1,11 @@
 // ledger pickup, collected and shipped.
 #include <algorithm>
+#include <iostream>
 
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
+#include "client/staff/bank_lines.hpp"
 #include "client/staff/payout_checks.hpp"
 
 namespace gavel::cli {
@@ -20,9 +22,15 @@ void print_pickups(Context& context, const std::string& sale, const char* if_emp
   for (const ledger::Delivery& one : deliveries)
     if (!statements.empty() && one.lot.ends_with(" (returned)"))
       rows.push_back({one.paddle, {}, one.lot, {}, 0, {}, 0, one});
-  for (const ledger::PickupRow& row : rows)
-    if (is_listed(row)) section.rows.push_back(office::pickup_row(row, statements.front().document.currency));
+  std::vector<std::string> lots;
+  for (const ledger::PickupRow& row : rows) {
+    if (!is_listed(row)) continue;
+    section.rows.push_back(office::pickup_row(row, statements.front().document.currency));
+    lots.push_back(row.lot);
+  }
   context.output().list(section);
+  if (const std::string warning = staff::debited_lots_warning(context.cluster(), sale, lots); !warning.empty())
+    std::cerr << "gavel: warning: " << harmless(warning) << '\n';
 }
 
 void list_pickups(Context& context, const TypedWords& typed) {

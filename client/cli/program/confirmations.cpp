@@ -52,6 +52,8 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"sale paid"},
     {"ledger payout"},
     {"ledger close"},
+    {"ledger bank book"},
+    {"ledger bank dismiss"},
     {"ledger credit"},
     {"ledger write-off"},
     {"ledger offset"},

@@ -9,6 +9,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/office/people/person_search.hpp"
+#include "client/staff/bank_lines.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -153,7 +154,18 @@ class CashiersDesk {
     return rows;
   }
 
+  void warn_of_debits() const {
+    std::map<std::string, std::vector<std::string>> by_sale;
+    for (const staff::CashierLine& line : account_.lines())
+      if (line.kind == ledger::LineKind::lot && line.paid) by_sale[line.sale].push_back(line.lot);
+    for (const auto& [id, lots] : by_sale)
+      if (const std::string warning = staff::debited_lots_warning(context_.cluster(), id, lots); !warning.empty())
+        std::cerr << "gavel: warning: " << (id == opened_.id() ? "" : "in the sale " + id + ", ") << harmless(warning)
+                  << '\n';
+  }
+
   void show() {
+    warn_of_debits();
     Section section = sale_section(
         "lines", std::string(typed_.has("--all-sales") ? "sale " : "") + "lot title amount total invoice status extra",
         "this buyer has no lots");

@@ -3,7 +3,6 @@
 
 #include "client/office/bank/matcher.hpp"
 #include "client/office/bank/values.hpp"
-#include "client/print/zones.hpp"
 #include "common/base/digest.hpp"
 #include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reversals.hpp"
@@ -14,17 +13,15 @@ namespace {
 /// `booked` has what earlier lines of this import pay on each invoice.
 ledger::BankBooking booking_for(const Proposal& proposal, std::map<std::string, ledger::Amount>& booked) {
   const Line& line = proposal.line;
-  const WallTime noon_in_utc = WallTime{} + std::chrono::hours(24 * line.day + 12);
-  ledger::BankBooking booking{
-      .key = line.key,
-      .source = line.source,
-      .date = cli::parse_time(print_day(line.day) + " 12:00", proposal.zone).value_or(noon_in_utc),
-      .currency = line.amount.currency,
-      .reference =
-          std::string(proposal.reason == Reason::none ? ledger::kMatchedReference : ledger::kImportedReference) +
-          line.key.substr(std::max<std::size_t>(line.key.size(), 10) - 10),
-      .recorded = proposal.recorded,
-      .again = proposal.was_reversed};
+  ledger::BankBooking booking{.key = line.key,
+                              .source = line.source,
+                              .date = noon_in_zone(line.day, proposal.zone),
+                              .currency = line.amount.currency,
+                              .reference = std::string(proposal.reason == Reason::none ? ledger::kMatchedReference
+                                                                                       : ledger::kImportedReference) +
+                                           line.key.substr(std::max<std::size_t>(line.key.size(), 10) - 10),
+                              .recorded = proposal.recorded,
+                              .again = proposal.was_reversed};
   for (const Share& share : proposal.shares) {
     if (share.amount == 0) continue;
     booking.parts.push_back({share.invoice, share.amount, share.open - booked[share.invoice]});

@@ -446,6 +446,9 @@ class CsvStatementReader {
       line.unknown_words = words->second;
     if (layout_.labels.new_words.contains(row.number)) line.new_words = layout_.labels.new_words.at(row.number);
     line.row = row.number;
+    // A date such as 2027-02-03 reads the same in every order.
+    if (parse_day(layout_.cell(row, Field::date), "ymd") != line.day)
+      line.date_order = date_order_.empty() ? "dmy" : date_order_;
     if (line.amount.minor > 0) note_if_pending(line, row);
     if (line.amount.minor > 0 && row.is_struck) add_unknown_word(line, "struck through");
     for (const std::size_t column : layout_.date_columns)

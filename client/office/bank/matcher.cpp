@@ -16,8 +16,6 @@ using ledger::Amount;
 
 /// Staff may record a cheque, or a transfer that the buyer has announced, this many days before the bank books it.
 constexpr Day kDaysTypedEarly = 14;
-/// Without a name or a number, a typed payment must be this close. So must the same transfer in two formats.
-constexpr Day kDaysApart = 4;
 /// Bounds the work for one line when many invoices or payments have its amount.
 constexpr std::size_t kMaxComparisons = 100;
 /// If more invoices than this fit a line only by their amount, listing them does not help.
@@ -26,13 +24,8 @@ constexpr std::size_t kMaxCandidates = 20;
 /// Each step sees all lines before the next one starts, so stronger evidence gets an invoice or a payment first.
 class Matcher {
  public:
-  Matcher(const std::vector<Line>& lines, const LedgerView& books) : books_(books) {
-    for (const Line& line : lines) {
-      proposals_.push_back({line});
-      auto& [first, last] = periods_.try_emplace(line.source, line.day, line.day).first->second;
-      first = std::min(first, line.day);
-      last = std::max(last, line.day);
-    }
+  Matcher(const std::vector<Line>& lines, const LedgerView& books) : books_(books), dates_(lines) {
+    for (const Line& line : lines) proposals_.push_back({line});
     for (const ledger::KnownBankLine& line : books.known) known_.emplace(line.key, line.transfer);
   }
 
@@ -176,13 +169,7 @@ class Matcher {
   bool may_be_same(const ReceivedTransfer& transfer, const Line& line) const {
     if (transfer.is_taken || transfer.amount.currency != line.amount.currency) return false;
     if (transfer.sources.empty()) return !transfer.is_reversed && transfer.day >= line.day - kDaysTypedEarly;
-    // An earlier import may have used another column of dates, or another date order.
-    if (transfer.day == with_day_and_month_swapped(line.day) || std::ranges::count(line.other_days, transfer.day) > 0)
-      return true;
-    // In the same account and format, a payment outside this file's period is another instalment.
-    const auto [first, last] = periods_.at(line.source);
-    if (transfer.sources.contains(line.source) && (transfer.day < first || transfer.day > last)) return false;
-    return std::abs(transfer.day - line.day) <= kDaysApart;
+    return dates_.may_be_same(line, transfer.day, transfer.sources);
   }
 
   std::size_t buyer_of(const ReceivedTransfer& transfer) const {
@@ -569,7 +556,7 @@ class Matcher {
 
   Receivables books_;
   std::vector<Proposal> proposals_;
-  std::map<std::string, std::pair<Day, Day>> periods_;  ///< The first and last day of each source's lines.
+  DuplicateDates dates_;
   std::vector<Credit> credits_;
   std::vector<Debit> debits_;
   std::set<std::size_t> debited_;  ///< The invoices that debits name.

@@ -7,6 +7,7 @@
 #include "client/office/bank/statement.hpp"
 #include "common/wire/ledger/bank.hpp"
 #include "common/wire/ledger/closing.hpp"
+#include "common/wire/ledger/payouts.hpp"
 
 namespace gavel::bank {
 
@@ -18,6 +19,10 @@ struct LedgerView {
   std::optional<Currency> usual_currency = {};
   std::vector<ledger::BankLayout> layouts = {};
   ledger::ClosedPeriod closed = {};
+  bool keeps_lines = false;  ///< False below feature level 8.
+  std::vector<ledger::StatementLine> lines = {};
+  /// Oldest first. A confirmed run needs no transfers, because the documents have them.
+  std::vector<payouts::PayoutRun> runs = {};
 };
 
 /// `books` must outlive the result.
@@ -62,9 +67,10 @@ enum class Reason : std::uint8_t {
   takes_back,
   payout,
   payout_returned,
-  future_date
+  future_date,
+  dismissed
 };
-inline constexpr std::array<std::string_view, 23> kReasonNames{"",
+inline constexpr std::array<std::string_view, 24> kReasonNames{"",
                                                                "assigned",
                                                                "similar_number",
                                                                "replaced",
@@ -86,7 +92,8 @@ inline constexpr std::array<std::string_view, 23> kReasonNames{"",
                                                                "takes_back",
                                                                "payout",
                                                                "payout_returned",
-                                                               "future_date"};
+                                                               "future_date",
+                                                               "dismissed"};
 constexpr std::string_view words_for(Reason reason) { return kReasonNames[static_cast<std::size_t>(reason)]; }
 
 struct Share {
@@ -107,6 +114,16 @@ struct Proposal {
   std::string refusal = {};
   bool has_name_and_amount = false;  ///< The payer owes exactly this amount, and nothing speaks against the suggestion.
   bool is_early_match = false;       ///< It names its invoices exactly, but its date is in the future.
+
+  // compare_with_kept_lines() sets these.
+  ledger::StatementLine kept = {};
+  bool is_new = false;  ///< The import adds `kept` to the ledger.
+  /// For a duplicate, the state of its original. Nothing if the ledger does not keep the line.
+  std::optional<ledger::BankLineState> state = {};
+
+  /// The ID under which staff find the line. 0 until the ledger has it.
+  std::uint64_t kept_id() const { return kept.duplicate_of != 0 ? kept.duplicate_of : kept.id; }
+  std::string_view state_name() const { return state ? words_for(*state) : ""; }
 };
 
 inline constexpr std::string_view kNameAndAmount = "name_and_amount";

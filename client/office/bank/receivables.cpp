@@ -19,6 +19,8 @@ Day day_in_zone(WallTime time, const std::string& zone) {
   return parse_day(cli::moment_at(time, zone).substr(0, 10)).value_or(0);
 }
 
+}  // namespace
+
 Words name_words(const std::string& name) {
   Words words = word_set(name);
   std::erase_if(words, [](const std::string& word) {
@@ -27,7 +29,11 @@ Words name_words(const std::string& name) {
   return words;
 }
 
-}  // namespace
+std::string searchable_reference(std::string_view reference) {
+  constexpr std::size_t kMinReferenceBytes = 6;
+  const std::string key = cli::joined(words_in(reference), "");
+  return key.size() >= kMinReferenceBytes && std::ranges::any_of(key, is_digit) ? key : std::string();
+}
 
 HouseFacts facts_of(const LedgerView& books, WallTime now) {
   InvoiceNumbers numbers;
@@ -99,10 +105,12 @@ Receivables::Receivables(const LedgerView& books)
     invoices.push_back({&document, balance, balance, statement.credited == ledger::total_of(document), buyer});
     add_payments(statement, transfer_of);
   }
+  std::map<std::string_view, std::string_view> date_orders;
+  for (const ledger::StatementLine& line : books.lines) date_orders[line.key] = line.date_order;
   for (const ledger::KnownBankLine& line : books.known) {
     const auto found = transfers.find(line.transfer);
     if (found == transfers.end()) continue;
-    found->second.sources.insert(line.source);
+    found->second.sources[line.source] = date_orders[line.key];
     found->second.day = day_in_zone(line.date, invoices[found->second.invoices.front()].document->zone);
   }
   index_buyers();
@@ -133,27 +141,15 @@ void Receivables::add_settlement(const ledger::Statement& statement) {
   std::string number = statement.document.number;
   settlement_numbers.add(number.insert(number.find_last_not_of("0123456789") + 1, "-"), settlements.size());
   for (const ledger::Payment& payment : statement.payments) {
-    // A shorter reference, or one without digits, could appear in any text.
-    constexpr std::size_t kMinReferenceBytes = 6;
-    const std::string reference = cli::joined(words_in(payment.reference), "");
-    if (payment.amount > 0 && ledger::is_recorded_by_staff(payment.method) && reference.size() >= kMinReferenceBytes &&
-        std::ranges::any_of(reference, is_digit))
+    const std::string reference = searchable_reference(payment.reference);
+    if (payment.amount > 0 && ledger::is_recorded_by_staff(payment.method) && !reference.empty())
       settlements_by_reference_[reference].push_back(settlements.size());
   }
   settlements.push_back(&statement.document);
 }
 
 InvoiceList Receivables::payouts_named_in(const std::vector<std::string>& words) const {
-  for (auto first = words.begin(); first != words.end(); ++first) {
-    std::string reference;
-    for (auto word = first; word != words.end(); ++word) {
-      reference += *word;
-      const auto found = settlements_by_reference_.lower_bound(reference);
-      if (found == settlements_by_reference_.end() || !found->first.starts_with(reference)) break;
-      if (found->first == reference) return found->second;
-    }
-  }
-  return {};
+  return find_reference(settlements_by_reference_, words);
 }
 
 void Receivables::index_buyers() {

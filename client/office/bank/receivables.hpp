@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "client/office/bank/duplicates.hpp"
 #include "client/office/bank/invoice_numbers.hpp"
 #include "client/office/bank/matcher.hpp"
 
@@ -38,7 +39,7 @@ struct ReceivedTransfer {
   Money amount = {};
   std::string reference = {};
   InvoiceList invoices = {};
-  std::set<std::string> sources = {};  ///< Of its bank lines. Empty if staff have only typed it.
+  SeenSources sources = {};  ///< Of its bank lines. Empty if staff have only typed it.
   bool is_reversed = false;
   bool is_exact_match = false;
   bool is_taken = false;  ///< The matcher has found its line.
@@ -73,5 +74,25 @@ struct Receivables {
 };
 
 Words word_set(std::string_view text);
+/// The words of a name, without titles and legal forms.
+Words name_words(const std::string& name);
+
+/// A payment's reference as a key for find_reference(). Empty if it could appear in any text.
+std::string searchable_reference(std::string_view reference);
+
+/// The value of the first reference that consecutive words spell, or an empty one.
+template <class Value>
+Value find_reference(const std::map<std::string, Value>& references, const std::vector<std::string>& words) {
+  for (auto first = words.begin(); first != words.end(); ++first) {
+    std::string reference;
+    for (auto word = first; word != words.end(); ++word) {
+      reference += *word;
+      const auto found = references.lower_bound(reference);
+      if (found == references.end() || !found->first.starts_with(reference)) break;
+      if (found->first == reference) return found->second;
+    }
+  }
+  return {};
+}
 
 }  // namespace gavel::bank

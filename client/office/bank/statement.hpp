@@ -42,6 +42,9 @@ struct Line {
   bool is_in_future = false;
   std::size_t row = 0;                           ///< In a table.
   std::vector<ledger::BankWord> new_words = {};  ///< The unknown words that staff can confirm for later files too.
+  std::string date_order = "ymd";                ///< How the date was read.
+  /// An open line that its import has found to differ from the booked lines of its source.
+  bool is_distinct_in_source = false;
 };
 
 /// One period of one account.

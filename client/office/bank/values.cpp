@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "client/print/output.hpp"
+#include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/unicode/unicode.hpp"
 
@@ -116,6 +117,10 @@ std::string print_day(Day day) {
   const auto padded = [](unsigned number) { return (number < 10 ? "-0" : "-") + std::to_string(number); };
   return std::to_string(static_cast<int>(date.year())) + padded(static_cast<unsigned>(date.month())) +
          padded(static_cast<unsigned>(date.day()));
+}
+
+WallTime noon_in_zone(Day day, const std::string& zone) {
+  return cli::parse_time(print_day(day) + " 12:00", zone).value_or(WallTime{} + std::chrono::hours(24 * day + 12));
 }
 
 Day with_day_and_month_swapped(Day day) {

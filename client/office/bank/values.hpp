@@ -20,6 +20,8 @@ std::optional<Day> parse_day(std::string_view text, std::string_view order = "dm
 bool is_date(std::string_view text);
 /// Such as "2026-12-20".
 std::string print_day(Day day);
+/// Uses UTC if there is no such zone.
+WallTime noon_in_zone(Day day, const std::string& zone);
 /// The date with its day and month exchanged, or the same date if that is impossible.
 Day with_day_and_month_swapped(Day day);
 

@@ -1,8 +1,9 @@
-// Previews and books a bank statement.
+// Previews and books a bank statement, and finishes its open lines.
 #include "client/office/bank/values.hpp"
 #include "client/office/recipient_name.hpp"
 #include "client/staff/bank_dates.hpp"
 #include "client/staff/bank_import.hpp"
+#include "client/staff/bank_lines.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -73,9 +74,15 @@ struct BankPreviewLine {
   std::string moved_to = {};
   std::string before_sale = {};
   std::vector<ledger::BankWord> new_words = {};
+  std::string state = {};
+  std::uint64_t id = 0;
+  bool is_duplicate = false;
   GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text, unknown_words,
-               moved_to, before_sale, new_words);
+               moved_to, before_sale, new_words, state, id, is_duplicate);
   static constexpr FieldNote kNotes[]{
+      {"state", "open, reconciled or dismissed. Empty if the ledger does not keep the line"},
+      {"id", "Of the stored line, or 0"},
+      {"is_duplicate", "It repeats the stored line, which came from another statement"},
       {"group", "For a suggestion: name_and_amount if both agree, or else its reason"},
       {"moved_to", "The first open day, on which a line of the closed period is booked"},
       {"before_sale", "The day of the sale, if the line is dated before it"},
@@ -113,9 +120,13 @@ struct BankPreview {
   std::vector<BankOpenInvoice> open_invoices = {};
   std::optional<ledger::BankLayout> layout = {};
   std::string layout_problem = {};
+  bool keeps_lines = false;
+  std::uint32_t new_lines = 0;
   GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint, warnings, choices, open_invoices, layout,
-               layout_problem);
+               layout_problem, keeps_lines, new_lines);
   static constexpr FieldNote kNotes[]{
+      {"keeps_lines", "False below feature level 8"},
+      {"new_lines", "How many lines a confirmation stores, even if it books nothing"},
       {"problem", "Why the file cannot be read"},
       {"layout", "The stored answers for this bank. The options of the request outrank them"},
       {"layout_problem", "Why the answers were not stored after booking"},
@@ -142,11 +153,24 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
   shown.extra_text = line.extra_text;
   shown.unknown_words = line.unknown_words;
   shown.new_words = line.new_words;
+  shown.state = proposal.state_name();
+  shown.id = proposal.kept_id();
+  shown.is_duplicate = proposal.kept.duplicate_of != 0;
   return shown;
 }
 
+std::vector<BankOpenInvoice> open_invoices_in(const bank::LedgerView& books) {
+  std::vector<BankOpenInvoice> open;
+  for (const ledger::Statement& one : books.documents)
+    if (const ledger::Document& document = one.document;
+        document.kind == ledger::DocumentKind::invoice && ledger::balance_of(one) > 0)
+      open.push_back(
+          {document.number, office::recipient_name(document.party), {ledger::balance_of(one), document.currency}});
+  return open;
+}
+
 BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
-  const bank::LedgerView books = must(staff::read_ledger_view(call.cluster));
+  bank::LedgerView books = must(staff::read_ledger_view(call.cluster));
   bank::StatementFile file = staff::read_bank_file(call.file,
                                                    {request.currency, request.columns, request.date_order,
                                                     request.decimal_mark, request.encoding, request.booked_words},
@@ -171,14 +195,10 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
     if (const auto difference = one.difference())
       preview.statements.back().difference = Money{*difference, one.currency};
   }
-  for (const ledger::Statement& one : books.documents)
-    if (const ledger::Document& document = one.document;
-        document.kind == ledger::DocumentKind::invoice && ledger::balance_of(one) > 0)
-      preview.open_invoices.push_back(
-          {document.number, office::recipient_name(document.party), {ledger::balance_of(one), document.currency}});
+  preview.open_invoices = open_invoices_in(books);
   bank::Assignments assignments;
   for (const BankAssignment& one : request.assign) assignments[one.line] = one.invoices;
-  auto proposals = must(bank::match_lines(file.lines, books, assignments));
+  auto proposals = must(staff::preview_bank_lines(file, books, assignments));
   preview.fingerprint = bank::fingerprint_of(proposals);
   const auto dates = staff::bank_date_notes(proposals, books);
   if (!request.confirm.empty()) {
@@ -192,10 +212,113 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
     if (const auto stored = staff::store_bank_layout(call.cluster, file, proposals); !stored)
       preview.layout_problem = stored.error().message;
     preview.layout = file.stored_layout;
+    must(staff::keep_bank_lines(call.cluster, books, proposals));
   }
+  preview.keeps_lines = books.keeps_lines;
+  preview.new_lines = static_cast<std::uint32_t>(std::ranges::count(proposals, true, &bank::Proposal::is_new));
   for (std::size_t i = 0; i < proposals.size(); ++i)
     preview.lines.push_back(bank_preview_line(i + 1, proposals[i], dates[i]));
   return preview;
+}
+
+// Open lines.
+
+struct OpenBankLine {
+  std::uint64_t id = 0;
+  std::string date = {};
+  Money amount = {};
+  std::string name = {};
+  std::string text = {};
+  std::string book_as = {};
+  std::vector<BankShare> documents = {};
+  std::vector<std::uint64_t> runs = {};
+  std::string reason = {};
+  bool has_unknown_word = false;
+  sale::Amount fee = 0;
+  std::string moved_to = {};
+  std::string fingerprint = {};
+  GAVEL_FIELDS(id, date, amount, name, text, book_as, documents, runs, reason, has_unknown_word, fee, moved_to,
+               fingerprint);
+  static constexpr FieldNote kNotes[]{
+      {"book_as", "payment, payout, refund, reversal, run or link. Empty if there is no suggestion"},
+      {"documents", "Invoices or settlements"},
+      {"runs", "The payout run to confirm, or those that the line resembles"},
+      {"fee", "The bank's part of a return, which is not booked"},
+      {"moved_to", "The first open day, on which a line of the closed period is booked"}};
+};
+struct OpenBankLines {
+  std::vector<OpenBankLine> lines = {};
+  std::vector<BankOpenInvoice> open_invoices = {};
+  GAVEL_FIELDS(lines, open_invoices);
+};
+struct BankLineRequest {
+  std::uint64_t line = 0;
+  std::string book_as = {};
+  std::vector<std::string> documents = {};
+  std::string confirm = {};
+  GAVEL_FIELDS(line, book_as, documents, confirm);
+  static constexpr FieldNote kNotes[]{
+      {"line", "The ID of an open line"},
+      {"book_as", "payment, payout, refund, reversal, run or link. Empty: as suggested"},
+      {"confirm", "The preview's fingerprint. Without it, nothing is booked"}};
+};
+struct BankDismissal {
+  std::vector<std::uint64_t> lines = {};
+  std::string before = {};
+  GAVEL_FIELDS(lines, before);
+  static constexpr FieldNote kNotes[]{
+      {"before", "Instead of lines: all open lines before this day, such as 2026-12-01"}};
+};
+struct DismissedBankLines {
+  std::vector<std::uint64_t> dismissed = {};
+  GAVEL_FIELDS(dismissed);
+};
+
+OpenBankLine shown_bank_plan(const bank::LinePlan& plan) {
+  const ledger::StatementLine& line = plan.line;
+  OpenBankLine shown{.id = line.id,
+                     .date = line.day,
+                     .amount = line.amount,
+                     .name = line.name,
+                     .text = line.text,
+                     .book_as = std::string(words_for(plan.action)),
+                     .runs = plan.confirmation ? std::vector{plan.confirmation->run} : line.runs,
+                     .reason = std::string(words_for(plan.reason)),
+                     .has_unknown_word = line.has_unknown_word,
+                     .fee = plan.fee,
+                     .moved_to = plan.moved_to,
+                     .fingerprint = bank::fingerprint_of(plan)};
+  for (const bank::Share& share : plan.shares)
+    shown.documents.push_back({share.invoice, share.buyer, share.amount, share.open});
+  return shown;
+}
+
+OpenBankLines get_open_bank_lines(TaskCall& call, const NoFields& /*none*/) {
+  const bank::LedgerView books = must(staff::read_view_for_open_lines(call.cluster));
+  OpenBankLines open{.open_invoices = open_invoices_in(books)};
+  for (const bank::LinePlan& plan : bank::suggest_for_open_lines(books)) open.lines.push_back(shown_bank_plan(plan));
+  return open;
+}
+
+OpenBankLine book_chosen_bank_line(TaskCall& call, const BankLineRequest& request) {
+  const bank::LinePlan plan =
+      must(staff::plan_bank_line(call.cluster, {request.line, request.book_as, request.documents}));
+  OpenBankLine shown = shown_bank_plan(plan);
+  if (request.confirm.empty()) return shown;
+  if (request.confirm != shown.fingerprint)
+    throw TaskFailure(cli::ErrorKind::rejected,
+                      "nothing was booked, because the books have changed since the preview. Check the line again",
+                      ("bank_preview_outdated"_code).name);
+  must(staff::book_planned_line(call.cluster, plan));
+  return shown;
+}
+
+DismissedBankLines dismiss_chosen_bank_lines(TaskCall& call, const BankDismissal& request) {
+  const auto lines = must(staff::lines_to_dismiss(call.cluster, request.lines, request.before));
+  must(staff::dismiss_bank_lines(call.cluster, lines));
+  DismissedBankLines reply;
+  for (const ledger::StatementLine& line : lines) reply.dismissed.push_back(line.id);
+  return reply;
 }
 
 }  // namespace
@@ -203,6 +326,12 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
 void add_bank_tasks(Routes& routes) {
   routes.push_back(task<import_bank_file>("POST", "/api/ledger/bank/import", Access::admin,
                                           "Preview a bank statement, or book its matching and accepted lines"));
+  routes.push_back(task<get_open_bank_lines>("GET", "/api/ledger/bank/lines", Access::admin,
+                                             "List the open lines of bank statements, with suggestions"));
+  routes.push_back(task<book_chosen_bank_line>("POST", "/api/ledger/bank/lines/book", Access::admin,
+                                               "Preview or confirm the booking of an open line"));
+  routes.push_back(task<dismiss_chosen_bank_lines>("POST", "/api/ledger/bank/lines/dismiss", Access::admin,
+                                                   "Close open lines without booking them"));
 }
 
 }  // namespace gavel::web

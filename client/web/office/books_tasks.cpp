@@ -4,6 +4,7 @@
 #include "client/remote/people_queries.hpp"
 #include "client/staff/archiving.hpp"
 #include "client/staff/closing.hpp"
+#include "client/staff/open_work.hpp"
 #include "client/staff/person_data.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/journal.hpp"
@@ -70,6 +71,15 @@ ledger::ClosedPeriod set_closing_date(TaskCall& call, const ClosingRequest& requ
   return must(staff::close_books(call.cluster, *request.last_day, request.seen));
 }
 
+struct OpenWorkRequest {
+  std::string last_day = {};
+  GAVEL_FIELDS(last_day);
+};
+
+staff::OpenWork get_open_work(TaskCall& call, const OpenWorkRequest& request) {
+  return must(staff::open_work(call.cluster, request.last_day));
+}
+
 struct ArchiveRequest {
   bool unsettled = false;  ///< As in sale::Archive.
   GAVEL_FIELDS(unsettled);
@@ -100,6 +110,9 @@ void add_books_tasks(Routes& routes) {
       task<get_closing_date>("GET", "/api/ledger/closing-date", Access::admin, "Get the closing date of the books"));
   routes.push_back(task<set_closing_date>("POST", "/api/ledger/closing-date", Access::admin,
                                           "Set, move or remove the closing date of the books"));
+  routes.push_back(
+      task<get_open_work>("GET", "/api/ledger/open-work", Access::admin,
+                          "List the open bank lines and payout runs through `last_day`, and the uninvoiced sales"));
   routes.push_back(task<archive_with_files>("POST", "/api/sales/{sale}/archive", Access::admin,
                                             "Close a sale's books and make it read-only"));
   routes.push_back(file_task<download_person>("/api/people/{person}/export", kJson, Access::admin,

@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/wire/ledger/statement_lines.hpp"
 #include "common/wire/ledger/transfers.hpp"
 
 namespace gavel::ledger {
@@ -87,7 +88,8 @@ struct ForgetBankLayout {
   std::uint32_t id = 0;
   GAVEL_FIELDS(id);
 };
-using BankCommand = std::variant<BookBankLines, StoreBankLayout, ForgetBankLayout>;
+using BankCommand =
+    std::variant<BookBankLines, StoreBankLayout, ForgetBankLayout, KeepBankLines, ReconcileBankLine, DismissBankLines>;
 
 struct RefusedBankLine {
   std::uint32_t index = 0;  ///< In BookBankLines::lines.
@@ -101,7 +103,7 @@ struct BankLinesBooked {
   std::vector<RefusedBankLine> refused = {};
   GAVEL_FIELDS(refused);
 };
-using BankReply = std::variant<BankLinesBooked>;
+using BankReply = std::variant<BankLinesBooked, BankLinesKept>;
 
 struct AskBankLines {
   static constexpr std::uint64_t kKind = 7150;
@@ -115,7 +117,7 @@ struct AskBankLayouts {
   std::uint64_t after = 0;
   GAVEL_FIELDS(after);
 };
-using BankQuestion = std::variant<AskBankLines, AskBankLayouts>;
+using BankQuestion = std::variant<AskBankLines, AskBankLayouts, AskStatementLines, AskDebitedLots>;
 
 /// Links a line to one of its transfers.
 struct KnownBankLine {
@@ -139,7 +141,7 @@ struct StoredBankLayouts {
   std::uint64_t next = 0;  ///< As in KnownBankLines.
   GAVEL_FIELDS(layouts, next);
 };
-using BankAnswer = std::variant<KnownBankLines, StoredBankLayouts>;
+using BankAnswer = std::variant<KnownBankLines, StoredBankLayouts, StatementLines, DebitedLots>;
 
 }  // namespace gavel::ledger
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "client/office/bank/matcher.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "tests/property/house/paperwork.hpp"
 
@@ -20,6 +21,7 @@ Actions people_actions();
 Actions lot_actions();
 Actions shop_actions();
 Actions bank_actions();
+Actions statement_actions();
 Actions billing_actions();
 Actions terms_actions();
 Actions payout_actions();
@@ -28,6 +30,15 @@ Actions payment_actions();
 Actions balance_actions();
 Actions operator_actions();
 Actions correction_actions();
+
+/// An open invoice, and the open settlement of one of its lots.
+struct OpenTrade {
+  Paper invoice;
+  Paper settlement;
+};
+OpenTrade pick_open_trade(World& world);
+/// What an import reads below feature level 8.
+bank::LedgerView read_bank_view(World& world);
 
 /// Whom staff mean when they enter this party's name as a seller. A name that the sale has keeps its meaning, and a new
 /// one means the account that has it.
@@ -40,6 +51,8 @@ bool run_reissue(World& world, Sale& in, const std::string& verb, wire::MessageR
 /// Creates a run, and records what its file says.
 bool start_payout_run(World& world, std::vector<payouts::Payout> transfers);
 void close_payout_run(World& world, PayoutFile& file, bool is_paid);
+/// Every other run appears on the statement as one sum.
+void bank_pays(World& world, const PayoutFile& file);
 void confirm_payout_runs(World& world);
 bool settle_shop(World& world);
 /// Records a bank transfer. A negative amount goes in the opposite direction of the document.

@@ -114,6 +114,7 @@ bool check_out(World& world, const DeskPaddle& at, const std::string& expected_f
                  send_dated<ledger::TransferCommand>(world, cheque)))
     return false;
   for (const auto& [id, amount] : by_sale) buyer.human->paid[id] += amount;
+  world.bank_moves(sum_of(cheque.parts), "Cheque deposit");
   world.saw("one cheque pays in two sales", by_sale.size() > 1);
   return true;
 }
@@ -147,6 +148,7 @@ bool bounce_payment(World& world) {
   if (!world.did("staff reverse " + euros(whole) + " of " + paper.number,
                  send_dated<ledger::TransferCommand>(world, ledger::ReverseTransfer{paper.number, {}, bounced.id})))
     return false;
+  world.bank_moves(paper.is_invoice() ? -whole : whole, "Returned " + paper.number);
   // Like a chargeback, a bounced payment is not a refund that the house could have refused.
   paper.human().paid_out += paper.is_invoice() ? whole : -whole;
   if (paper.is_invoice()) paper.human().bounced += whole;

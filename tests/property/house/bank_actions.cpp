@@ -9,17 +9,9 @@ namespace {
 
 std::vector<bank::Proposal> preview_statement(World& world, const std::string& csv,
                                               const bank::Assignments& assignments = {}) {
-  Client& client = world.client;
-  const bank::LedgerView books{client.documents(ledger::AskDocuments{}),
-                               client.ask<ledger::TransferQuestion>(ServiceKind::ledger, ledger::AskTransfers{})
-                                   .as<ledger::TransferredPayments, ledger::TransferAnswer>()
-                                   .payments,
-                               client.ask<ledger::BankQuestion>(ServiceKind::ledger, ledger::AskBankLines{})
-                                   .as<ledger::KnownBankLines, ledger::BankAnswer>()
-                                   .lines};
   const bank::StatementFile file = bank::read_statement_file(csv, {"EUR"});
   if (!file.problem.empty()) throw std::runtime_error(file.problem);
-  return bank::match_lines(file.lines, books, assignments).value();
+  return bank::match_lines(file.lines, read_bank_view(world), assignments).value();
 }
 
 /// Staff know that the last line pays this invoice, and assign it unless it matches.
@@ -56,7 +48,10 @@ bool import_statement(World& world) {
   const auto planned = plan_import(world, csv, invoice);
 
   const auto colleague = world.random.between(0, 4);
-  if (colleague != 0 || !transfer(world, invoice, amount)) invoice.human().paid[invoice.sale] += amount;
+  if (colleague != 0 || !transfer(world, invoice, amount)) {
+invoice.human().paid[invoice.sale] += amount;
+world.bank_moves(amount, {});
+}
   if (colleague == 1) confirm_import(world, "a colleague", planned);
   if (colleague == 2)
     confirm_import(
@@ -88,6 +83,17 @@ bool resend_bank_line(World& world) {
 }
 
 }  // namespace
+
+bank::LedgerView read_bank_view(World& world) {
+  Client& client = world.client;
+  return {client.documents(ledger::AskDocuments{}),
+                               client.ask<ledger::TransferQuestion>(ServiceKind::ledger, ledger::AskTransfers{})
+                                   .as<ledger::TransferredPayments, ledger::TransferAnswer>()
+                                   .payments,
+                               client.ask<ledger::BankQuestion>(ServiceKind::ledger, ledger::AskBankLines{})
+                                   .as<ledger::KnownBankLines, ledger::BankAnswer>()
+                                   .lines};
+}
 
 Actions bank_actions() {
   return {{"import a statement", 4, import_statement}, {"resend a bank line", 2, resend_bank_line}};

@@ -115,6 +115,15 @@ struct PayoutFile {
   std::vector<std::pair<Human*, Amount>> transfers = {};
   std::map<std::string, std::ptrdiff_t> earlier_payouts = {};  ///< How many each settlement had before the run.
   std::vector<std::pair<Human*, Amount>> cancelled = {};       ///< The bank may still pay these transfers.
+  std::string reference = {};
+};
+
+/// Money that the bank has moved between the house and a buyer or consignor.
+struct BankTransfer {
+  std::int64_t day = 0;
+  Amount amount = 0;      ///< Positive if it came in.
+  std::string text = {};  ///< Empty if it is on the account of `bank_rows`.
+  Amount fee = 0;
 };
 
 /// The facts that a restore of the sale takes back.
@@ -153,6 +162,8 @@ struct Facts {
   std::map<Amount, PlacedBid> bids;
   std::map<std::string, Fee> fees;  ///< By description.
   std::string bank_rows;  ///< The transfers that staff have imported, as CSV. Each later statement repeats them.
+  std::vector<BankTransfer> bank;
+  std::int64_t last_statement_day = 0;
   std::vector<AgreedTerm> terms;
   std::map<std::string, ShopOrder> orders;  ///< By payment key.
 };

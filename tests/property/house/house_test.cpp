@@ -37,6 +37,7 @@ Options find_violation(Rule rule, const std::string& symptom, Level level, const
     options.draws_bookkeeping = bookkeeping;
     options.draws_payout_risks = rule == Rule::payout;
     options.draws_closings = rule == Rule::closing;
+    options.draws_statements = rule == Rule::bank;
     const Report report = run(options);
     if (report.broken != rule || report.failure.find(symptom) == std::string::npos) continue;
     SUCCEED("seed " << options.seed << ": " << report.failure);
@@ -79,7 +80,7 @@ std::string replay_case(Options options, std::initializer_list<std::string_view>
 
 /// The options of the main test, whose seeds GAVEL_HOUSE_SEEDS selects.
 Options with_all_actions(std::uint64_t seed) {
-  return {.seed = seed, .draws_bookkeeping = true, .draws_payout_risks = true, .draws_closings = true};
+  return {.seed = seed, .draws_bookkeeping = true, .draws_payout_risks = true, .draws_closings = true, .draws_statements = true};
 }
 
 /// The text of one document in the ledger that ends a story. Its lines are indented.
@@ -252,6 +253,11 @@ TEST_CASE("the rule about closed periods catches its injected bugs") {
   check_catches(Rule::closing, sale::Mistake::books_in_closed_period, "a closed period changed");
   check_catches(Rule::closing, sale::Mistake::keeps_closed_dates, "a closed period changed",
                 {"sell", "bill", "import a statement"}, true);
+}
+
+TEST_CASE("the rule about the bank catches its injected bugs") {
+  check_catches(Rule::bank, sale::Mistake::debit_holds_no_lots, "despite a debit", {"consign", "sell", "bounce unnoticed"});
+  check_catches(Rule::bank, sale::Mistake::links_record_twice, "but the books show", {"consign", "sell", "pay out by hand"});
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {

@@ -108,6 +108,7 @@ bool transfer(World& world, const Paper& paper, Amount amount) {
                  send_with_key_and_date(world, command)))
     return false;
   (paper.is_invoice() ? human.paid[paper.sale] : human.paid_out) += amount;
+  world.bank_moves(paper.is_invoice() ? amount : -amount, paper.number);
   return true;
 }
 

@@ -56,6 +56,7 @@ bool return_payout(World& world) {
   if (!world.did("the bank returns the transfer of run " + std::to_string(file.run) + " to " + human->name,
                  send_dated<payouts::Command>(world, payouts::ReturnPayout{file.run, index + 1})))
     return false;
+  world.bank_moves(amount, "Returned " + file.reference + '-' + std::to_string(index + 1));
   human->paid_out -= std::exchange(amount, 0);
   return true;
 }
@@ -70,7 +71,7 @@ bool start_payout_run(World& world, std::vector<payouts::Payout> transfers) {
   if (!world.did("staff create a payout run", response)) return false;
   const auto created = response.as<payouts::PayoutRun, payouts::Reply>();
   const Papers papers = read_papers(world);
-  PayoutFile& file = world.payout_files.emplace_back(PayoutFile{created.run});
+  PayoutFile& file = world.payout_files.emplace_back(PayoutFile{.run = created.run, .reference = created.reference});
   for (const payouts::Payout& payout : created.transfers) {
     // The money reaches the owner of the record, so a wrong person shows when the books are compared with the facts.
     const Identity& payee =
@@ -96,6 +97,16 @@ void close_payout_run(World& world, PayoutFile& file, bool is_paid) {
   file.is_open = false;
   if (!is_paid) file.cancelled = std::exchange(file.transfers, {});
   for (const auto& [human, amount] : file.transfers) human->paid_out += amount;
+  if (is_paid) bank_pays(world, file);
+}
+
+void bank_pays(World& world, const PayoutFile& file) {
+  Amount sum = 0;
+  for (std::size_t i = 0; i < file.transfers.size(); ++i) {
+    sum += file.transfers[i].second;
+    if (file.run % 2 == 0) world.bank_moves(-file.transfers[i].second, file.reference + '-' + std::to_string(i + 1));
+  }
+  if (file.run % 2 != 0) world.bank_moves(-sum, "Batch " + file.reference);
 }
 
 void confirm_payout_runs(World& world) {

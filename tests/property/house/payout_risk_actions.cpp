@@ -7,28 +7,6 @@
 namespace gavel::house {
 namespace {
 
-/// An open invoice, and the open settlement of one of its lots.
-struct OpenTrade {
-  Paper invoice;
-  Paper settlement;
-};
-
-OpenTrade pick_open_trade(World& world) {
-  const ListedLot sold = world.pick_lot([](const ListedLot& one) { return one.is(sale::State::sold); });
-  const std::string lot = sold.number();
-  world.come_to_rest();
-  if (sold.in->is_archived()) throw NoCandidate();
-  bill_and_settle(world, *sold.in);
-  OpenTrade trade;
-  for (const Paper& paper : read_papers(world))
-    for (const ledger::Line& line : paper.lines)
-      if (paper.sale == sold.in->id() && is_for_object(line) && line.lot == lot)
-        (is_for_consignor(paper.kind) ? trade.settlement : trade.invoice) = paper;
-  if (trade.invoice.balance <= 0 || !trade.invoice.payments.empty() || trade.settlement.balance <= 0)
-    throw NoCandidate();
-  return trade;
-}
-
 bool correct_paper(World& world, const ledger::CorrectDocument& command) {
   return world.did("staff credit " + (command.amount == 0 ? "all" : euros(command.amount)) + " of " + command.document,
                    world.client.send<ledger::OfficeCommand>(ServiceKind::ledger, command));
@@ -123,6 +101,7 @@ bool bounce_during_run(World& world) {
           world.client.send<ledger::TransferCommand>(ServiceKind::ledger, ledger::ReverseTransfer{invoice.number})))
     return false;
   invoice.human().paid_out += invoice.balance;
+  world.bank_moves(-invoice.balance, "Returned " + invoice.number);
   invoice.human().bounced += invoice.balance;
   if (read_papers(world).at(invoice.id - 1).balance > 0 && !is_stopped())
     world.violated(Rule::payout, settlement.number + " is exported after its payment bounced");
@@ -140,6 +119,7 @@ bool pay_cancelled_run(World& world) {
     return false;
   }
   first.transfers = first.cancelled;
+  bank_pays(world, first);
   settlement.human().paid_out += settlement.balance;
   if (shown_before_payout(world, settlement.number, second.run).settlement.balance.minor != 0)
     world.violated(Rule::payout, settlement.number + " is exported a second time");
@@ -149,6 +129,22 @@ bool pay_cancelled_run(World& world) {
 }
 
 }  // namespace
+
+OpenTrade pick_open_trade(World& world) {
+  const ListedLot sold = world.pick_lot([](const ListedLot& one) { return one.is(sale::State::sold); });
+  const std::string lot = sold.number();
+  world.come_to_rest();
+  if (sold.in->is_archived()) throw NoCandidate();
+  bill_and_settle(world, *sold.in);
+  OpenTrade trade;
+  for (const Paper& paper : read_papers(world))
+    for (const ledger::Line& line : paper.lines)
+      if (paper.sale == sold.in->id() && is_for_object(line) && line.lot == lot)
+        (is_for_consignor(paper.kind) ? trade.settlement : trade.invoice) = paper;
+  if (trade.invoice.balance <= 0 || !trade.invoice.payments.empty() || trade.settlement.balance <= 0)
+    throw NoCandidate();
+  return trade;
+}
 
 Actions payout_risk_actions() {
   return {{"review the payouts", 3, review_payouts},

@@ -27,6 +27,9 @@ payouts::PayoutCheck shown_before_payout(World& world, const std::string& settle
 /// Without `is_billed`, documents can be out of date, so a paid lot may be on hold.
 void check_payouts(World& world, const Papers& papers, bool is_billed);
 
+/// No bank line may be open.
+void check_bank_account(World& world);
+
 /// Pays, refunds, pays out and reclaims what the ledger shows as open, without --force and without write-offs.
 void clear_balances(World& world);
 void check_balances(World& world, const Papers& papers);

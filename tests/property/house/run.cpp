@@ -64,6 +64,8 @@ class Director {
       for (Action& action : payout_risk_actions()) actions_.push_back(std::move(action));
     if (world.options.draws_closings)
       for (Action& action : closing_actions()) actions_.push_back(std::move(action));
+    if (world.options.draws_statements && has(world.options.level, Feature::open_bank_lines))
+      for (Action& action : statement_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
     for (const Action& action : actions_) {
       world.saw(action.name, false);
@@ -147,6 +149,7 @@ class Director {
     Papers papers = read_papers(world_);
     check_closed_period(world_);
     check_people(world_, papers);
+    if (world_.options.draws_statements) check_bank_account(world_);
     check_objects(world_, papers);
     if (has(world_.options.level, Feature::payout_runs)) check_payouts(world_, papers, true);
     if (world_.options.draws_bookkeeping) check_fixed_terms(world_, papers);

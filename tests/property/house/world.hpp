@@ -67,6 +67,8 @@ struct World : Facts {
   /// Ends the run, unless it ignores this rule.
   void violated(Rule rule, const std::string& text) const;
   void come_to_rest();
+  std::int64_t today() const { return cluster.time().micros / 86'400'000'000; }
+  void bank_moves(Amount amount, const std::string& text) { bank.push_back({today(), amount, text}); }
 
   template <class Range, class Fits>
   auto& pick(Range& range, const Fits& fits) {

@@ -36,8 +36,8 @@ const unknownWordsOf = line =>
 /** Each unknown word has its own group, because one may mean booked and another pending. @param {Line} line */
 const groupOf = line => (line.group === UNKNOWN_WORD ? `${line.group} ${line.unknown_words}` : line.group);
 
-/** @param {Line} line */
-const reasonOf = line =>
+/** @param {string} reason */
+export const reasonText = reason =>
   ({
     assigned: t('You assigned it.'),
     similar_number: t('The number is similar.'),
@@ -53,7 +53,7 @@ const reasonOf = line =>
     reversed: t('Its payment was reversed.'),
     second_payment: t('The invoice already has such a payment. Confirm only a further one.'),
     name_and_amount: t('The name and the amount agree.'),
-    unknown_word: unknownWordsOf(line),
+    dismissed: t('It was dismissed earlier.'),
     future_date: t('The date is in the future. Import it again on that day.'),
     equal_reversed: t('An equal payment was reversed.'),
     debited: t('A debit on this statement may take it back.'),
@@ -62,7 +62,20 @@ const reasonOf = line =>
     takes_back: t('This debit names an invoice. If it takes back a booked payment, reverse that payment.'),
     payout: t('It is a payout.'),
     payout_returned: t('It names a payout. If the bank returned it, record that with the payout.'),
-  })[line.group || line.reason];
+  })[reason];
+
+/** Whether a line that imports do not book needs no more work. @param {Line} line */
+const isFinished = line =>
+  ['debit', 'unmatched'].includes(line.status) && line.reason !== 'reversed' && !['', 'open'].includes(line.state);
+
+/** @param {Line} line */
+function reasonOf(line) {
+  if (line.status === 'debit' && line.is_duplicate)
+    return t('It repeats bank line {0}. If it is a further transfer, import a statement that has both.', line.id);
+  if (isFinished(line)) return line.state === 'dismissed' ? reasonText('dismissed') : t('It is already recorded.');
+  if (line.status === 'debit' && line.state) return t('The books lack this debit. Finish it under “Open bank lines”.');
+  return line.group === UNKNOWN_WORD ? unknownWordsOf(line) : reasonText(line.group || line.reason);
+}
 
 /** @param {Line} line */
 const invoicesOf = ({ invoices, amount: { currency } }) =>
@@ -114,12 +127,13 @@ const noOptions = () => ({
 });
 
 /** What a tick refers to. A line loses its tick when its proposal changes. @param {Line} line */
-const proposalOf = line => JSON.stringify(line);
+const proposalOf = line => JSON.stringify({ ...line, id: 0 });
 
 const canConfirm = (/** @type {Line} */ line) => ['match', 'suggestion', 'recorded'].includes(line.status);
 const isOpenCredit = (/** @type {Line} */ line) => canConfirm(line) || line.status === 'unmatched';
 const needsCheck = (/** @type {Line} */ line) =>
-  (isOpenCredit(line) && line.status !== 'match') || ['returned', 'takes_back'].includes(line.reason);
+  !isFinished(line) && line.status !== 'match' && line.state !== 'dismissed' &&
+ (isOpenCredit(line) || line.state === 'open' || ['returned', 'takes_back'].includes(line.reason));
 
 /** Records a second transfer that no field distinguishes from an imported one. @param {Line} line */
 async function bookAgain({ amount, date, invoices }) {
@@ -153,6 +167,14 @@ async function bookAgain({ amount, date, invoices }) {
     },
   );
   return false;
+}
+
+/** @param {Api['BankPreview']} preview */
+function keptNote({ keeps_lines, new_lines, lines }) {
+  if (!keeps_lines) return t('No lines are kept until the upgrade is complete. Record the debits before the next payout run.');
+  if (new_lines) return t('This is a preview. When you confirm it, Gavel keeps the unfinished lines for later.');
+  const open = lines.filter(line => line.state === 'open').length;
+  return open > 0 && h('a', { href: '#/books/bank/lines' }, t('Finish the open lines ({0})', open));
 }
 
 class BankImport {
@@ -432,7 +454,7 @@ class BankImport {
         [
           t('Status'),
           line => [
-            statusOf(line),
+            isFinished(line) && line.status !== 'debit' ? status('done', t('Done')) : statusOf(line),
             !line.group && h('span.cap', null, reasonOf(line)),
             line.unknown_words &&
               line.group !== UNKNOWN_WORD &&
@@ -529,11 +551,12 @@ class BankImport {
         'p',
         { role: 'status' },
         t('{0} of {1} open credits selected', ticked.length, preview.lines.filter(isOpenCredit).length),
+        h('span.cap', null, keptNote(preview)),
       ),
       h(
         'button.main',
-        { type: 'button', disabled: !ticked.length, onClick: () => this.commit(preview).catch(report) },
-        t('Book the selected lines'),
+        { type: 'button', disabled: !ticked.length && !preview.new_lines, onClick: () => this.commit(preview).catch(report) },
+        ticked.length || !preview.new_lines ? t('Book the selected lines') : t('Keep the open lines'),
       ),
     );
   }
@@ -542,7 +565,7 @@ class BankImport {
     const { preview } = this;
     const take = (/** @type {File[]} */ [file]) => this.open(file);
     return [
-      heading(t('Bank statement'), h('a', { href: '#/books' }, t('Books'))),
+      heading(t('Bank statement'), h('a', { href: '#/books' }, t('Books')), h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines'))),
       h(
         'fieldset.stack.bank',
         { disabled: this.isBusy, 'aria-label': t('Bank statement'), 'aria-busy': String(this.isBusy) },

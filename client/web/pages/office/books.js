@@ -223,6 +223,7 @@ export async function booksScreen() {
       t('Books'),
       t('All sales and the shop'),
       h('a.button', { href: '#/books/bank' }, t('Import a bank statement')),
+      h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines')),
       h('a.button', { href: '#/books/reports' }, t('Reports')),
       action(t('Export the journal'), exportJournal, 'button.main'),
     ),

@@ -10,7 +10,7 @@ import { BuyerSearch } from './buyer_search.js';
 import { sum } from './data.js';
 import { describeHolder, duplicatesOfBuyer, mergeHolders } from './duplicate_bidders.js';
 import { amount, choice, edit, editMoney, text, tick } from './forms.js';
-import { lostCorrections } from './payout_warnings.js';
+import { debitWarning, lostCorrections } from './payout_warnings.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -40,6 +40,7 @@ class CashiersDesk {
   buyer;
   /** @type {Awaited<ReturnType<typeof duplicatesOfBuyer>>} */
   duplicates = [];
+  debitWarning = '';
   isBusy = false;
   /** Counts the requests for a buyer, so that a slow response cannot replace a later one. */
   requests = 0;
@@ -80,7 +81,8 @@ class CashiersDesk {
     // A step does not repeat a search that found nothing.
     const searches = buyer && (!this.isBusy || this.duplicates.length > 0);
     const duplicates = searches && (await duplicatesOfBuyer(this.sale, buyer).catch(showError));
-    if (request === this.requests) [this.buyer, this.duplicates] = [buyer, duplicates || []];
+    const warning = await debitWarning(buyer?.lines.filter(isReady) ?? []);
+    if (request === this.requests) [this.buyer, this.duplicates, this.debitWarning] = [buyer, duplicates || [], warning];
   }
 
   /** @param {number} [paddle] by default, the one that is typed */
@@ -252,7 +254,7 @@ class CashiersDesk {
           handedOver.add(sale);
         }
       },
-      { action: t('Confirm'), about: el('div', ...ready.map(one => one.box.element)) },
+      { action: t('Confirm'), about: el('div', this.debitWarning && el('p.wrong', this.debitWarning), ...ready.map(one => one.box.element)) },
     );
   }
 
@@ -362,6 +364,7 @@ class CashiersDesk {
         ],
         [t('Lots to hand over'), buyer.lines.filter(isReady).length],
       ]),
+      this.debitWarning && h('p.wrong', { role: 'alert' }, this.debitWarning),
       this.drawDuplicates(),
       this.drawOtherSales(buyer),
       buyer.balance > 0 && next?.key === 'i' && h('p', null, t('Issue the invoice before you take the payment.')),

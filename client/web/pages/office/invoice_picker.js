@@ -10,7 +10,8 @@ const MAX_SHOWN = 8;
 
 /**
  * Lists the likeliest open invoices first. Staff can also type numbers, such as that of a paid invoice.
- * @param {Api['BankPreviewLine']} line @param {Api['BankOpenInvoice'][]} invoices @returns {Field<string[]>}
+ * @param {Pick<Api['BankPreviewLine'], 'invoices' | 'status' | 'amount'>} line
+ * @param {Api['BankOpenInvoice'][]} invoices @returns {Field<string[]>}
  */
 export function invoicePicker(line, invoices) {
   const listed = line.invoices.map(one => one.invoice);

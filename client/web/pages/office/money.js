@@ -20,7 +20,7 @@ import { refundCheck, refundToCard } from './card_refunds.js';
 import { paymentDay } from './closing.js';
 import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
 import { amount, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
-import { payoutNotes, refundNotes } from './payout_warnings.js';
+import { debitWarning, payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
@@ -330,17 +330,11 @@ const handOver = sale =>
       allow_unpaid: tick(t('Even if the invoice is unpaid')),
       force: tick(t('Even if it is out of date or a payment is disputed')),
     },
-    async values =>
-      notice(
-        'lead',
-        t('Done'),
-        t(
-          'Lots: {0}',
-          (
-            await gavel.command('/api/ledger/deliveries', { ...values, lots: lotsIn(values.lots), sale: sale.id })
-          ).lots.join(', '),
-        ),
-      ),
+    async values => {
+      const { lots } = await gavel.command('/api/ledger/deliveries', { ...values, lots: lotsIn(values.lots), sale: sale.id });
+      const warning = await debitWarning(lots.map(lot => ({ sale: sale.id, lot })));
+      notice(warning ? 'out' : 'lead', t('Done'), [t('Lots: {0}', lots.join(', ')), warning].filter(Boolean).join('. '));
+    },
   );
 
 /**

@@ -8,6 +8,7 @@ import { account, explain, gavel, isStaff, recognise } from '../all/site.js';
 import { hasUnsavedWork, mayDiscard, openForms, protectTypedWork } from '../all/unsaved.js';
 import { t, translatePage } from '../all/words.js';
 import { bankScreen } from './bank.js';
+import { bankLinesScreen } from './bank_lines.js';
 import { booksScreen } from './books.js';
 import { peopleImport } from './import.js';
 import { logScreen } from './log.js';
@@ -52,7 +53,7 @@ async function load([area, id, tab]) {
   if (area === 'books' && id === 'payouts') return tab ? payoutRunScreen(Number(tab)) : payoutsScreen();
   if (area === 'shop') return shopScreen();
   if (area === 'settings') return id === 'mail' ? mailScreen() : settingsScreen();
-  if (area === 'books' && id === 'bank') return bankScreen();
+  if (area === 'books' && id === 'bank') return tab === 'lines' ? bankLinesScreen() : bankScreen();
   if (area === 'books' && id === 'reports') return reportScreen(tab);
   if (area === 'books') return booksScreen();
   if (area === 'people') return id === 'import' ? peopleImport(tab) : id ? personScreen(Number(id)) : peopleScreen();

@@ -56,3 +56,18 @@ export async function refundNotes(invoice) {
 /** @param {string[]} lots */
 export const lostCorrections = lots =>
   t('These lots were credited before the sale was restored: {0}. Repeat any lost correction first.', lots.join(', '));
+
+/**
+ * Names the lots whose payment an open debit may take back. A buyer is waiting, so a failure stops no handover.
+ * @param {{sale: string, lot: string}[]} lots @returns {Promise<string>} empty if there are none
+ */
+export async function debitWarning(lots) {
+  const debited = [];
+  for (const sale of new Set(lots.map(one => one.sale))) {
+    const found = await gavel.get('/api/ledger/debited-lots', { sale }).catch(() => null);
+    debited.push(...lots.filter(one => one.sale === sale && found?.lots.includes(one.lot)).map(one => one.lot));
+  }
+  return debited.length
+    ? t('The bank may have taken back the payment for these lots: {0}. Ask an admin to check it.', debited.join(', '))
+    : '';
+}

@@ -1,0 +1,158 @@
+#include "client/cli/ledger/bank_lines.hpp"
+
+#include <iostream>
+
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/sheet/text_file.hpp"
+#include "client/staff/bank_lines.hpp"
+
+namespace gavel::cli {
+namespace {
+
+std::string note_on_plan(const bank::LinePlan& plan) {
+  std::vector<std::string> notes;
+  if (plan.reason != bank::Reason::assigned) notes.emplace_back(bank_reason_note(plan.reason));
+  if (plan.line.has_unknown_word)
+    notes.emplace_back("its row had an unknown word, so check that the money has arrived");
+  if (plan.confirmation)
+    notes.push_back("confirms all of payout run " + std::to_string(plan.confirmation->run));
+  else
+    for (const std::uint64_t run : plan.line.runs) notes.push_back("resembles payout run " + std::to_string(run));
+  if (plan.fee != 0) notes.push_back("a fee of " + format({plan.fee, plan.line.amount.currency}) + " is not booked");
+  for (const bank::Share& share : plan.shares)
+    if (plan.action == bank::LineAction::payout && share.amount > share.open)
+      notes.push_back("overpays " + share.invoice);
+  if (!plan.moved_to.empty()) notes.push_back("the period is closed, so the booking date is " + plan.moved_to);
+  std::erase(notes, "");
+  return joined(notes, "; ");
+}
+
+Row open_line_row(const bank::LinePlan& plan) {
+  const ledger::StatementLine& line = plan.line;
+  SaleRow one(line.amount.currency);
+  one.count("id", line.id)
+      .text("date", line.day)
+      .money("amount", line.amount.minor)
+      .text("name", line.name)
+      .text("text", line.text)
+      .text("book_as", words_for(plan.action))
+      .number("run", plan.confirmation ? plan.confirmation->run : 0)
+      .money_if_any("fee", plan.fee)
+      .text("reason", words_for(plan.reason))
+      .text("note", note_on_plan(plan));
+  Row& documents = one.row["documents"] = Row::array();
+  for (const bank::Share& share : plan.shares) documents.push_back(share.invoice);
+  return std::move(one.row);
+}
+
+std::string describe_line_plan(const bank::LinePlan& plan) {
+  constexpr std::array<std::string_view, bank::kLineActionNames.size()> kAs{
+      "", "a payment", "a payout", "a refund", "the reversal of a transfer", "a payout", "already recorded"};
+  std::vector<std::string> documents;
+  for (const bank::Share& share : plan.shares) documents.push_back(share.invoice + " (" + share.buyer + ')');
+  const std::string note = note_on_plan(plan);
+  return harmless("bank line " + std::to_string(plan.line.id) + " (" + format(plan.line.amount) + ", " + plan.line.day +
+                  ") as " + std::string(kAs[static_cast<std::size_t>(plan.action)]) +
+                  (documents.empty() ? "" : " for ") + joined(documents) + (note.empty() ? "" : "; " + note));
+}
+
+void list_open_bank_lines(Context& context, const TypedWords& /*typed*/) {
+  Section section = sale_section("lines", "id date amount name text book_as documents note", "no bank line is open");
+  section.columns[3].shown = section.columns[4].shown = short_bank_text;
+  for (const bank::LinePlan& plan :
+       bank::suggest_for_open_lines(need(staff::read_view_for_open_lines(context.cluster()))))
+    section.rows.push_back(open_line_row(plan));
+  context.output().list(section);
+}
+
+void book_open_bank_line(Context& context, const TypedWords& typed) {
+  auto planned =
+      staff::plan_bank_line(context.cluster(), {typed.number("ID"), typed["--as"], typed_list(typed, "DOCUMENT")});
+  if (!planned && planned.error().code == "bank_line_unclear"_code)
+    planned.error().message += ". See --as and DOCUMENT in gavel ledger bank book --help";
+  const bank::LinePlan plan = need(std::move(planned));
+  const bool is_dry_run = typed.has("--dry-run");
+  if (!is_dry_run) {
+    confirm(context, describe_line_plan(plan) + "\nbook it?");
+    need(staff::book_planned_line(context.cluster(), plan));
+  }
+  context.output().record(open_line_row(plan), (is_dry_run ? "would book " : "booked ") + describe_line_plan(plan));
+}
+
+void dismiss_open_bank_lines(Context& context, const TypedWords& typed) {
+  std::vector<std::uint64_t> ids;
+  for (const std::string& word : sheet::split_at(typed["ID"], ", \n")) {
+    TypedWords one;
+    one.words["ID"] = word;
+    ids.push_back(one.number("ID"));
+  }
+  const auto lines = need(staff::lines_to_dismiss(context.cluster(), ids, typed["--before"]));
+  Row dismissed = Row::array();
+  std::size_t debits = 0;
+  for (const ledger::StatementLine& line : lines) {
+    dismissed.push_back(line.id);
+    debits += line.amount.minor < 0 ? 1 : 0;
+  }
+  if (debits > 0) std::cerr << "gavel: warning: payout runs ignore a dismissed debit, and can pay its settlements\n";
+  const std::string counted = plural(lines.size() - debits, "credit") + " and " + plural(debits, "debit");
+  if (!lines.empty()) confirm(context, "dismiss " + counted + " permanently?");
+  need(staff::dismiss_bank_lines(context.cluster(), lines));
+  context.output().record(Row{{"dismissed", dismissed}}, "dismissed " + counted);
+}
+
+}  // namespace
+
+std::string_view bank_reason_note(bank::Reason reason) {
+  constexpr std::array<std::string_view, bank::kReasonNames.size()> kBankNotes{"",
+                                                                               "assigned by you",
+                                                                               "similar number",
+                                                                               "replaces the named invoice",
+                                                                               "the amount differs",
+                                                                               "nothing is due",
+                                                                               "another currency",
+                                                                               "same name",
+                                                                               "same amount",
+                                                                               "resembles a typed payment",
+                                                                               "resembles an imported line",
+                                                                               "returned by the bank",
+                                                                               "its payment was reversed",
+                                                                               "already has such a payment",
+                                                                               "",
+                                                                               "an equal payment was reversed",
+                                                                               "a debit may take it back",
+                                                                               "the payer is not the named buyer",
+                                                                               "several buyers fit",
+                                                                               "may take back a payment",
+                                                                               "a payout",
+                                                                               "a returned payout or a repayment",
+                                                                               "the date is in the future",
+                                                                               "dismissed earlier"};
+  return kBankNotes[static_cast<std::size_t>(reason)];
+}
+
+std::string short_bank_text(const Row& value) {
+  constexpr std::size_t kTextWidth = 32;
+  const std::string text = cell(value);
+  return width_of(text) > kTextWidth ? fitted(text, kTextWidth) : text;
+}
+
+void add_bank_lines(args::Command& noun, Context& context) {
+  const SaleCommand lines(noun, context, list_open_bank_lines, "lines",
+                          "List the lines that imports have left open, with suggestions", "ledger bank lines");
+  SaleCommand(noun, context, book_open_bank_line, "book", "Book an open line, or link it to a recorded transfer",
+              "ledger bank book 12\nledger bank book 13 --as reversal\nledger bank book 14 winter-S0002 --as payout")
+      .needs("ID", "An ID from gavel ledger bank lines")
+      .takes_many("DOCUMENT", "The invoices or settlements (default: those that the line fits)")
+      .takes("--as KIND",
+             "Book it as this instead of the suggestion. run confirms a payout run, and link books no money")
+      .one_of(std::vector<std::string>(bank::kLineActionNames.begin() + 1, bank::kLineActionNames.end()))
+      .flag("--dry-run", "Show the booking and change nothing");
+  SaleCommand(noun, context, dismiss_open_bank_lines, "dismiss", "Close open lines without booking them",
+              "ledger bank dismiss 15 16\nledger bank dismiss --before 2026-12-01")
+      .takes_many("ID", "IDs from gavel ledger bank lines")
+      .takes("--before DATE", "Dismiss all open lines before this day");
+}
+
+}  // namespace gavel::cli

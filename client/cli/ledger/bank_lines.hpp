@@ -1,0 +1,15 @@
+// ledger bank lines, book and dismiss.
+#pragma once
+
+#include "client/cli/sale/command.hpp"
+#include "client/office/bank/matcher.hpp"
+
+namespace gavel::cli {
+
+void add_bank_lines(args::Command& noun, Context& context);
+
+// The import's table has these cells too.
+std::string_view bank_reason_note(bank::Reason reason);
+std::string short_bank_text(const Row& value);
+
+}  // namespace gavel::cli

@@ -1,0 +1,183 @@
+#include "client/office/bank/line_fits.hpp"
+
+#include <algorithm>
+
+#include "client/office/bank/values.hpp"
+#include "client/print/output.hpp"
+#include "common/ledger/parties.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::bank {
+namespace {
+
+/// Without a number, a recorded payout or a closed run must be this close to its debit.
+constexpr Day kDaysFromPayout = 14;
+
+Day day_in_utc(WallTime time) { return static_cast<Day>(time.micros / 86'400'000'000); }
+
+/// Banks shorten first names to initials, as in "C ROE".
+bool has_payee(const Words& text, const std::string& name) {
+  const Words parts = name_words(name);
+  return std::ranges::any_of(parts, [&](const std::string& part) { return text.contains(part); }) &&
+         std::ranges::all_of(
+             parts, [&](const std::string& part) { return text.contains(part) || text.contains(part.substr(0, 1)); });
+}
+
+}  // namespace
+
+LineFits::LineFits(const LedgerView& books, const Receivables& receivables, const BookIndex& index)
+    : books_(books), receivables_(receivables), index_(index) {
+  index_documents();
+  index_records();
+  for (const payouts::PayoutRun& run : books.runs)
+    for (std::size_t i = 0; i < run.transfers.size(); ++i) {
+      const payouts::Payout& payout = run.transfers[i];
+      add_reference(run.reference_of(i + 1), settlements_of(payout));
+      payouts_.emplace(std::pair(payout.amount(), run.total.currency),
+                       Expected{.documents = settlements_of(payout),
+                                .is_due = run.state == payouts::RunState::open,
+                                .holder = payout.bank_account.holder});
+    }
+}
+
+void LineFits::index_documents() {
+  std::map<std::pair<std::string, Currency>, std::pair<ledger::Amount, DocumentNumbers>> due_by_consignor;
+  for (std::size_t i = 0; i < books_.documents.size(); ++i) {
+    const ledger::Document& document = books_.documents[i].document;
+    if (document.kind == ledger::DocumentKind::credit_note) credit_notes_.add(document.number, i);
+    if (document.kind != ledger::DocumentKind::settlement) continue;
+    const ledger::Amount balance = ledger::balance_of(books_.documents[i]);
+    for (const ledger::Amount amount : std::set{balance, ledger::total_of(document)})
+      payouts_.emplace(std::pair(amount, document.currency),
+                       Expected{.documents = {document.number}, .is_due = balance > 0});
+    if (balance <= 0) continue;
+    auto& [sum, numbers] = due_by_consignor[{ledger::recipient_of(document).text(), document.currency}];
+    sum += balance;
+    numbers.push_back(document.number);
+  }
+  for (const auto& [consignor, due] : due_by_consignor)
+    payouts_.emplace(std::pair(due.first, consignor.second), Expected{.documents = due.second, .is_due = true});
+}
+
+void LineFits::index_records() {
+  for (const auto& [id, record] : index_.records()) {
+    add_reference(record.reference, index_.documents_of(id));
+    if (!record.is_buyers)
+      payouts_.emplace(std::pair(-record.amount.minor, record.amount.currency),
+                       Expected{.documents = index_.documents_of(id), .recorded = day_in_utc(record.time)});
+  }
+}
+
+void LineFits::add_reference(const std::string& reference, const DocumentNumbers& documents) {
+  if (const std::string key = searchable_reference(reference); !key.empty()) add_numbers(references_[key], documents);
+}
+
+DocumentNumbers LineFits::by_number(const Line& line, const Clues& clues, const std::string& text) const {
+  DocumentNumbers settlements;
+  for (const std::size_t i : receivables_.settlement_numbers.find(text).invoices)
+    add_numbers(settlements, {receivables_.settlements[i]->number});
+  // A payout can name the invoices that it deducts.
+  if (!settlements.empty() && !line.is_return) return settlements;
+  DocumentNumbers invoices;
+  for (const std::size_t i : clues.named.invoices) {
+    const Receivable& invoice = receivables_.invoices[i];
+    const auto has_amount = [&line](const ledger::BankRecord& one) {
+      return std::abs(one.amount.minor) == -line.amount.minor;
+    };
+    // A mangled number can be part of any text, so it needs further evidence.
+    if (clues.named.is_exact || line.is_return || clues.payers.contains(invoice.buyer) ||
+        invoice.balance == line.amount.minor ||
+        std::ranges::any_of(index_.records_on({invoice.document->number}), has_amount))
+      add_numbers(invoices, {invoice.document->number});
+  }
+  if (const auto notes = credit_notes_.find(text, line.day); notes.is_exact)
+    for (const std::size_t i : notes.invoices) add_numbers(invoices, {books_.documents[i].document.corrects_number});
+  return invoices.empty() ? settlements : invoices;
+}
+
+/// A consignor can get the same amount twice. So an old payout counts only if no due settlement fits.
+DocumentNumbers LineFits::by_amount_and_consignor(const Line& line, const Words& words) const {
+  DocumentNumbers likely;
+  DocumentNumbers others;
+  for (auto [one, last] = payouts_.equal_range({-line.amount.minor, line.amount.currency}); one != last; ++one) {
+    const Expected& payout = one->second;
+    const ledger::Statement* first = payout.documents.empty() ? nullptr : index_.find(payout.documents.front());
+    if (first == nullptr) continue;
+    const ledger::Party& party = first->document.party;
+    if (!has_payee(words, ledger::display_name(party)) && !has_payee(words, party.name) &&
+        !has_payee(words, payout.holder))
+      continue;
+    const bool is_recent = payout.recorded && std::abs(*payout.recorded - line.day) <= kDaysFromPayout;
+    add_numbers(payout.is_due || is_recent ? likely : others, payout.documents);
+  }
+  return likely.empty() ? others : likely;
+}
+
+/// The bank's text for a bounce often has the payer's name and no number.
+DocumentNumbers LineFits::by_returned_amount(const Line& line, const Clues& clues) const {
+  DocumentNumbers numbers;
+  for (const std::size_t payer : clues.payers)
+    for (const std::size_t i : receivables_.buyers[payer].invoices)
+      for (const ledger::BankRecord& one : index_.records_on({receivables_.invoices[i].document->number}))
+        if (ledger::covers_with_usual_fee(line.amount, {-one.amount.minor, one.amount.currency}))
+          add_numbers(numbers, index_.documents_of(one.id));
+  return numbers;
+}
+
+std::vector<std::uint64_t> LineFits::by_total(const Line& line) const {
+  std::vector<std::uint64_t> ids;
+  for (const payouts::PayoutRun& run : books_.runs)
+    if (run.total == Money{-line.amount.minor, line.amount.currency} && line.day >= day_in_utc(run.created) - 1 &&
+        (run.state == payouts::RunState::open || line.day <= parse_day(run.day, "ymd").value_or(0) + kDaysFromPayout))
+      ids.push_back(run.run);
+  return ids;
+}
+
+LineFit LineFits::fit_of(const Line& line) const {
+  const Clues clues(line, receivables_);
+  const std::string text = line.text + ' ' + line.extra_text + ' ' + line.name;
+  const std::vector<std::string> words = words_in(text + ' ' + line.reference);
+  LineFit fit;
+  if (line.amount.minor > 0) {
+    if (clues.names_payout) {
+      for (const std::size_t i : clues.settlements) add_numbers(fit.documents, {receivables_.settlements[i]->number});
+      if (fit.documents.empty()) fit.documents = find_reference(references_, words);
+    } else if (clues.named.is_exact) {
+      for (const std::size_t i : clues.named.invoices)
+        add_numbers(fit.documents, {receivables_.invoices[i].document->number});
+    }
+    return fit;
+  }
+
+  // A run's reference ends with the time of its creation, which no other run has.
+  const auto named = std::ranges::find_if(books_.runs, [&words](const payouts::PayoutRun& run) {
+    return std::ranges::count(words, run.reference.substr(run.reference.find('-') + 1)) > 0;
+  });
+  const bool names_run = named != books_.runs.end();
+  fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
+  if (fit.documents.empty()) fit.documents = by_number(line, clues, text);
+  if (fit.documents.empty()) fit.documents = find_reference(references_, words);
+  if (fit.documents.empty()) fit.documents = by_amount_and_consignor(line, {words.begin(), words.end()});
+  if (fit.documents.empty() && line.is_return) fit.documents = by_returned_amount(line, clues);
+  if (names_run && (fit.documents.empty() || named->total.minor == -line.amount.minor)) {
+    fit.runs = {named->run};
+  } else if (fit.documents.empty() || clues.names_payout) {
+    fit.runs = by_total(line);
+    // The text of a sum can list some of its settlements. A single transfer belongs to the settlement that it names.
+    if (!fit.documents.empty())
+      std::erase_if(fit.runs, [&](std::uint64_t id) { return !is_sum_with(id, fit.documents); });
+  }
+  return fit;
+}
+
+bool LineFits::is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const {
+  const payouts::PayoutRun& run = *index_.run(id);
+  const auto is_of_run = [&run](const ledger::BankRecord& one) { return one.reference.starts_with(run.reference); };
+  const auto pays_first = [&settlements](const payouts::Payout& one) {
+    return std::ranges::count(one.parts, settlements.front(), &payouts::PayoutPart::settlement) > 0;
+  };
+  return run.count > 1 && (std::ranges::any_of(run.transfers, pays_first) ||
+                           std::ranges::any_of(index_.records_on(settlements), is_of_run));
+}
+
+}  // namespace gavel::bank

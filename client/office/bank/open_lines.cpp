@@ -1,0 +1,300 @@
+#include "client/office/bank/open_lines.hpp"
+
+#include <algorithm>
+
+#include "client/office/bank/book_index.hpp"
+#include "client/office/bank/values.hpp"
+#include "common/base/digest.hpp"
+#include "common/ledger/totals.hpp"
+#include "common/text/text.hpp"
+
+namespace gavel::bank {
+namespace {
+
+/// Plans one line that is not a buyer's payment. Each plan has no action if the line does not allow it.
+class LinePlanner {
+ public:
+  /// `chosen` has the documents that staff have named, if any.
+  LinePlanner(const LedgerView& books, const BookIndex& index, const ledger::StatementLine& line,
+              const DocumentNumbers& chosen)
+      : books_(books), index_(index), line_(line), is_chosen_(!chosen.empty()), size_(std::abs(line.amount.minor)) {
+    if (is_chosen_) {
+      line_.documents = chosen;
+      line_.runs.clear();
+    }
+    facts_ = index.facts_for(line_);
+  }
+
+  LinePlan plan(LineAction action) const {
+    switch (action) {
+      case LineAction::payout:
+        return payout(true);
+      case LineAction::refund:
+        return refund(true);
+      case LineAction::reversal:
+        return reversal(true);
+      case LineAction::run:
+        return run();
+      case LineAction::link:
+        return link(true);
+      case LineAction::payment:
+        return nothing();
+      case LineAction::none:
+        break;
+    }
+    for (const LinePlan& one : {link(false), run(), payout(false)})
+      if (one.action != LineAction::none) return one;
+    // A debit on a paid invoice can be a refund or a bounce, so only the balance and the bank's text decide.
+    const LinePlan refunded = refund(false);
+    const LinePlan returned = ledger::may_include_fee(line_) ? reversal(false) : nothing();
+    if (refunded.action == LineAction::none) return returned;
+    return returned.action == LineAction::none ? refunded : nothing();
+  }
+
+ private:
+  using Limit = ledger::Amount (*)(const ledger::Statement&);
+
+  LinePlan listing(LineAction action, const DocumentNumbers& numbers) const {
+    LinePlan made{line_, action};
+    for (const std::string& number : numbers) made.shares.push_back(index_.share_of(number));
+    return made;
+  }
+  LinePlan nothing() const { return listing(LineAction::none, line_.documents); }
+
+  /// Gives each document up to its limit. With `allows_excess`, the last one gets the rest.
+  LinePlan spread(LineAction action, ledger::DocumentKind kind, Limit limit, bool allows_excess) const {
+    std::vector<const ledger::Statement*> all;
+    for (const std::string& number : is_chosen_ ? line_.documents : index_.with_reissues(line_.documents))
+      if (const ledger::Statement* one = index_.find(number);
+          one != nullptr && one->document.kind == kind && one->document.currency == line_.amount.currency)
+        all.push_back(one);
+    const auto equal = std::ranges::find_if(all, [&](const ledger::Statement* one) { return limit(*one) == size_; });
+    if (equal != all.end() && !is_chosen_) all = {*equal};
+    LinePlan made{line_, action};
+    ledger::ReconcileBankLine command{line_.id};
+    ledger::Amount rest = size_;
+    for (const ledger::Statement* one : all) {
+      const ledger::Amount amount =
+          allows_excess && one == all.back() ? rest : std::clamp<ledger::Amount>(limit(*one), 0, rest);
+      if (amount == 0) continue;
+      const Share& share = made.shares.emplace_back(index_.share_of(one->document.number, amount));
+      command.parts.push_back({share.invoice, amount, share.open});
+      rest -= amount;
+    }
+    made.booking = std::move(command);
+    return rest == 0 ? made : nothing();
+  }
+
+  LinePlan payout(bool is_wanted) const {
+    if (line_.amount.minor > 0) return nothing();
+    return spread(
+        LineAction::payout, ledger::DocumentKind::settlement,
+        [](const ledger::Statement& one) { return ledger::balance_of(one); }, is_wanted);
+  }
+
+  LinePlan refund(bool is_wanted) const {
+    const auto kind = line_.amount.minor < 0 ? ledger::DocumentKind::invoice : ledger::DocumentKind::settlement;
+    LinePlan of_excess = spread(
+        LineAction::refund, kind, [](const ledger::Statement& one) { return -ledger::balance_of(one); }, false);
+    if (of_excess.action != LineAction::none || !is_wanted) return of_excess;
+    return spread(
+        LineAction::refund, kind, [](const ledger::Statement& one) { return ledger::paid_of(one); }, true);
+  }
+
+  /// Chooses the transfer that leaves the smallest fee, and the latest of equal ones on the same documents.
+  LinePlan reversal(bool is_wanted) const {
+    const auto covers = is_wanted ? ledger::covers_with_fee : ledger::covers_with_usual_fee;
+    const auto fee_of = [this](const ledger::BankRecord& one) { return -one.amount.minor - line_.amount.minor; };
+    std::vector<ledger::BankRecord> fitting = facts_.records;
+    std::erase_if(fitting, [&](const ledger::BankRecord& one) {
+      return !one.is_reversible() || !covers(line_.amount, {-one.amount.minor, one.amount.currency});
+    });
+    if (fitting.empty()) return nothing();
+    std::ranges::reverse(fitting);
+    const ledger::BankRecord best = std::ranges::min(fitting, {}, fee_of);
+    const DocumentNumbers& paid = index_.documents_of(best.id);
+    if (line_.documents.size() > 1 && std::ranges::any_of(fitting, [&](const ledger::BankRecord& one) {
+          return one.amount == best.amount && index_.documents_of(one.id) != paid;
+        }))
+      return nothing();
+    LinePlan made = listing(LineAction::reversal, paid);
+    made.fee = fee_of(best);
+    made.booking = ledger::ReconcileBankLine{.line = line_.id, .reverses = best.id};
+    return made;
+  }
+
+  LinePlan link(bool is_wanted) const {
+    ledger::LinkFacts facts = facts_;
+    facts.fees_after = 0;
+    std::vector<ledger::TransferId> ids = ledger::explaining_records(line_, facts);
+    for (const ledger::BankRecord& one : facts.records)
+      if (is_wanted && ids.empty() && !facts.is_linked(one.id) &&
+          (one.is_reversal ? ledger::covers_with_fee(line_.amount, one.amount)
+                           : one.amount == line_.amount && (!one.is_buyers || one.amount.minor < 0)))
+        ids = {one.id};
+    if (ids.empty()) return nothing();
+    DocumentNumbers numbers;
+    ledger::Amount sum = 0;
+    for (const ledger::TransferId id : ids) {
+      add_numbers(numbers, index_.documents_of(id));
+      sum += index_.records().at(id).amount.minor;
+    }
+    LinePlan made = listing(LineAction::link, numbers);
+    made.fee = sum - line_.amount.minor;
+    made.booking = ledger::ReconcileBankLine{.line = line_.id, .recorded = ids};
+    return made;
+  }
+
+  bool is_part_of(const payouts::PayoutRun& one) const {
+    if (std::ranges::count(line_.runs, one.run) > 0) return one.total == Money{size_, line_.amount.currency};
+    return line_.runs.empty() && one.state == payouts::RunState::open &&
+           std::ranges::any_of(one.transfers, [this](const payouts::Payout& transfer) {
+             return transfer.amount() == -line_.amount.minor &&
+                    std::ranges::find_first_of(line_.documents, settlements_of(transfer)) != line_.documents.end();
+           });
+  }
+
+  LinePlan run() const {
+    for (const auto state : {payouts::RunState::open, payouts::RunState::cancelled}) {
+      const auto fits = [&](const payouts::PayoutRun& one) { return one.state == state && is_part_of(one); };
+      if (std::ranges::count_if(books_.runs, fits) > 1) break;
+      const auto found = std::ranges::find_if(books_.runs, fits);
+      if (found == books_.runs.end()) continue;
+      LinePlan made = listing(LineAction::run, line_.documents);
+      const WallTime date = std::max(line_.date, found->created);
+      made.confirmation = payouts::ConfirmPayoutRun{
+          found->run, books_.closed.contains(date) ? books_.closed.end + std::chrono::hours(12) : date};
+      return made;
+    }
+    return nothing();
+  }
+
+  const LedgerView& books_;
+  const BookIndex& index_;
+  ledger::StatementLine line_;
+  bool is_chosen_;
+  ledger::Amount size_;
+  ledger::LinkFacts facts_;
+};
+
+LinePlan plan_of_payment(const ledger::StatementLine& line, const Proposal& proposal) {
+  LinePlan plan{line, LineAction::none, proposal.shares, proposal.reason};
+  if (const auto batches = batches_for({proposal}, {.accept = {1}}); batches && !batches->empty()) {
+    plan.action = proposal.recorded.empty() ? LineAction::payment : LineAction::link;
+    plan.payment = batches->front().command;
+  }
+  return plan;
+}
+
+bool is_buyers_credit(const ledger::StatementLine& line, const DocumentNumbers& numbers, const BookIndex& index) {
+  const ledger::Statement* first = numbers.empty() ? nullptr : index.find(numbers.front());
+  return line.amount.minor > 0 && (first == nullptr || !ledger::is_for_consignor(first->document.kind));
+}
+
+LinePlan with_booking_day(LinePlan plan, const LedgerView& books) {
+  if (plan.action != LineAction::none && plan.action != LineAction::link && plan.line.day <= books.closed.last_day)
+    plan.moved_to = books.closed.first_open_day;
+  return plan;
+}
+
+LinePlan plan_chosen_payment(const LedgerView& books, const ledger::StatementLine& stored, LineAction action,
+                             DocumentNumbers numbers) {
+  Line line = line_from(stored);
+  if (action == LineAction::link) {
+    for (const std::string& number : numbers) append_text(line.extra_text, number);
+    line.is_return = line.is_distinct_in_source = false;
+    return plan_of_payment(stored, match_lines({line}, books).value().front());
+  }
+  if (numbers.empty() && action == LineAction::payment) numbers = stored.documents;
+  if (numbers.empty()) return LinePlan{stored};
+  const auto assigned = match_lines({line}, books, {{1, numbers}});
+  return assigned ? plan_of_payment(stored, assigned->front()) : LinePlan{stored};
+}
+
+Result<DocumentNumbers> check_chosen_documents(const BookIndex& index, const LineChoice& choice, Currency currency) {
+  DocumentNumbers numbers;
+  std::set<ledger::DocumentKind> kinds;
+  for (const std::string& number : choice.documents) {
+    const ledger::Statement* found = index.find(number);
+    if (found == nullptr || found->document.corrects != 0)
+      return fail("unknown_document"_code, "there is no invoice or settlement " + gavel::quoted(number),
+                  ErrorCode::not_found);
+    kinds.insert(found->document.kind);
+    if (found->document.currency != currency || kinds.size() > 1)
+      return fail("bank_line_invalid"_code, "choose either invoices or settlements, in the currency of the line");
+    add_numbers(numbers, {found->document.number});
+  }
+  return numbers;
+}
+
+constexpr std::array<std::string_view, kLineActionNames.size()> kWhyNoPlan{
+    "it has no single reading. Choose what to book it as, and its documents",
+    "a payment needs a credit and its invoices. Choose them",
+    "a payout needs a debit and its settlements. Choose them",
+    "a refund needs a debit and its invoices, or a credit and its settlements. Choose them",
+    "it returns no single transfer by bank or cheque on these documents. Choose the document, or book a refund",
+    "it fits no single unconfirmed payout run. Confirm the right run, which links the line",
+    "no unlinked transfer on these documents has its amount. Choose another document, or dismiss the line"};
+
+}  // namespace
+
+std::vector<LinePlan> suggest_for_open_lines(const LedgerView& books) {
+  std::vector<const ledger::StatementLine*> open;
+  for (const ledger::StatementLine& line : books.lines)
+    if (line.state == ledger::BankLineState::open) open.push_back(&line);
+  std::ranges::stable_sort(open, {}, &ledger::StatementLine::day);
+  std::vector<Line> lines;
+  for (const ledger::StatementLine* line : open) lines.push_back(line_from(*line));
+  const std::vector<Proposal> proposals = match_lines(lines, books).value();
+  const BookIndex index(books);
+  std::vector<LinePlan> plans;
+  for (const ledger::StatementLine* line : open)
+    plans.push_back(with_booking_day(is_buyers_credit(*line, line->documents, index)
+                                         ? plan_of_payment(*line, proposals[plans.size()])
+                                         : LinePlanner(books, index, *line, {}).plan(LineAction::none),
+                                     books));
+  return plans;
+}
+
+Result<LinePlan> plan_open_line(const LedgerView& books, const LineChoice& choice) {
+  const std::string name = "bank line " + std::to_string(choice.line);
+  const std::vector<LinePlan> all = suggest_for_open_lines(books);
+  const auto suggested = std::ranges::find(all, choice.line, [](const LinePlan& one) { return one.line.id; });
+  if (suggested == all.end()) {
+    if (std::ranges::count(books.lines, choice.line, &ledger::StatementLine::id) > 0)
+      return fail("bank_line_closed"_code, name + " is no longer open. Check the open lines again");
+    return fail("unknown_bank_line"_code, "there is no " + name + ". List the lines with gavel ledger bank lines",
+                ErrorCode::not_found);
+  }
+  const auto position =
+      static_cast<std::size_t>(std::ranges::find(kLineActionNames, choice.action) - kLineActionNames.begin());
+  if (position == kLineActionNames.size())
+    return fail("bank_line_invalid"_code, "invalid action: expected payment, payout, refund, reversal, run or link");
+  const auto action = static_cast<LineAction>(position);
+  const auto is_wanted = [action](const LinePlan& one) {
+    return one.action != LineAction::none && (action == LineAction::none || one.action == action);
+  };
+  if (choice.documents.empty() && is_wanted(*suggested)) return *suggested;
+
+  const ledger::StatementLine& line = suggested->line;
+  const BookIndex index(books);
+  const auto numbers = check_chosen_documents(index, choice, line.amount.currency);
+  if (!numbers) return tl::unexpected(numbers.error());
+  LinePlan plan;
+  if (is_buyers_credit(line, numbers->empty() ? line.documents : *numbers, index))
+    plan = plan_chosen_payment(books, line, action, *numbers);
+  if (!is_wanted(plan) && (action != LineAction::none || !numbers->empty()))
+    plan = LinePlanner(books, index, line, *numbers).plan(action);
+  if (is_wanted(plan)) return with_booking_day(std::move(plan), books);
+  return fail("bank_line_unclear"_code, "cannot book " + name + ": " + std::string(kWhyNoPlan[position]));
+}
+
+std::string fingerprint_of(const LinePlan& plan) {
+  std::string all = std::to_string(plan.line.id) + std::string(words_for(plan.action)) + plan.moved_to;
+  if (plan.payment) all += wire::encode(*plan.payment);
+  if (plan.confirmation) all += wire::encode(*plan.confirmation);
+  if (plan.booking) all += wire::encode(*plan.booking);
+  return std::to_string(digest_of(all).value);
+}
+
+}  // namespace gavel::bank

@@ -1,0 +1,60 @@
+#include "node/ledger/line_table.hpp"
+
+#include "node/ledger/stored.hpp"
+
+namespace gavel::ledger {
+
+LineTable::LineTable(SQLite::Database& database, shop::RowSum& sum)
+    : rows_(database, sum,
+            "CREATE INDEX IF NOT EXISTS statement_lines_by_line ON statement_lines (line);"
+            "CREATE INDEX IF NOT EXISTS statement_lines_by_state ON statement_lines (is_open, id, fits);"),
+      links_(database, sum),
+      with_key_(database, "WHERE line = ?"),
+      page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
+      open_page_(database, "WHERE is_open = 1 AND id > ? ORDER BY id LIMIT ?"),
+      fitting_(database, "WHERE is_open = 1 AND fits = 1 ORDER BY id"),
+      last_id_(database, "SELECT max(id) FROM statement_lines") {}
+
+std::optional<StatementLine> LineTable::find(std::uint64_t id) const {
+  const auto row = rows_.find(id);
+  return row ? std::optional(decoded<StatementLine>(row->record)) : std::nullopt;
+}
+
+std::optional<StatementLine> LineTable::with_key(const std::string& key) const {
+  const auto row = with_key_.first(key);
+  return row ? std::optional(decoded<StatementLine>(row->record)) : std::nullopt;
+}
+
+StatementLines LineTable::page(const AskStatementLines& ask) const {
+  constexpr std::size_t kLinesPerPage = 1'000;
+  constexpr std::size_t kBytesPerPage = 200'000;
+  StatementLines found;
+  std::size_t bytes = 0;
+  for (const Row& row : (ask.only_open ? open_page_ : page_).all(ask.after, kLinesPerPage)) {
+    found.lines.push_back(decoded<StatementLine>(row.record));
+    bytes += row.record.bytes.size();
+    if (found.lines.size() < kLinesPerPage && bytes < kBytesPerPage) continue;
+    found.next = row.id;
+    break;
+  }
+  return found;
+}
+
+std::vector<StatementLine> LineTable::fitting() const {
+  std::vector<StatementLine> lines;
+  for (const Row& row : fitting_.all()) lines.push_back(decoded<StatementLine>(row.record));
+  return lines;
+}
+
+void LineTable::put(StatementLine line) {
+  const bool is_open = line.state == BankLineState::open;
+  if (!is_open) {
+    line.name.clear();
+    line.text.clear();
+  }
+  for (const TransferId transfer : line.transfers) links_.insert_if_new({transfer, line.id});
+  const bool fits = !line.documents.empty() || !line.runs.empty();
+  put_row(rows_, rows_.find(line.id), Row{line.id, line.key, is_open, fits, {wire::encode(line)}});
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,252 @@
+#include "node/ledger/reconciliation.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "common/base/plain_text.hpp"
+#include "common/ledger/totals.hpp"
+#include "common/ledger/write_offs.hpp"
+#include "common/text/text.hpp"
+#include "common/wire/family.hpp"
+#include "node/ledger/open_debits.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+Bytes done_or_refused(const Result<void>& result) {
+  if (result) return wire::encode_as<Reply>(Done{});
+  const Error& error = result.error();
+  return wire::encode_as<Reply>(Refused{error.message, error.code == ErrorCode::not_found, error.refusal.name});
+}
+
+tl::unexpected<Error> too_many_line_items() {
+  return fail("batch_too_large"_code,
+              "one request can have at most " + std::to_string(kMaxLineItems) + " bank lines, documents or transfers");
+}
+
+}  // namespace
+
+std::optional<Bytes> Reconciliation::apply(const Context& context, BytesView bytes) {
+  if (!wire::claims_to_be<BankCommand>(bytes)) return {};
+  const wire::Decoded<BankCommand> command(bytes, context.level);
+  if (const auto* one = command.get_if<ReconcileBankLine>()) return done_or_refused(reconcile(context, *one));
+  if (const auto* some = command.get_if<DismissBankLines>()) return done_or_refused(dismiss(*some));
+  const auto* lines = command.get_if<KeepBankLines>();
+  if (lines == nullptr) return {};
+  const auto kept = keep(*lines);
+  return kept ? wire::encode_as<BankReply>(BankLinesKept{store_.lines().last_id()}) : done_or_refused(kept);
+}
+
+std::optional<Bytes> Reconciliation::query(BytesView bytes) const {
+  if (!wire::claims_to_be<BankQuestion>(bytes)) return {};
+  const wire::Decoded<BankQuestion> question(bytes);
+  if (const auto* ask = question.get_if<AskStatementLines>())
+    return wire::encode_as<BankAnswer>(store_.lines().page(*ask));
+  if (const auto* ask = question.get_if<AskDebitedLots>())
+    return wire::encode_as<BankAnswer>(
+        DebitedLots{OpenDebits(store_, transfers_, proceeds_, runs_).debited_lots(ask->sale)});
+  return {};
+}
+
+void Reconciliation::follow(const Context& context, BytesView command, std::uint64_t last_payment) {
+  if (!has(context.level, Feature::open_bank_lines)) return;
+  if (wire::claimed_kind(command) != BookBankLines::kKind) return linker().link_new_payments(last_payment);
+  const wire::Decoded<BankCommand> message(command, context.level);
+  if (const auto* booking = message.get_if<BookBankLines>())
+    for (const BankBooking& line : booking->lines) close_if_paid(line.key);
+}
+
+void Reconciliation::close_if_paid(const std::string& key) {
+  auto line = payments_.has_booked(key) ? store_.lines().with_key(key) : std::nullopt;
+  if (line && line->duplicate_of != 0) line = store_.lines().find(line->duplicate_of);
+  if (!line || line->amount.minor < 0) return;
+  line->state = BankLineState::reconciled;
+  store_.lines().put(*line);
+}
+
+Result<StatementLine> Reconciliation::find_open(std::uint64_t id) const {
+  auto line = store_.lines().find(id);
+  const std::string name = "bank line " + std::to_string(id);
+  if (!line)
+    return fail("unknown_bank_line"_code, "there is no " + name + ". List the lines with gavel ledger bank lines",
+                ErrorCode::not_found);
+  if (line->state != BankLineState::open)
+    return fail("bank_line_closed"_code, name + " is no longer open. Check the open lines again");
+  return *std::move(line);
+}
+
+// Storing and dismissing.
+
+bool Reconciliation::is_valid(const StatementLine& line) const {
+  constexpr std::size_t kMaxDigestBytes = 64;
+  const Amount amount = line.amount.minor;
+  if (!is_plain_text(line.key, 1, kMaxDigestBytes) || !is_plain_text(line.source, 0, kMaxDigestBytes) ||
+      !is_plain_text(line.date_order, 0, 3) || !is_plain_text(line.day, 10, 10) ||
+      !is_plain_text(line.name, 0, kMaxLineNameBytes) || !is_plain_text(line.text, 0, kMaxLineTextBytes) ||
+      amount == 0 || amount > sale::kMaxAmount || amount < -sale::kMaxAmount ||
+      std::max(line.documents.size(), line.runs.size()) > kMaxLineItems)
+    return false;
+  for (const std::string& number : line.documents)
+    if (const auto row = store_.documents().row(number); !row || row->number != number) return false;
+  for (const std::uint64_t run : line.runs)
+    if (runs_.contents_of(run).reference.empty()) return false;
+  if (line.duplicate_of == 0) return amount > 0 || !line.documents.empty() || !line.runs.empty();
+  const auto original = store_.lines().find(line.duplicate_of);
+  return original && original->duplicate_of == 0 && original->amount == line.amount;
+}
+
+Result<void> Reconciliation::keep(const KeepBankLines& command) {
+  LineTable& table = store_.lines();
+  if (command.lines.size() > kMaxLineItems) return too_many_line_items();
+  // The same transfer has another key in a colleague's file, so the client must have seen every line.
+  if (command.last != table.last_id()) return fail("edit_conflict"_code, "another user has just imported a statement");
+  if (!std::ranges::all_of(command.lines, [this](const StatementLine& line) { return is_valid(line); }))
+    return fail("bank_line_invalid"_code,
+                "a bank line needs a key, a day, an amount and plain text. A debit also needs a document or a run");
+  std::vector<StatementLine> added;
+  std::vector<std::string> returned;
+  for (StatementLine line : command.lines) {
+    const auto stored = table.with_key(line.key);
+    // A later statement can show that a supposed duplicate is a transfer of its own.
+    if (stored && (stored->duplicate_of == 0 || line.duplicate_of != 0)) continue;
+    line.id = stored ? stored->id : table.last_id() + 1;
+    line.state = line.duplicate_of != 0 ? BankLineState::duplicate : BankLineState::open;
+    line.transfers.clear();
+    table.put(line);
+    close_if_paid(line.key);
+    if (!find_open(line.id)) continue;
+    if (line.amount.minor < 0)
+      added.push_back(std::move(line));
+    else
+      std::ranges::copy_if(line.documents, std::back_inserter(returned), [this](const std::string& number) {
+        return store_.documents().row(number).value().position == 0;
+      });
+  }
+  LineLinker links = linker();
+  // A returned payout is also evidence for a debit of an earlier statement.
+  links.link_lines_of(returned);
+  std::erase_if(added, [this](const StatementLine& line) { return !find_open(line.id); });
+  links.link(std::move(added));
+  return {};
+}
+
+Result<void> Reconciliation::dismiss(const DismissBankLines& command) {
+  if (command.lines.size() > kMaxLineItems) return too_many_line_items();
+  std::vector<StatementLine> lines;
+  for (const std::uint64_t id : command.lines) {
+    if (store_.lines().find(id).value_or(StatementLine{}).state == BankLineState::dismissed) continue;
+    const auto line = find_open(id);
+    if (!line) return tl::unexpected(line.error());
+    lines.emplace_back(*line).state = BankLineState::dismissed;
+  }
+  for (StatementLine& line : lines) store_.lines().put(std::move(line));
+  return {};
+}
+
+// Booking.
+
+Result<void> Reconciliation::reconcile(const Context& context, const ReconcileBankLine& command) {
+  auto line = find_open(command.line);
+  if (!line) return tl::unexpected(line.error());
+  if (std::max(command.parts.size(), command.recorded.size()) > kMaxLineItems) return too_many_line_items();
+  if (std::ranges::count(std::array{!command.parts.empty(), command.reverses != 0, !command.recorded.empty()}, true) !=
+      1)
+    return fail("bank_line_invalid"_code, "give either documents, a transfer to reverse, or recorded transfers");
+  const Linked linked = !command.parts.empty()  ? book_parts(context, *line, command)
+                        : command.reverses != 0 ? book_reversal(context, *line, command)
+                                                : check_records(*line, command.recorded);
+  if (!linked) return tl::unexpected(linked.error());
+  line->state = BankLineState::reconciled;
+  line->transfers = *linked;
+  store_.lines().put(*line);
+  return {};
+}
+
+Result<Payment> Reconciliation::check_part(const Context& context, const StatementLine& line,
+                                           const Statement& statement, const BankLinePart& part) const {
+  const Document& document = statement.document;
+  const bool is_debit = line.amount.minor < 0;
+  if (document.currency != line.amount.currency || part.amount <= 0 || part.amount > std::abs(line.amount.minor) ||
+      (!is_debit && document.kind != DocumentKind::settlement))
+    return fail("bank_line_invalid"_code, "the line's amount or currency does not fit " + document.number);
+  if (balance_of(statement) != part.open)
+    return fail("bank_preview_outdated"_code,
+                "the balance of " + document.number + " has changed. Check the line again");
+  const auto date = booking_time(document, line.date, context.time);
+  if (!date) return tl::unexpected(date.error());
+  const WallTime time = store_.closing().open_time(*date, context.time);
+  const std::string reference = "bank line " + std::to_string(line.id);
+  if (!is_debit || document.kind != DocumentKind::settlement)
+    return store_.check_payment(context, statement, {.amount = part.amount, .refund = true, .reference = reference},
+                                time);
+  // The bank has paid, so neither a hold nor the balance stops the payout. An open run would book it again.
+  if (const auto unreserved = store_.reservations().check_unreserved(document); !unreserved)
+    return tl::unexpected(unreserved.error());
+  if (statement.payments.size() >= kMaxPayments && part.amount != part.open)
+    return fail("too_many_payments"_code, document.number + " has reached its limit of payments");
+  return Payment{.document = document.id, .time = time, .amount = part.amount, .reference = reference};
+}
+
+Reconciliation::Linked Reconciliation::book_parts(const Context& context, const StatementLine& line,
+                                                  const ReconcileBankLine& command) {
+  std::vector<Payment> rows;
+  std::set<std::string> sales;
+  std::set<DocumentKind> kinds;
+  PaymentTimes causes;
+  Amount sum = 0;
+  for (const BankLinePart& part : command.parts) {
+    const auto statement = store_.find(part.document);
+    if (!statement)
+      return fail("unknown_document"_code, "there is no invoice or settlement " + gavel::quoted(part.document),
+                  ErrorCode::not_found);
+    const auto row = check_part(context, line, *statement, part);
+    if (!row) return tl::unexpected(row.error());
+    rows.push_back(*row);
+    sales.insert(statement->document.sale);
+    kinds.insert(statement->document.kind);
+    causes[row->document] = row->time;
+    sum += part.amount;
+  }
+  if (sum != std::abs(line.amount.minor) || causes.size() != rows.size() || kinds.size() != 1)
+    return fail("bank_line_invalid"_code, "the parts must add up to the line, on different documents of one kind");
+  const TransferId transfer = transfers_.add(context, rows, command.recorded_by).transfer;
+  if (kinds.contains(DocumentKind::invoice))
+    for (const BankLinePart& part : command.parts) credits_.on_refund(context, part.document, part.amount);
+  else
+    for (const std::string& id : sales)
+      id.empty() ? proceeds_.offset_settlements(context, causes) : store_.offset(context, id, causes);
+  return std::vector{transfer};
+}
+
+Reconciliation::Linked Reconciliation::book_reversal(const Context& context, const StatementLine& line,
+                                                     const ReconcileBankLine& command) {
+  const auto record = linker().record_of(command.reverses);
+  if (!record || record->is_reversal || !covers_with_fee(line.amount, {-record->amount.minor, record->amount.currency}))
+    return fail("bank_line_invalid"_code, "the line does not return the whole of that transfer");
+  // Staff may have typed the transfer with a later date than the bank's.
+  const WallTime date = store_.closing().open_time(std::max(line.date, record->time), context.time);
+  const auto booked = transfers_.reverse(context, command.reverses, date, command.recorded_by);
+  if (!booked) return tl::unexpected(booked.error());
+  return std::vector{booked->transfer};
+}
+
+Reconciliation::Linked Reconciliation::check_records(const StatementLine& line,
+                                                     const std::vector<TransferId>& recorded) const {
+  LineLinker links = linker();
+  Money sum{0, line.amount.currency};
+  bool allows_fee = true;
+  for (const TransferId id : recorded) {
+    const auto record = links.record_of(id);
+    if (!record || record->amount.currency != sum.currency || std::ranges::count(recorded, id) > 1 ||
+        store_.lines().is_linked(id))
+      return fail("bank_preview_outdated"_code,
+                  "the recorded transfer does not exist, or already explains another line. Check the line again");
+    sum.minor += record->amount.minor;
+    allows_fee = allows_fee && record->is_reversal;
+  }
+  if (sum != line.amount && !(allows_fee && covers_with_fee(line.amount, sum)))
+    return fail("bank_line_invalid"_code, "the recorded transfers do not add up to the line");
+  return recorded;
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,201 @@
+// The bank moves money that staff have not recorded, and staff learn of it from overlapping statements. Each action
+// checks the rule about the bank: no run pays what a stored debit shows, and the books agree once no line is open.
+#include "client/office/bank/kept_lines.hpp"
+#include "client/office/bank/open_lines.hpp"
+#include "client/office/bank/values.hpp"
+#include "common/ledger/journal.hpp"
+#include "common/ledger/totals.hpp"
+#include "tests/property/house/actions.hpp"
+#include "tests/property/house/rules.hpp"
+
+namespace gavel::house {
+namespace {
+
+Response send_about_bank(World& world, wire::MessageRef<ledger::BankCommand> command) {
+  return world.client.send<ledger::BankCommand>(ServiceKind::ledger, command);
+}
+
+std::vector<ledger::StatementLine> stored_lines(World& world, bool only_open) {
+  return world.client.ask<ledger::BankQuestion>(ServiceKind::ledger, ledger::AskStatementLines{0, only_open})
+      .as<ledger::StatementLines, ledger::BankAnswer>()
+      .lines;
+}
+
+bank::LedgerView view_with_lines(World& world) {
+  bank::LedgerView books = read_bank_view(world);
+  books.keeps_lines = true;
+  books.lines = stored_lines(world, false);
+  for (const PayoutFile& file : world.payout_files)
+    books.runs.push_back(world.client.ask<payouts::Question>(ServiceKind::ledger, payouts::AskPayoutRun{file.run})
+                             .as<payouts::PayoutRun, payouts::Reply>());
+  return books;
+}
+
+/// It overlaps the previous statement, and has one of two formats, which give a transfer different keys.
+std::string download_statement(World& world) {
+  const bool is_short = world.random.chance(0.6);
+  const std::int64_t first = std::exchange(world.last_statement_day, world.today()) - world.random.between(5, 9);
+  std::string csv = is_short ? "Date,Amount,Text\n" : "Date,Text,Amount\n";
+  const auto add_row = [&](std::int64_t day, Amount minor, const std::string& text) {
+    const std::string amount = format_amount({minor, {}});
+    csv.append(bank::print_day(static_cast<bank::Day>(day))).append(",");
+    csv.append(is_short ? amount : "SEPA " + text).append(",").append(is_short ? text : amount).append("\n");
+  };
+  for (const BankTransfer& one : world.bank)
+    if (one.day >= first && !one.text.empty()) add_row(one.day, one.amount - one.fee, one.text);
+  add_row(world.today(), -98'765'432, "Wages");
+  world.narrate("staff import the statement\n" + csv);
+  return csv;
+}
+
+/// Staff have typed all of its credits, so they book none.
+void import_next_statement(World& world) {
+  const bank::LedgerView books = view_with_lines(world);
+  const bank::StatementFile file = bank::read_statement_file(download_statement(world), {"EUR"});
+  if (!file.problem.empty()) throw std::runtime_error(file.problem);
+  auto proposals = bank::match_lines(file.lines, books).value();
+  bank::compare_with_kept_lines(proposals, books);
+  std::uint64_t last = books.lines.size();
+  for (ledger::KeepBankLines& command : bank::lines_to_keep(proposals)) {
+    command.last = last;
+    last = send_about_bank(world, command).as<ledger::BankLinesKept, ledger::BankReply>().last;
+  }
+  for (const bank::Proposal& one : proposals) world.saw("a line repeats in another format", one.kept.duplicate_of != 0);
+}
+
+/// The bank's latest transfer must be the only open debit, because staff have recorded all others.
+std::uint64_t find_unrecorded_debit(World& world) {
+  do import_next_statement(world);
+  while (world.random.chance(0.3));
+  std::vector<ledger::StatementLine> debits = stored_lines(world, true);
+  std::erase_if(debits, [](const ledger::StatementLine& one) { return one.amount.minor > 0; });
+  for (const ledger::StatementLine& one : debits) world.narrate("  open: " + format(one.amount) + ' ' + one.text);
+  if (debits.size() > 1) world.violated(Rule::bank, "a recorded or repeated debit is open");
+  // A missing line shows when the books are compared with the bank.
+  return debits.empty() ? 0 : debits.back().id;
+}
+
+void reissue_paper(World& world, const Paper& paper) {
+  if (!world.did("staff credit all of " + paper.number,
+                 world.client.send<ledger::OfficeCommand>(ServiceKind::ledger,
+                                                          ledger::CorrectDocument{paper.number, {}, 0, "wrong address"})))
+    return;
+  for (const ledger::Line& line : paper.lines)
+    if (is_for_object(line)) world.objects.at(line.description).result_changed();
+  bill_and_settle(world, world.sale_named(paper.sale));
+}
+
+/// Tries to pay each settlement that has an object of the debited document, as a client that ignores holds would.
+void check_runs_refuse(World& world, const Paper& debited) {
+  const auto is_debited = [&debited](const ledger::Line& line) {
+    return is_for_object(line) && std::ranges::any_of(debited.lines, [&line](const ledger::Line& one) {
+             return is_for_object(one) && one.description == line.description && one.lot == line.lot;
+           });
+  };
+  for (const Paper& paper : read_papers(world)) {
+    if (!paper.is_settlement() || paper.sale != debited.sale || paper.balance <= 0 ||
+        std::ranges::none_of(paper.lines, is_debited))
+      continue;
+    const payouts::DueSettlement due = shown_before_payout(world, paper.number).settlement;
+    payouts::Payout payout{due.person, {due.name, "12345678"}};
+    payout.parts.push_back({due.number, due.balance.minor});
+    if (start_payout_run(world, {payout}) || due.hold.empty())
+      world.violated(Rule::bank, "a run pays " + paper.number + " despite a debit for " + debited.number);
+  }
+}
+
+bool book_open_debit(World& world, const bank::LineChoice& choice) {
+  const auto plan = bank::plan_open_line(view_with_lines(world), choice);
+  const bool is_booked = world.did("staff book line " + std::to_string(choice.line) + " as a " + choice.action,
+                                   plan ? send_about_bank(world, plan->booking.value()) : Response{{}, plan.error().message});
+  if (is_booked && world.random.chance(0.3)) world.did("a colleague books it too", send_about_bank(world, *plan->booking));
+  return is_booked;
+}
+
+/// Records a transfer that the bank already has. That must close its line.
+bool type_open_debit(World& world, const Paper& paper, Amount amount) {
+  const ledger::RecordPayment command{.document = paper.number, .amount = amount, .refund = paper.is_invoice()};
+  return world.did("staff type the debit of " + paper.number, world.client.send<ledger::Command>(ServiceKind::ledger, command));
+}
+
+bool finish_statement(World& world) {
+  ledger::DismissBankLines typed_credits;
+  for (const ledger::StatementLine& one : stored_lines(world, true))
+    if (one.amount.minor > 0) typed_credits.lines.push_back(one.id);
+  world.did("staff dismiss the credits that they have typed", send_about_bank(world, typed_credits));
+  if (world.random.chance(0.5)) import_next_statement(world);
+  for (const ledger::StatementLine& one : stored_lines(world, false))
+    if (one.state == ledger::BankLineState::open || !one.text.empty())
+      world.violated(Rule::bank, "a finished line is open or has its text: " + format(one.amount) + ' ' + one.text);
+  check_bank_account(world);
+  return true;
+}
+
+/// An open run would reserve the settlement.
+OpenTrade pick_unreserved_trade(World& world) {
+  confirm_payout_runs(world);
+  return pick_open_trade(world);
+}
+
+/// Sometimes staff have already paid and recorded the same amount, or the text has only the consignor's name.
+bool pay_out_by_hand(World& world) {
+  const Paper settlement = pick_unreserved_trade(world).settlement;
+  const bool is_second = world.random.chance(0.3) && transfer(world, settlement, settlement.balance);
+  world.saw("a consignor is paid twice", is_second);
+  world.bank_moves(-settlement.balance, world.random.chance(0.7) ? settlement.number : display_name(settlement.party));
+  const std::uint64_t line = find_unrecorded_debit(world);
+  if (!is_second && world.random.chance(0.3)) reissue_paper(world, settlement);
+  check_runs_refuse(world, settlement);
+  if ((world.random.chance(0.4) && type_open_debit(world, settlement, settlement.balance)) ||
+      book_open_debit(world, {line, "payout", {settlement.number}}))
+    settlement.human().paid_out += settlement.balance;
+  return finish_statement(world);
+}
+
+bool refund_by_hand(World& world) {
+  const Paper invoice = pick_unreserved_trade(world).invoice;
+  if (!transfer(world, invoice, invoice.balance)) return false;
+  const Amount amount = world.random.between(1, invoice.balance);
+  world.bank_moves(-amount, "Refund " + invoice.number);
+  const std::uint64_t line = find_unrecorded_debit(world);
+  check_runs_refuse(world, invoice);
+  if (world.random.chance(0.4) ? type_open_debit(world, invoice, amount)
+                               : book_open_debit(world, {line, "refund", {invoice.number}}))
+    invoice.human().paid[invoice.sale] -= amount;
+  return finish_statement(world);
+}
+
+bool bounce_unnoticed(World& world) {
+  const Paper invoice = pick_unreserved_trade(world).invoice;
+  if (!transfer(world, invoice, invoice.balance)) return false;
+  const ledger::ReverseTransfer reversal{invoice.number, {}, read_papers(world).at(invoice.id - 1).payments.at(0).id};
+  world.bank_moves(-invoice.balance, "Returned " + invoice.number);
+  if (world.random.chance(0.5)) world.bank.back().fee = std::min<Amount>(350, invoice.balance / 2);
+  const std::uint64_t line = find_unrecorded_debit(world);
+  if (world.random.chance(0.3)) reissue_paper(world, invoice);
+  check_runs_refuse(world, invoice);
+  if (world.random.chance(0.4) ? world.did("staff reverse the payment of " + invoice.number,
+                                           world.client.send<ledger::TransferCommand>(ServiceKind::ledger, reversal))
+                               : book_open_debit(world, {line, "reversal"})) {
+    invoice.human().paid_out += invoice.balance;
+    invoice.human().bounced += invoice.balance;
+  }
+  return finish_statement(world);
+}
+
+}  // namespace
+
+void check_bank_account(World& world) {
+  Amount real = 0;
+  for (const BankTransfer& one : world.bank) real += one.amount;
+  Amount booked = 0;
+  for (const ledger::JournalRow& row : ledger::journal_of(world.client.documents(ledger::AskDocuments{})))
+    if (row.account == ledger::Account::bank || row.account == ledger::Account::cheques) booked += row.amount;
+  if (booked != real) world.violated(Rule::bank, "the bank has " + euros(real) + ", but the books show " + euros(booked));
+}
+
+Actions statement_actions() {
+  return {{"pay out by hand", 5, pay_out_by_hand}, {"refund by hand", 2, refund_by_hand}, {"bounce unnoticed", 3, bounce_unnoticed}};
+}
+
+}  // namespace gavel::house
