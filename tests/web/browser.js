@@ -139,6 +139,29 @@ export async function showsLots(page, lots) {
   await until(async () => String(await shown()) === String(lots)).catch(async () => assert.deepEqual(await shown(), lots));
 }
 
+/** Returns the amounts that are clipped, broken across lines or beyond the edge of the screen. @param {Page} page */
+export const cutAmounts = page => page.evaluate(() => {
+  const cut = [];
+  const texts = document.createTreeWalker([...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body, NodeFilter.SHOW_TEXT);
+  for (let text; (text = texts.nextNode());) {
+    if (text.parentElement.closest('.sr') || !text.parentElement.checkVisibility()) continue;
+    for (const { 0: amount, index } of text.data.matchAll(/[€–][\d,.]*\d|\d[\d,.]*\s€/g)) {
+      const range = new Range();
+      range.setStart(text, index + Number(amount.startsWith('–')));
+      range.setEnd(text, index + amount.length);
+      const { left, right, top, bottom } = range.getBoundingClientRect();
+      let isCut = left < 0 || right > innerWidth || new Set([...range.getClientRects()].map(line => line.top)).size > 1;
+      for (let parent = text.parentElement; parent; parent = parent.parentElement) {
+        const [box, { overflowX, overflowY }] = [parent.getBoundingClientRect(), getComputedStyle(parent)];
+        if (overflowX !== 'visible' || parent.matches('.card, .state, button')) isCut ||= left < box.left - 1 || right > box.right + 1;
+        if (overflowY === 'hidden' || parent.matches('.card')) isCut ||= top < box.top - 3 || bottom > box.bottom + 3;
+      }
+      if (isCut) cut.push(text.data);
+    }
+  }
+  return cut;
+});
+
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** The sizes and themes of every check, and those that are added when screenshots are saved. */

@@ -124,7 +124,7 @@ await inHouse({}, async (house, claim) => {
     await both('#likes', '1');
   });
 
-  await claim('incoming bids never change what is typed or confirmed, and who is outbid on another lot is told', async () => {
+  await claim('incoming bids never change what is typed, the form offers the new minimum, and who is outbid on another lot is told', async () => {
     await goToLot(ann, '2');
     await ben.fill('#amount', '400');
     await ben.click('#review');
@@ -132,7 +132,7 @@ await inHouse({}, async (house, claim) => {
     const { ordinal } = await cy.command('/api/sales/winter/lots/1/bids', { amount: eur(2600), meant: true });
     await shows(ben, '#warning', /400\s€ liegt unter dem Mindestgebot von 2.610/);
     await shows(ben, '#binding', 'Aktuelles Gebot: 2.600');
-    assert.ok(await ben.isDisabled('#yes'));
+    await shows(ben, '#yes:enabled', '2.610');
     await ben.click('#no');
     assert.equal(await ben.inputValue('#amount'), '400');
     await shows(ann, '#outbid', 'Outbid Lot 1');

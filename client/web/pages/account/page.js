@@ -1,4 +1,5 @@
 // The visitor's account: bids, watchlist and invoices across all sales.
+import { announceStandings } from '../all/announcer.js';
 import { Card } from '../all/card.js';
 import { lotUrl, saleUrl, url } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
@@ -175,6 +176,15 @@ function amountsDue() {
   return [...totals].map(([currency, minor]) => money({ minor, currency }, true)).join(' + ');
 }
 
+/** @param {Sale} sale */
+const standingsIn = ({ sale, paddle, lots }) =>
+  lots.map(own => ({
+    key: `${sale}/${paddle}/${own.view.number}`,
+    terms: own.terms,
+    own,
+    isCurrent: isCurrent(sale, own.view.number),
+  }));
+
 function draw() {
   followSales();
   // Sales that need no attention keep the server's order, which is newest first.
@@ -184,6 +194,7 @@ function draw() {
   const shown = inFirstOrder(soonestFirst, sale => sale.sale, rank);
   const due = amountsDue();
   arrange($('sales'), shown.map(sectionOf));
+  announceStandings(shown.flatMap(standingsIn));
   fill($('no-bids'), bids.words ? t('No lots match.') : t('You have not placed any bids yet.')).hidden =
     shown.length > 0;
   $('more-bids').hidden = !bids.next;

@@ -63,6 +63,20 @@ export function arrange(list, wanted) {
   wanted.forEach((child, i) => list.children[i] === child || list.insertBefore(child, list.children[i]));
 }
 
+/**
+ * Redraws without losing the focus. If the focused element goes away, its replacement or else the fallback gets the focus.
+ * @param {() => void} redraw @param {(parent: HTMLElement) => HTMLElement} fallback receives the element's former parent
+ */
+export function keepingFocus(redraw, fallback) {
+  const focused = document.activeElement;
+  const parent = focused?.parentElement;
+  redraw();
+  const hasMoved = ![focused, document.body].includes(document.activeElement);
+  if (!parent || hasMoved || focused.getClientRects().length) return;
+  const replacement = [...parent.children].find(child => child !== focused && child.isEqualNode(focused));
+  (replacement instanceof HTMLElement ? replacement : fallback(parent)).focus({ preventScroll: true });
+}
+
 /** @param {string} label @param {HTMLElement} control */
 export const labelled = (label, control) => el('label.field', el('span.small', label), control);
 

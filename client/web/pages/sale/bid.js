@@ -39,6 +39,8 @@ let replaces = false;
 let typed = false;
 /** Whether the visitor has tried to submit the amount that is in the field. */
 let submitted = false;
+/** The minimum bid when the visitor last changed the amount. */
+let minimumWhenTyped = Infinity;
 /** The amount that waits for confirmation, or 0. */
 let reviewed = 0;
 let staysUntil = 0;
@@ -94,14 +96,15 @@ function problemWith(minor, now) {
   return t('{0} is below the minimum bid of {1}.', amount(minor), amount(now.minimum));
 }
 
+const isTooLow = (/** @type {unknown} */ error) => ['too_low', 'below_increment'].includes(verdictOf(error));
+
 /** @param {any} error */
 function whyNot(error) {
   const verdict = verdictOf(error);
   if (error.code === 'maximum_not_raised') return t('You can raise your maximum bid, but you cannot lower it.');
   if (verdict === 'unavailable')
     return t('Your bid was not placed because the service is unavailable. Try again in a moment.');
-  if (['too_low', 'below_increment'].includes(verdict))
-    return t('Your bid is too low. The minimum bid is {0}.', amount(error.body.lot.enough));
+  if (isTooLow(error)) return t('Your bid is too low. The minimum bid is {0}.', amount(error.body.lot.enough));
   if (verdict === 'limit_exceeded' && mine.limit)
     return t('This bid would exceed your bidding limit of {0}. Ask the auction house to raise it.', amount(mine.limit));
   return explain(error);
@@ -159,7 +162,8 @@ async function send(what, fields) {
     else if (at === lot && wasConfirmed) bidForm.ondone();
   } catch (error) {
     if (verdictOf(error) === 'limit_exceeded') await refresh(at);
-    if (at === lot) reviewed = 0;
+    // The confirmation stays if a rival was faster, because it offers the new minimum bid.
+    if (at === lot && (!isTooLow(error) || situation().holds)) reviewed = 0;
     // Following the auctioneer to the next lot would erase the message.
     if (at === lot && (verdictOf(error) === 'closed' || !situation().takesBids))
       staysUntil = performance.now() + readingTime;
@@ -231,7 +235,7 @@ function changeAmount() {
 /** @param {number} minor */
 function useAmount(minor) {
   field.value = bareAmount({ minor, currency });
-  [typed, submitted] = [true, false];
+  [typed, submitted, minimumWhenTyped] = [true, false, minor];
   mine.onchange();
   $('review').focus();
 }
@@ -293,7 +297,8 @@ function drawEntry(now) {
   fill($('help'), help);
   fill($('own-state'), standingAt(view));
   fill($('increment'), isEnglish && step && t('Bid increment {0}', amount(step)));
-  const isWrong = Boolean(problem) && submitted && !account.hasEnded;
+  const wasEnough = typed && minor >= minimumWhenTyped;
+  const isWrong = Boolean(problem) && (submitted || wasEnough) && !account.hasEnded;
   const asksForMore =
     holds &&
     !field.value &&
@@ -352,46 +357,51 @@ function drawOffer(price) {
   fill($('no'), t('Decline')).onclick = event => ifSeen(event, () => send('respond', { takes: false }));
 }
 
-/** @param {Situation} now */
-function warningFor(now) {
+/** @param {number} minor @param {Situation} now */
+function warningFor(minor, now) {
   const { terms, view, isEnglish, asking } = now;
-  const price = buyNowPrice(reviewed, now);
+  const price = buyNowPrice(minor, now);
   const { factor } = board.sale.terms;
   if (price && view.state === 'planned')
     return t(
       '{0} reaches the buy-now price. If your bid is the first to do so, you buy this lot for {1} when it opens.',
-      amount(reviewed),
+      amount(minor),
       amount(price),
     );
   if (price)
-    return t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(reviewed), amount(price));
+    return t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(minor), amount(price));
   const isHigh =
-    (isEnglish && reviewed >= highFactor * asking && reviewed > terms.estimate_high) ||
-    (factor > 0 && reviewed > factor * asking);
+    (isEnglish && minor >= highFactor * asking && minor > terms.estimate_high) ||
+    (factor > 0 && minor > factor * asking);
   return (
     isHigh &&
-    t('Check the amount: {0} is {1} times the minimum bid.', amount(reviewed), number(Math.floor(reviewed / asking)))
+    t('Check the amount: {0} is {1} times the minimum bid.', amount(minor), number(Math.floor(minor / asking)))
   );
 }
 
 /** @param {Situation} now */
 function drawConfirmation(now) {
   const { terms, view, isEnglish } = now;
-  const price = buyNowPrice(reviewed, now);
-  const buys = terms.kind === 'dutch' || (price > 0 && view.state === 'open');
   // While the bid is in flight, its own effect on the price is no problem.
   const problem = sending.has(lot) ? '' : problemWith(reviewed, now);
+  // A bidder who leads is never offered a bid against themselves.
+  const minor = problem && !now.holds ? now.minimum : reviewed;
+  const price = buyNowPrice(minor, now);
+  const buys = terms.kind === 'dutch' || (price > 0 && view.state === 'open');
   const label = price || buys ? t('Price') : isEnglish ? t('Your maximum bid') : t('Your sealed bid');
-  fill($('question'), t('Confirm your bid on lot {0}', lot));
-  fill($('warning'), problem || warningFor(now));
-  drawCosts(label, price || reviewed, price > 0 || terms.kind === 'sealed');
+  fill(
+    $('question'),
+    minor === reviewed ? t('Confirm your bid on lot {0}', lot) : t('Bid {0} on lot {1} instead?', amount(minor), lot),
+  );
+  fill($('warning'), [problem, warningFor(minor, now)].filter(Boolean).join(' '));
+  drawCosts(label, price || minor, price > 0 || terms.kind === 'sealed');
   drawDecision(
     `${priceLabel(lotOf(lot))}: ${amount(priceOf(view))}.`,
     buys ? t('Buy for') : t('Place bid'),
-    price || reviewed,
-    () => place(reviewed, isEnglish),
+    price || minor,
+    () => place((reviewed = minor), isEnglish),
   );
-  input('yes').disabled = Boolean(problem);
+  input('yes').disabled = Boolean(problem) && now.holds;
   fill($('no'), terms.kind === 'dutch' ? t('Cancel') : t('Change')).onclick = changeAmount;
 }
 
@@ -472,7 +482,7 @@ field.oninput = (/** @type {Event} */ event) => {
   const { inputType, data } = /** @type {InputEvent} */ (event);
   if (replaces && inputType === 'insertText' && data) field.value = data;
   replaces = false;
-  [typed, submitted] = [true, false];
+  [typed, submitted, minimumWhenTyped] = [true, false, situation().minimum];
   say('');
   drawBid(lot);
 };

@@ -1,14 +1,14 @@
 // The catalogue: the sale's heading, categories, search, filters and sorting. The address keeps the visitor's choices.
-import { saleUrl, url } from '../all/config.js';
+import { config, saleUrl } from '../all/config.js';
 import { $, arrange, button, el, fill, input, link, set } from '../all/dom.js';
 import { hasEnded, isSealed } from '../all/lots.js';
-import { api, board, id, isCurrent, now, priceOf, views, watch } from '../all/sale.js';
+import { amount, api, board, id, isCurrent, now, priceOf, views, watch } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
 import { complain, gavel, inform, isStaff } from '../all/site.js';
 import { isWatched } from '../all/watchlist.js';
 import { closesFrom, number, opensAt, t } from '../all/words.js';
 import { drawGrid, focusCard, grid } from './grid.js';
-import { bandsText, fateAt, isVoided, mine, register, showTerms, softClose } from './mine.js';
+import { bandsText, fateAt, isVoided, mine, ownTotal, register, showTerms, softClose } from './mine.js';
 import { scrollToList } from './place.js';
 import { route } from './route.js';
 
@@ -24,6 +24,13 @@ let sorted = {
   sort: '',
   lots: /** @type {string[]} */ ([]),
 };
+/**
+ * The lots that have matched since the visitor last chose a filter or an order. They stay, and new matches go last.
+ * @type {Set<string>}
+ */
+const listed = new Set();
+const storage = navigator.cookieEnabled ? localStorage : undefined;
+const viewKey = `view ${config.base}`;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let typing;
 /** The matches while the search that the address names is in flight. @type {string[]} */
@@ -50,6 +57,16 @@ const orders = {
   highest: (one, other) => priceOf(other) - priceOf(one),
 };
 
+const isPersonal = () => ['mine', 'watched'].includes(chosen.show);
+const lotCount = (/** @type {number} */ count) => (count === 1 ? t('1 lot') : t('{0} lots', number(count)));
+
+/** Call this after a login or logout, so that the previous visitor's lots do not stay in the list. */
+export function forgetOwnRows() {
+  if (!isPersonal()) return;
+  listed.clear();
+  mine.onchange();
+}
+
 /** A search keeps its best matches first, unless the visitor has chosen an order. */
 function sortedLots() {
   const source = matches ?? board.order;
@@ -72,11 +89,13 @@ function sortedLots() {
 /**
  * Sorting and filtering need the bids on all lots, but the page receives only some.
  * @param {boolean} reorder
+ * @param {boolean} [isNewFilter]
  */
-async function refreshBids(reorder) {
+async function refreshBids(reorder, isNewFilter = true) {
   if (!watch.selective) return;
   await watch.refresh().catch(complain);
   if (reorder) sorted.source = undefined;
+  if (reorder || (isNewFilter && chosen.show === 'unbid')) listed.clear();
   mine.onchange();
 }
 
@@ -85,6 +104,7 @@ async function search() {
   const found = q ? await gavel.get(`${api}/search`, { q }).catch(complain) : { lots: undefined };
   if (!found || q !== chosen.q) return;
   matches = found.lots;
+  listed.clear();
   if (!q || chosen.sort || chosen.show) void refreshBids(true);
   mine.onchange();
 }
@@ -93,6 +113,8 @@ async function search() {
 function choose(choices, needsBids = true) {
   const previous = chosen.q;
   Object.assign(chosen, choices);
+  if ('view' in choices) storage?.setItem(viewKey, chosen.view);
+  else listed.clear();
   if (needsBids) void refreshBids('sort' in choices);
   const query = String(new URLSearchParams(Object.entries(chosen).filter(([, value]) => value)));
   route.query = query && `?${query}`;
@@ -109,15 +131,17 @@ export function readChoices() {
   const given = new URLSearchParams(location.search);
   const previous = chosen.q;
   chosen.category = given.get('category') ?? '';
-  chosen.view = given.get('view') === 'list' ? 'list' : '';
+  chosen.view = (given.get('view') ?? storage?.getItem(viewKey)) === 'list' ? 'list' : '';
   for (const name of /** @type {const} */ (['q', 'show', 'sort'])) {
     input(name).value = given.get(name) ?? '';
     // A list has no value if the address names an option that does not exist.
     chosen[name] = input(name).value ||= '';
   }
+  const isNewFilter = route.query !== location.search;
+  if (isNewFilter) listed.clear();
   route.query = location.search;
   const isUnsorted = !sorted.source || sorted.sort !== chosen.sort;
-  if (isUnsorted || chosen.show) void refreshBids(isUnsorted);
+  if (isUnsorted || chosen.show) void refreshBids(isUnsorted, isNewFilter);
   if (chosen.q === previous) return;
   matches = pending;
   void search();
@@ -181,17 +205,19 @@ function drawHeading(all) {
       (belowReserve
         ? el(
             'span.st.move.wraps',
-            t('Leading on {0}, reserve not met on {1}', number(count('leads')), number(belowReserve)),
+            t('Leading on {0}, reserve not met on {1}', lotCount(count('leads')), lotCount(belowReserve)),
           )
-        : el('span.st.lead', t('Leading on {0}', number(count('leads'))))),
-    outbid > 0 && el('span.st.out', t('Outbid on {0}', number(outbid))),
-    count('won') > 0 && el('span.st.lead', t('Won {0}', number(count('won')))),
+        : el('span.st.lead', t('Leading on {0}', lotCount(count('leads'))))),
+    outbid > 0 && el('span.st.out', t('Outbid on {0}', lotCount(outbid))),
+    count('won') > 0 && el('span.st.lead', t('Won {0}', lotCount(count('won')))),
     mine.paddle
-      ? link('a', t('My bids'), url('/account'))
+      ? link('a', t('My bids'), `${saleUrl(id)}?show=mine&view=list`)
       : !all.every(hasEnded) && button('button.link', t('Register to bid'), () => register()),
     all.some(hasEnded) && link('a', t('Results'), `${saleUrl(id)}/results`),
     isStaff() && link('a', t('Clerk’s desk'), `${saleUrl(id)}/desk`),
   );
+  $('total').hidden = chosen.show !== 'mine';
+  fill($('total-amount'), mine.paddle ? amount(ownTotal(all)) : '–');
 }
 
 /** @type {Map<string, HTMLElement>} */
@@ -233,7 +259,8 @@ export function drawCatalogue(changed) {
   const passes = filters[chosen.show] ?? (() => true);
   const inSale = new Set(board.order);
   const found = sortedLots().filter(lot => inSale.has(lot) && passes(board.views[lot]));
-  const lots = found.filter(lot => !chosen.category || board.lots[lot].category === chosen.category);
+  for (const lot of found) if (!chosen.category || board.lots[lot].category === chosen.category) listed.add(lot);
+  const lots = [...listed].filter(lot => inSale.has(lot));
   drawHeading(views());
   closingFirst = views()
     .filter(view => view.end && !hasEnded(view))
@@ -241,7 +268,7 @@ export function drawCatalogue(changed) {
     .slice(0, 8)
     .map(view => view.number);
   drawCategories(found);
-  fill($('count'), lots.length === 1 ? t('1 lot') : t('{0} lots', number(lots.length)));
+  fill($('count'), lotCount(lots.length));
   fill(
     $('none'),
     ...(board.order.length
@@ -251,6 +278,7 @@ export function drawCatalogue(changed) {
   $('none').hidden = lots.length > 0 || matches === pending;
   $('close-next').hidden = Boolean(matches) || !hasClosedLotsAhead(lots);
   grid.isList = chosen.view === 'list';
+  grid.showsOwnBids = grid.isList && chosen.show === 'mine';
   set($('view'), { 'aria-pressed': String(grid.isList) });
   drawGrid(lots);
 }
@@ -267,5 +295,5 @@ $('close-next').onclick = () => {
 $('sort').onchange = () => choose({ sort: input('sort').value });
 $('show').onchange = () => {
   choose({ show: input('show').value });
-  if (['mine', 'watched'].includes(chosen.show)) void loggedIn();
+  if (isPersonal()) void loggedIn();
 };

@@ -2,9 +2,9 @@
 import { Card } from '../all/card.js';
 import { $, arrange, button, el, fill, set } from '../all/dom.js';
 import { acceptsBids } from '../all/lots.js';
-import { board, lotOf } from '../all/sale.js';
+import { amount, board, lotOf } from '../all/sale.js';
 import { t } from '../all/words.js';
-import { fateAt, standingAt } from './mine.js';
+import { fateAt, mine, standingAt } from './mine.js';
 
 /** A list up to this length is drawn whole, with titles of any length. */
 const shortList = 48;
@@ -19,6 +19,8 @@ export const grid = {
   lots: [],
   /** Whether each lot is a compact row with a bid button. */
   isList: false,
+  /** Whether each lot has a line for the visitor's maximum bid. */
+  showsOwnBids: false,
   /** @type {(lot: string) => void} */
   onbid: () => {},
   /** The lots that have a card. */
@@ -62,6 +64,20 @@ function drawButton({ element }, lot) {
   fill(action, label, el('span.sr', `, ${t('Lot {0}', lot)}`));
 }
 
+/** @param {Card} card @param {string} lot */
+function drawOwnBid({ element }, lot) {
+  const shown = element.querySelector('.own');
+  if (!grid.showsOwnBids) return shown?.remove();
+  const { terms, view } = lotOf(lot);
+  const highest = mine.lots.get(lot)?.highest ?? 0;
+  // A leader's maximum is below the price if another device has raised it since the last read.
+  const isKnown = highest > 0 && (fateAt(view) !== 'leads' || highest >= view.price.minor);
+  const label = terms.kind === 'english' ? t('Your maximum') : t('Your bid');
+  const line = shown ?? el('p.own');
+  if (!shown) element.querySelector('.state')?.append(line);
+  fill(line, ...(isKnown ? [el('span', label), ' ', el('span.fig', amount(highest))] : []));
+}
+
 /**
  * @param {number} first
  * @param {number} end
@@ -78,6 +94,7 @@ function drawCards(first, end, refresh) {
       cards.set(lot, card);
       if (!refresh && previous.has(lot)) return card.element;
       drawButton(card, lot);
+      drawOwnBid(card, lot);
       return set(card.draw(lotOf(lot), standingAt(board.views[lot])), {
         'aria-posinset': first + i + 1,
         'aria-setsize': lots.length,
@@ -90,6 +107,7 @@ function drawCards(first, end, refresh) {
 function drawRows(refresh) {
   const { lots } = grid;
   list.classList.toggle('rows', grid.isList);
+  list.classList.toggle('with-own', grid.showsOwnBids);
   if (!list.classList.toggle('long', lots.length > shortList)) {
     list.style.paddingBlock = '';
     return drawCards(0, lots.length, refresh);

@@ -29,7 +29,6 @@ import { drawRoom } from './room.js';
 import { route } from './route.js';
 
 export { isBidding } from './bid.js';
-export { drawSheet, openSheet, sheetLot } from './sheet.js';
 
 /** @import { Api } from '../all/words.js' @import { Lot } from '../all/lots.js' */
 

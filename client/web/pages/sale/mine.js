@@ -104,10 +104,20 @@ function fateOnBoard(view) {
   return hasEnded(view) || watch.follows(view.number) ? fateIn(view) : mine.lots.get(view.number)?.fate;
 }
 
-/** The visitor's own read decides while it has bids that the board lacks. @param {Api['LotView']} view */
-export function fateAt(view) {
+/** Returns the visitor's own read of the lot while it has bids that the board lacks. @param {Api['LotView']} view */
+function newerRead(view) {
   const own = mine.lots.get(view.number);
-  return own && !hasEnded(view) && own.view.bids > view.bids ? own.fate : fateOnBoard(view);
+  return own && !hasEnded(view) && own.view.bids > view.bids ? own : undefined;
+}
+
+export const fateAt = (/** @type {Api['LotView']} */ view) => newerRead(view)?.fate ?? fateOnBoard(view);
+
+/** Adds the prices of the lots that the visitor leads or has won. @param {Api['LotView'][]} views */
+export function ownTotal(views) {
+  let total = 0;
+  for (const view of views.filter(one => ['leads', 'won'].includes(fateAt(one) ?? '')))
+    total += (newerRead(view)?.view ?? view).price.minor;
+  return total;
 }
 
 /** Whether staff have voided all of the visitor's bids on the lot. @param {string} lot */

@@ -1,17 +1,17 @@
 // A sale for bidders: the catalogue at /sales/winter, and a lot at /sales/winter/lots/12A.
 import { lotUrl, saleUrl } from '../all/config.js';
-import { $, el, fill, link, set } from '../all/dom.js';
+import { $, el, fill, keepingFocus, link, set } from '../all/dom.js';
 import { setTitle, showPaddle, startPage } from '../all/frame.js';
 import { hasEnded } from '../all/lots.js';
 import { board, drawDelay, follow, id, isConnected, isCurrent, watch } from '../all/sale.js';
 import { account, clearOutageNotice, explain, tellNotLoaded } from '../all/site.js';
 import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
 import { t } from '../all/words.js';
-import { closingFirst, drawCatalogue, readChoices } from './catalogue.js';
+import { closingFirst, drawCatalogue, forgetOwnRows, readChoices } from './catalogue.js';
 import { focusCard, grid } from './grid.js';
 import { drawLive, followAuctioneer, stopFollowing } from './live.js';
 import { fateAt, isVoided, mine, noticeChanges, readMine, register } from './mine.js';
-import { leavePlace, returnToPlace } from './place.js';
+import { holdHeading, leavePlace, returnToPlace } from './place.js';
 import { currentLot, goToLot, noteAddress, route } from './route.js';
 
 /**
@@ -19,6 +19,12 @@ import { currentLot, goToLot, noteAddress, route } from './route.js';
  * @type {typeof import('./lot.js') | undefined}
  */
 let lotPage;
+/** The form over the list loads when the list is first shown. @type {typeof import('./sheet.js') | undefined} */
+let sheet;
+/** @type {Promise<unknown> | undefined} */
+let sheetLoading;
+/** Only a visitor with a paddle loads the announcements. @type {Promise<typeof import('./standings.js') | void> | undefined} */
+let standings;
 /** The lots on which the visitor was outbid and has not looked since. @type {Set<string>} */
 const unseen = new Set();
 /** An error stays on the screen for at least this many milliseconds. */
@@ -28,7 +34,9 @@ let lastLot = '';
 let pendingDraw;
 
 /** The lot whose bid form is on the screen, on its own page or over the list. */
-const openLot = () => currentLot() || (lotPage?.sheetLot ?? '');
+const openLot = () => currentLot() || (sheet?.sheetLot ?? '');
+
+const loadSheet = () => (sheetLoading ??= import('./sheet.js').then(loaded => (sheet = loaded), tellNotLoaded));
 
 /** In the list, the link opens the bid form. @param {string} lot */
 function outbidLink(lot) {
@@ -55,8 +63,17 @@ function followShownLots() {
   watch.follow(currentLot() ? own : [...own, ...grid.drawn(), ...closingFirst], lot in board.lots ? lot : '');
 }
 
+/** When a lot closes, its buttons go away, and its title gets the focus. @param {HTMLElement} parent */
+function nearestTitle(parent) {
+  if (sheet?.sheetLot) return $('sheet-name');
+  return currentLot() ? $('name') : (parent.closest('#lots .card')?.querySelector('a') ?? $('count'));
+}
+
 /** @param {boolean} [changed] false if only the time has passed */
-function draw(changed = true) {
+const draw = (changed = true) => keepingFocus(() => drawPage(changed), nearestTitle);
+
+/** @param {boolean} changed */
+function drawPage(changed) {
   const busy = Boolean(lotPage?.isBidding());
   if (followAuctioneer(busy)) return;
   const lot = currentLot();
@@ -83,11 +100,17 @@ function draw(changed = true) {
   drawDelay(t('Prices may be out of date. You can still bid.'));
   drawOutbid();
   drawLive(busy);
-  if (!lot) drawCatalogue(changed);
-  if (!lot) returnToPlace();
-  lotPage?.drawSheet();
+  if (!lot) {
+    drawCatalogue(changed);
+    holdHeading();
+    returnToPlace();
+  }
+  if (grid.isList) void loadSheet();
+  sheet?.drawSheet();
   if (exists) lotPage?.drawLot(lot);
-  else if (!lotPage?.sheetLot) lotPage?.leaveLot();
+  else if (!sheet?.sheetLot) lotPage?.leaveLot();
+  if (mine.paddle) standings ??= import('./standings.js').catch(tellNotLoaded);
+  void standings?.then(loaded => loaded?.announce(openLot()));
   followShownLots();
 }
 
@@ -120,7 +143,14 @@ async function loadLotPage(hasFailed = false) {
 
 route.onchange = cause => {
   const lot = currentLot();
-  if (!noteAddress()) return;
+  if (!noteAddress()) {
+    if (lot || location.search === route.query) return;
+    readChoices();
+    draw();
+    // On a zoomed phone, the heading fills the screen, and My bids would seem to do nothing.
+    if ($('lots').getBoundingClientRect().top > innerHeight) $('total').scrollIntoView();
+    return;
+  }
   if (!$('catalogue').hidden) leavePlace();
   if (cause !== 'auctioneer') stopFollowing();
   if (!lot) readChoices();
@@ -135,11 +165,11 @@ route.onchange = cause => {
 };
 
 mine.onchange = watchlist.onchange = draw;
-grid.onbid = lot => (lotPage ? lotPage.openSheet(lot) : goToLot(lot, 'visitor'));
+grid.onbid = lot => void loadSheet().then(() => (sheet ? sheet.openSheet(lot) : goToLot(lot, 'visitor')));
 grid.onscroll = followShownLots;
 mine.onoutbid = lots => {
   for (const lot of lots) unseen.add(lot);
-  drawOutbid();
+  keepingFocus(drawOutbid, nearestTitle);
 };
 // Another device may have changed the watchlist or raised a maximum bid, and no event announces either.
 document.addEventListener(
@@ -151,6 +181,7 @@ setInterval(() => !document.hidden && account.me && isCurrent() && readMine(unde
 
 startPage(async () => {
   await Promise.all([readMine(), refreshWatchlist()]);
+  forgetOwnRows();
   if (location.hash !== '#register') return;
   history.replaceState(null, '', location.pathname);
   void register();
@@ -170,3 +201,5 @@ follow(changes => {
   else draw(connectionChanged || !$('count').textContent);
 });
 void loadLotPage();
+// The form was open before a reload.
+if (history.state?.sheet) grid.onbid(history.state.sheet);

@@ -75,6 +75,19 @@ const anchoring = new ResizeObserver(() => {
   const shift = listOffset - previous;
   // At the end of a page that shrinks, the browser has scrolled already.
   const isDone = shift < 0 && scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
-  if (shift && !isDone && (scrollY > 0 || grid.isList)) scrollBy(0, shift);
+  if (shift && !isDone && (scrollY > 0 || (grid.isList && previous < innerHeight))) scrollBy(0, shift);
 });
-for (const above of document.querySelectorAll('.pinned, .salehead, #mast, #video')) anchoring.observe(above);
+for (const above of document.querySelectorAll('.pinned, .salehead, #mast, #video, #categories, #total'))
+  anchoring.observe(above);
+
+const heading = /** @type {HTMLElement} */ (document.querySelector('.salehead'));
+let headingWidth = 0;
+
+/** Call this after each draw. At the top of the page, no scrolling can make up for a heading that shrinks. */
+export function holdHeading() {
+  if (!grid.isList || heading.offsetWidth !== headingWidth) heading.style.minHeight = '';
+  headingWidth = heading.offsetWidth;
+  if (grid.isList) heading.style.minHeight = `${heading.offsetHeight}px`;
+}
+
+addEventListener('resize', holdHeading);

@@ -53,7 +53,8 @@ addEventListener('click', event => {
   if (!anchor || event.button || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
   if (anchor.origin !== location.origin || anchor.hash || lotIn(anchor.pathname) === undefined) return;
   event.preventDefault();
-  history[anchor.pathname === location.pathname ? 'replaceState' : 'pushState'](null, '', anchor.href);
+  // Back from a lot's page returns to the list, without the bid form that led there.
+  history[anchor.href === location.href || history.state?.sheet ? 'replaceState' : 'pushState'](null, '', anchor.href);
   route.onchange('visitor');
 });
 addEventListener('popstate', () => {
