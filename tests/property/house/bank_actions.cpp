@@ -49,9 +49,9 @@ bool import_statement(World& world) {
 
   const auto colleague = world.random.between(0, 4);
   if (colleague != 0 || !transfer(world, invoice, amount)) {
-invoice.human().paid[invoice.sale] += amount;
-world.bank_moves(amount, {});
-}
+    invoice.human().paid[invoice.sale] += amount;
+    world.bank_moves(amount, {});
+  }
   if (colleague == 1) confirm_import(world, "a colleague", planned);
   if (colleague == 2)
     confirm_import(
@@ -87,12 +87,12 @@ bool resend_bank_line(World& world) {
 bank::LedgerView read_bank_view(World& world) {
   Client& client = world.client;
   return {client.documents(ledger::AskDocuments{}),
-                               client.ask<ledger::TransferQuestion>(ServiceKind::ledger, ledger::AskTransfers{})
-                                   .as<ledger::TransferredPayments, ledger::TransferAnswer>()
-                                   .payments,
-                               client.ask<ledger::BankQuestion>(ServiceKind::ledger, ledger::AskBankLines{})
-                                   .as<ledger::KnownBankLines, ledger::BankAnswer>()
-                                   .lines};
+          client.ask<ledger::TransferQuestion>(ServiceKind::ledger, ledger::AskTransfers{})
+              .as<ledger::TransferredPayments, ledger::TransferAnswer>()
+              .payments,
+          client.ask<ledger::BankQuestion>(ServiceKind::ledger, ledger::AskBankLines{})
+              .as<ledger::KnownBankLines, ledger::BankAnswer>()
+              .lines};
 }
 
 Actions bank_actions() {

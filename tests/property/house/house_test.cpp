@@ -80,7 +80,11 @@ std::string replay_case(Options options, std::initializer_list<std::string_view>
 
 /// The options of the main test, whose seeds GAVEL_HOUSE_SEEDS selects.
 Options with_all_actions(std::uint64_t seed) {
-  return {.seed = seed, .draws_bookkeeping = true, .draws_payout_risks = true, .draws_closings = true, .draws_statements = true};
+  return {.seed = seed,
+          .draws_bookkeeping = true,
+          .draws_payout_risks = true,
+          .draws_closings = true,
+          .draws_statements = true};
 }
 
 /// The text of one document in the ledger that ends a story. Its lines are indented.
@@ -256,8 +260,10 @@ TEST_CASE("the rule about closed periods catches its injected bugs") {
 }
 
 TEST_CASE("the rule about the bank catches its injected bugs") {
-  check_catches(Rule::bank, sale::Mistake::debit_holds_no_lots, "despite a debit", {"consign", "sell", "bounce unnoticed"});
-  check_catches(Rule::bank, sale::Mistake::links_record_twice, "but the books show", {"consign", "sell", "pay out by hand"});
+  check_catches(Rule::bank, sale::Mistake::debit_holds_no_lots, "despite a debit",
+                {"consign", "sell", "bounce unnoticed"});
+  check_catches(Rule::bank, sale::Mistake::links_record_twice, "but the books show",
+                {"consign", "sell", "pay out by hand"});
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {

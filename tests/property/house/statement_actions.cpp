@@ -77,8 +77,8 @@ std::uint64_t find_unrecorded_debit(World& world) {
 
 void reissue_paper(World& world, const Paper& paper) {
   if (!world.did("staff credit all of " + paper.number,
-                 world.client.send<ledger::OfficeCommand>(ServiceKind::ledger,
-                                                          ledger::CorrectDocument{paper.number, {}, 0, "wrong address"})))
+                 world.client.send<ledger::OfficeCommand>(
+                     ServiceKind::ledger, ledger::CorrectDocument{paper.number, {}, 0, "wrong address"})))
     return;
   for (const ledger::Line& line : paper.lines)
     if (is_for_object(line)) world.objects.at(line.description).result_changed();
@@ -106,16 +106,19 @@ void check_runs_refuse(World& world, const Paper& debited) {
 
 bool book_open_debit(World& world, const bank::LineChoice& choice) {
   const auto plan = bank::plan_open_line(view_with_lines(world), choice);
-  const bool is_booked = world.did("staff book line " + std::to_string(choice.line) + " as a " + choice.action,
-                                   plan ? send_about_bank(world, plan->booking.value()) : Response{{}, plan.error().message});
-  if (is_booked && world.random.chance(0.3)) world.did("a colleague books it too", send_about_bank(world, *plan->booking));
+  const bool is_booked =
+      world.did("staff book line " + std::to_string(choice.line) + " as a " + choice.action,
+                plan ? send_about_bank(world, plan->booking.value()) : Response{{}, plan.error().message});
+  if (is_booked && world.random.chance(0.3))
+    world.did("a colleague books it too", send_about_bank(world, *plan->booking));
   return is_booked;
 }
 
 /// Records a transfer that the bank already has. That must close its line.
 bool type_open_debit(World& world, const Paper& paper, Amount amount) {
   const ledger::RecordPayment command{.document = paper.number, .amount = amount, .refund = paper.is_invoice()};
-  return world.did("staff type the debit of " + paper.number, world.client.send<ledger::Command>(ServiceKind::ledger, command));
+  return world.did("staff type the debit of " + paper.number,
+                   world.client.send<ledger::Command>(ServiceKind::ledger, command));
 }
 
 bool finish_statement(World& world) {
@@ -191,11 +194,14 @@ void check_bank_account(World& world) {
   Amount booked = 0;
   for (const ledger::JournalRow& row : ledger::journal_of(world.client.documents(ledger::AskDocuments{})))
     if (row.account == ledger::Account::bank || row.account == ledger::Account::cheques) booked += row.amount;
-  if (booked != real) world.violated(Rule::bank, "the bank has " + euros(real) + ", but the books show " + euros(booked));
+  if (booked != real)
+    world.violated(Rule::bank, "the bank has " + euros(real) + ", but the books show " + euros(booked));
 }
 
 Actions statement_actions() {
-  return {{"pay out by hand", 5, pay_out_by_hand}, {"refund by hand", 2, refund_by_hand}, {"bounce unnoticed", 3, bounce_unnoticed}};
+  return {{"pay out by hand", 5, pay_out_by_hand},
+          {"refund by hand", 2, refund_by_hand},
+          {"bounce unnoticed", 3, bounce_unnoticed}};
 }
 
 }  // namespace gavel::house
