@@ -19,7 +19,7 @@
 mtype = { follower, candidate, leader };
 mtype = {
   no_bug, skipped_recovery, ack_from_another_term, ack_before_sync, restarted_owner, overlapping_changes,
-  read_without_quorum, read_trusts_leader, read_under_old_config, read_trusts_match_index
+  read_without_quorum, read_trusts_leader, read_under_old_config, read_trusts_match_index, read_before_apply
 };
 
 #define INDEXES (BATCHES + CHANGES + TERMS - 1)
@@ -394,13 +394,17 @@ inline respond() {
 #define READER replica[query.reader]
 #define MOVES_INTO_LOG \
   (READER.promise != query.promise || READER.log.voters[READER.log.last] != query.voters && BUG != read_under_old_config)
-#define IS_EVALUATED (READ_HAS_QUORUM && READER.commit >= query.index)
+#define IS_EVALUATED (READ_HAS_QUORUM && (READER.commit >= query.index || BUG == read_before_apply))
 
 /* Runs after each step. In the log, a read is an ordinary request. A read that cannot be stale any more ends early. */
 inline settle_read() {
   if
   :: query.reader != NO_MEMBER && (MOVES_INTO_LOG || IS_EVALUATED || query.index >= query.must_see) ->
      check(read_is_current, MOVES_INTO_LOG || query.index >= query.must_see);
+     if
+     :: IS_EVALUATED && !MOVES_INTO_LOG -> check(read_is_current, READER.commit >= query.must_see)
+     :: else
+     fi;
      end_read()
   :: else
   fi

@@ -67,6 +67,7 @@ BUGS = {
     "read_without_quorum": ("elections", "read_is_current"),
     "read_trusts_leader": ("short_rotation", "read_is_current"),
     "read_trusts_match_index": ("rotation", "read_is_current"),
+    "read_before_apply": ("short_rotation", "read_is_current"),
     "read_under_old_config": ("membership", "read_is_current"),
 }
 
