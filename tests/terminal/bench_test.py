@@ -7,6 +7,7 @@
 import json
 import os
 import pathlib
+import shutil
 import signal
 import subprocess
 import sys
@@ -32,6 +33,11 @@ class BenchTest(unittest.TestCase):
         run = subprocess.run([BENCH, *map(str, args), "--dir", str(self.place)], capture_output=True, text=True, timeout=240,
                              check=False, stdin=subprocess.DEVNULL, env=self.environment)
         self.assertEqual(run.returncode, code, run.stderr)
+        if code == 1:  # A failed run keeps its logs, and nothing else.
+            self.assertEqual({file.suffix for file in self.place.glob("*/*")}, {".log"})
+            for folder in self.place.iterdir():
+                self.assertIn(f"the logs of the failed run are in {folder}", run.stderr)
+                shutil.rmtree(folder)
         self.assertEqual(list(self.place.iterdir()), [], "its data are gone")
         return run
 

@@ -12,6 +12,7 @@
 #include "common/base/version.hpp"
 #include "common/bus/scheduling.hpp"
 #include "common/bus/standard_streams.hpp"
+#include "tools/bench/cluster/ended_clusters.hpp"
 #include "tools/bench/commands/commands.hpp"
 
 namespace {
@@ -117,5 +118,8 @@ int main(int argc, char** argv) {
     if (context.target.given && command->find_option(option) != nullptr && command->count(option) > 0)
       return refuse(app, std::string(option) + " applies only to a temporary cluster, but you named a running one");
   cli::catch_interrupts();
-  return run(context);
+  const auto code = static_cast<cli::Exit>(run(context));
+  if (code == cli::Exit::internal || code == cli::Exit::no_quorum || code == cli::Exit::unknown)
+    EndedClusters::of_this_run().keep_logs();
+  return static_cast<int>(code);
 }

@@ -21,6 +21,7 @@
 #include "common/bus/clock.hpp"
 #include "common/keys/key_file.hpp"
 #include "tools/bench/cluster/build_warning.hpp"
+#include "tools/bench/cluster/ended_clusters.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -275,8 +276,7 @@ void OwnCluster::end_all() {
     if (node.process && !node.process->wait_gone(until)) node.process->kill();
   nodes_.clear();
   payment_.reset();
-  std::error_code ignored;
-  if (!options_.keep) fs::remove_all(directory_, ignored);
+  if (!options_.keep) EndedClusters::of_this_run().add(directory_);
 }
 
 }  // namespace gavel::bench
