@@ -72,10 +72,11 @@ class WithoutMetadataQuorum(OldViewTest):
     def test_known_sales(self) -> None:
         """without a metadata quorum, bids, the list of sales and gavel show work, and only a miss is an outage"""
         self.client.wait_for_voters("directory", {node.name for node in self.cluster.nodes}, PATIENCE)
+        self.gavel("cluster settings --replicas 3")
         self.open_sale()
-        of_sale = {row["node"] for row in self.replica_statuses("may", 3) if row["role"] in ("leader", "follower")}
+        of_sale = set(self.replica_statuses("may", 3))
         for number in range(10):
-            auction = self.client.start_auction(self.client.add_item(f"lamp {number}"), 600, "--replicas", 3)["id"]
+            auction = self.client.start_auction(self.client.add_item(f"lamp {number}"), 600)["id"]
             if len(survivors := sorted(of_sale & self.member_names(auction))[:2]) == 2:
                 break
         for group in ("directory", "may", auction):
