@@ -123,23 +123,25 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   });
 
   await claim('the second half of a double tap on Place bid does not reach the list', async () => {
-    // The page taps as soon as the form has closed, because a slow machine would make this test's own tap too late.
+    // The page finds the second tap's target as the form closes, because a real tap would be too late on a slow machine.
     await page.locator('#yes').evaluate(yes => {
       const { x, y } = yes.getBoundingClientRect();
       new MutationObserver((_, observer) => {
         if (document.querySelector('.sheet')) return;
         observer.disconnect();
-        document.elementFromPoint(x + 60, y + 5).click();
+        window.reachesList = Boolean(document.elementFromPoint(x + 60, y + 5).closest('#lots'));
       }).observe(document.body, { childList: true });
     });
     await page.tap('#yes');
     await formCloses();
     await shows(page, row(3), /€230.*Leading/);
-    assert.equal(page.url(), myBids);
+    assert.equal(await page.evaluate(() => window.reachesList), false);
+    await page.tap(`${row('X')} a`);
+    await shows(page, '#name', 'Biedermeier');
   });
 
   await claim('a typed amount stays when it becomes too low, and a new minimum that buys the lot has its warning', async () => {
-    await page.goto(`${sale}?q=Clock&view=list`);
+    await page.goto(`${sale}?q=Clock&view=list`, { waitUntil: 'networkidle' });
     await page.tap(`${row('B')} .act`);
     await page.fill('#amount', '120');
     await bid(ben, 'B', 130);
