@@ -61,6 +61,9 @@ class LinkedBackups(FileStoreTest):
             for file in files:
                 copy = self.copy(number, file.name)
                 self.assertEqual((copy.read_bytes(), copy.stat().st_nlink), (file.read_bytes(), 5))
+        self.assertIn(removed.name, self.back_up(6), "damage that remains is reported again")
+        self.copy(1, removed.name).unlink()
+        self.assertNotIn("corrupt", self.back_up(7))
 
     def test_paused_node(self) -> None:
         """a backup waits for a node that pauses during a copy, and starts a copy again that the node has dropped"""

@@ -65,6 +65,7 @@ class ReleasedBackups(FileStoreTest):
         self.gavel("cluster verify house/ledger", client=restored.client())
         restored.stop()
         before, after = (select_in(one.node(1).data, "SELECT * FROM level_sums") for one in (self.cluster, restored))
+        self.assertNotEqual(before, [])
         self.assertEqual(before, after)
         self.check_tables(self.cluster.node(1).data)
 

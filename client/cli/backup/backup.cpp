@@ -69,7 +69,7 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
   for (const auto& group : archive.groups)
     out.add(group, has_database(group) ? databases.at(group.group).get() : nullptr);
   bool must_yield = options.low_priority;
-  const PreviousBackups& previous = files.reader.previous();
+  PreviousBackups& previous = files.reader.previous();
   const auto add_file = [&](const Bytes& hash, BytesView contents) {
     if (archive.file_bytes > kBytesAtFullPriority && std::exchange(must_yield, false)) lower_own_priority();
     check_room(contents.size());
@@ -82,8 +82,9 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
   };
   std::vector<Bytes> new_files;
   write_files(files, archive, link, [&](const Bytes& hash, BytesView contents) {
-    if (const auto copy = previous.repair_copies(hash, contents); copy && survivor::link_file(file, hash, *copy))
-      return add_file(hash, {});
+    // An unchanged file gets here if the disk has no hard links. Its other copies wait for its turn.
+    const auto copy = files.reader.size_if_unchanged(hash) ? std::nullopt : previous.repair_copies(hash, contents);
+    if (copy && survivor::link_file(file, hash, *copy)) return add_file(hash, {});
     add_file(hash, contents);
     if (!options.separate_files) return;
     if (const auto written = survivor::write_linked_file(file, hash, contents); !written)
@@ -91,7 +92,7 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
     new_files.push_back(hash);
   });
   if (options.separate_files && archive.files > 0) {
-    previous.record_check(file, !files.reader.outage() && !files.reader.has_left_damage());
+    previous.record_check(file, !files.reader.outage());
     sync_and_read_back(file, new_files);
   }
   return out.finish(archive.warnings);

@@ -56,10 +56,18 @@ PreviousBackups::PreviousBackups(std::vector<std::string> backups)
     checked_ = checked;
     finished_ = archive->written;
   }
+  if (latest_.empty()) return;
+  std::ifstream record(check_record_of(latest_));
+  for (std::string word; record >> word;)
+    if (const auto hash = files::hash_from_hex(word)) damaged_before_.insert(*hash);
+}
+
+bool PreviousBackups::is_due(const files::Hash& hash) const {
+  return damaged_before_.contains(hash) || is_file_check_due(hash, checked_, started_);
 }
 
 bool PreviousBackups::is_unchanged(const files::Hash& hash, std::uint64_t size, WallTime written) const {
-  if (latest_.empty() || written >= checked_ || is_file_check_due(hash, checked_, started_)) return false;
+  if (latest_.empty() || written >= checked_ || is_due(hash)) return false;
   const auto copy = copy_on_disk(survivor::linked_path(latest_, hash));
   return copy && copy->size == size && copy->written <= finished_;
 }
@@ -81,7 +89,7 @@ std::optional<Bytes> PreviousBackups::intact_copy(const files::Hash& hash) const
   return {};
 }
 
-std::optional<std::string> PreviousBackups::repair_copies(const files::Hash& hash, BytesView contents) const {
+std::optional<std::string> PreviousBackups::repair_copies(const files::Hash& hash, BytesView contents) {
   std::map<std::pair<dev_t, ino_t>, bool> matches;  // Hard links are read once.
   std::optional<std::string> intact;
   std::vector<std::string> corrupt;
@@ -101,6 +109,7 @@ std::optional<std::string> PreviousBackups::repair_copies(const files::Hash& has
     if (const auto replaced = survivor::replace_linked_file(backup, hash, contents, intact.value_or("")); !replaced) {
       std::cerr << serve::kMissingNote << path << " is corrupt, and its repair failed: " << replaced.error().message
                 << ". Check the disk of the backups\n";
+      check_again(hash);
       continue;
     }
     std::cerr << serve::kRepairedNote << path << " was corrupt. Check the disk of the backups\n";
@@ -109,19 +118,22 @@ std::optional<std::string> PreviousBackups::repair_copies(const files::Hash& has
   return intact;
 }
 
-void PreviousBackups::check_if_due(const files::Hash& hash) const {
-  if (!is_file_check_due(hash, checked_, started_)) return;
-  if (const auto contents = intact_copy(hash))
+void PreviousBackups::check_if_due(const files::Hash& hash) {
+  if (!is_due(hash)) return;
+  if (const auto contents = intact_copy(hash)) {
     repair_copies(hash, *contents);
-  else
-    std::cerr << serve::kMissingNote << "file " << files::to_hex(hash)
-              << " is corrupt in the older backups, and the new backup has no copy. Check the disk of the backups\n";
+    return;
+  }
+  check_again(hash);
+  std::cerr << serve::kMissingNote << "file " << files::to_hex(hash)
+            << " is corrupt in the older backups, and the new backup has no copy. Check the disk of the backups\n";
 }
 
 void PreviousBackups::record_check(const std::string& backup, bool is_complete) const {
   const std::string path = check_record_of(backup);
   std::ofstream record(path);
   record << (is_complete ? started_ : checked_).micros << '\n';
+  for (const files::Hash& hash : is_complete ? still_damaged_ : damaged_before_) record << files::to_hex(hash) << '\n';
   record.close();
   if (!record) fail_with(Exit::internal, "cannot write " + path + ": " + std::generic_category().message(errno));
 }

@@ -30,19 +30,25 @@ class PreviousBackups {
   std::set<files::Hash> hashes() const;
   std::optional<Bytes> intact_copy(const files::Hash& hash) const;
   /// Replaces and reports each copy that differs from `contents`. Returns the path of an intact copy, or nothing.
-  std::optional<std::string> repair_copies(const files::Hash& hash, BytesView contents) const;
+  std::optional<std::string> repair_copies(const files::Hash& hash, BytesView contents);
   /// Verifies a file that the new backup lacks, if its turn has come.
-  void check_if_due(const files::Hash& hash) const;
+  void check_if_due(const files::Hash& hash);
+  /// Makes the next backup verify this file too, so that its damage stays reported.
+  void check_again(const files::Hash& hash) { still_damaged_.insert(hash); }
 
   /// Records in the new `backup` how far the rotation has come. Unless `is_complete`, the next one repeats this share.
   void record_check(const std::string& backup, bool is_complete) const;
 
  private:
+  bool is_due(const files::Hash& hash) const;
+
   std::vector<std::string> backups_;
   WallTime started_;
   std::string latest_;  ///< Empty if no backup can be trusted.
   WallTime checked_;    ///< When `latest_` compared its files with the store.
   WallTime finished_;   ///< When `latest_` was written, by the clock of its file system.
+  std::set<files::Hash> damaged_before_;
+  std::set<files::Hash> still_damaged_;
 };
 
 }  // namespace gavel::cli

@@ -72,7 +72,7 @@ ClusterResult<Bytes> StoreReader::fetch(const files::Hash& hash, bool repairs) {
 void StoreReader::repair(const ClusterError& damage, BytesView contents) {
   const std::string problem = damage.message.substr(0, damage.message.find(';'));
   std::string cause;
-  if (client_ && !has_left_damage_) {
+  if (client_ && !repair_has_failed_) {
     // A node writes only to a store that has the cluster's marker, so this never fills a bare mount point.
     const auto stored = client_->restore(contents);
     if (stored) {
@@ -80,9 +80,10 @@ void StoreReader::repair(const ClusterError& damage, BytesView contents) {
       return;
     }
     if (stored.error().kind == ErrorKind::interrupted) need(stored);
+    repair_has_failed_ = true;
     cause = " The repair failed: " + stored.error().message + '.';
   }
-  has_left_damage_ = true;
+  previous_.check_again(hash_of_file(contents));
   std::cerr << serve::kMissingNote << problem << "; using a previous backup's copy." << cause
             << " To repair the store, run: gavel cluster restore BACKUP --files\n";
 }

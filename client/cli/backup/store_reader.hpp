@@ -39,9 +39,7 @@ class StoreReader {
   /// Never writes to the store, because a clean-up may have removed the file on purpose.
   ClusterResult<Bytes> read_unneeded(const files::Hash& hash) { return fetch(hash, false); }
 
-  const PreviousBackups& previous() const { return previous_; }
-  /// Whether a previous backup has supplied a needed file that the store still cannot.
-  bool has_left_damage() const { return has_left_damage_; }
+  PreviousBackups& previous() { return previous_; }
   /// Set once the whole store has failed. Until the next list(), reads skip it, because each would take a timeout.
   const std::optional<ClusterError>& outage() const { return outage_; }
 
@@ -54,7 +52,7 @@ class StoreReader {
   PreviousBackups previous_;
   std::map<files::Hash, std::uint64_t> unchanged_sizes_;
   std::optional<ClusterError> outage_;
-  bool has_left_damage_ = false;
+  bool repair_has_failed_ = false;
 };
 
 }  // namespace gavel::cli

@@ -125,7 +125,7 @@ const upcomingEntry = sale =>
 
 async function drawSales() {
   const reading = ++readings;
-  // The next attempt is scheduled first, so that the page recovers from an outage.
+  // The next attempt is scheduled first, in case this one gets no response.
   clearTimeout(nextRead);
   nextRead = setTimeout(refresh, 30000);
   /** @type {[import('../all/words.js').Api['SaleList'], void]} */
@@ -154,8 +154,15 @@ async function drawSales() {
   nextRead = setTimeout(refresh, !outdated && sales.every(sale => sale.available) ? 30000 : 3000);
 }
 
+/** @param {unknown} error */
+function retrySoon(error) {
+  complain(error);
+  clearTimeout(nextRead);
+  nextRead = setTimeout(refresh, 3000);
+}
+
 function refresh() {
-  if (!document.hidden) drawSales().catch(complain);
+  if (!document.hidden) drawSales().catch(retrySoon);
 }
 
 // The first request already carries the login cookie, so the sales are read again only when the account changes.
@@ -167,7 +174,7 @@ startPage(() => {
   offerClusterPage().catch(complain);
   readWatchlist().catch(() => {}); // The page works without the watchlist.
 }, '/');
-drawSales().then(() => location.hash === '#past' && $('past').scrollIntoView(), complain);
+drawSales().then(() => location.hash === '#past' && $('past').scrollIntoView(), retrySoon);
 addEventListener('hashchange', () => {
   revealPast();
   if (location.hash === '#past') $('past').scrollIntoView();
