@@ -16,6 +16,8 @@ from tmux import Tmux
 
 LAPTOPS = {"ann": 1, "ben": 2, "cat": 3, "dan": CLIENT}
 PATIENCE = 60
+# It skips the build, and its node exits even if the test is killed.
+MAKE = "make --silent --old-file=house JOBS=1 'cluster=setpriv --pdeathsig KILL tools/cluster/cluster' "
 
 
 class LaptopsTest(MachinesTest):
@@ -29,11 +31,10 @@ class LaptopsTest(MachinesTest):
         return home
 
     def command(self, laptop: int, line: str) -> list[str]:
-        """make skips the build."""
         home = self.home(laptop)
         return ["ip", "netns", "exec", self.machines.namespace(laptop), "env", "-C", str(home), "-u", "GAVEL_BIN", "MAKEFLAGS=",
                 f"HOME={home}", f"XDG_STATE_HOME={home}/state", f"PATH={home}/build/bin:{plain_environment()['PATH']}",
-                *shlex.split(re.sub(r"^make ", "make --silent --old-file=house JOBS=1 ", line))]
+                *shlex.split(re.sub(r"^make ", MAKE, line))]
 
     def run_on(self, laptop: int, line: str, code: int = 0) -> str:
         done = subprocess.run(self.command(laptop, line), env=plain_environment(), input="a good password\n", text=True,
@@ -148,6 +149,22 @@ class Tutorial(LaptopsTest):
         self.assertIn(self.at(53), self.run_on(CLIENT, "gavel cluster nodes -o json --timeout 30"))
 
 
+class DroppedBroadcasts(LaptopsTest):
+    def test_join(self) -> None:
+        """without broadcasts, JOIN= and --node connect the laptops, and a peer names --listen for a node on loopback"""
+        for laptop in (1, 2, CLIENT):
+            self.machines.filter(laptop, "iifname eth0 udp dport 7420 drop")
+        self.start(1, "make node FIRST=1")
+        second = self.start(2, f"make node JOIN={self.at(1)}")
+        self.run_on(2, "gavel health --wait 60s --expect 2")
+        self.assertIn("--node", self.run_on(CLIENT, "gavel cluster use --duration 1.2s", code=5))
+        self.run_on(CLIENT, f"gavel cluster use {self.cluster_id(1)} --node {self.at(1)} --timeout 30")
+        self.run_on(CLIENT, "gavel-sniff lane=beat -n 1 --timeout 30")
+        second.end(30)
+        self.start(2, f"gavel-node --data-dir .node/data --join {self.at(1)}")
+        self.assertIn("--listen", self.machines.wait_for_log(1, "advertises the loopback address"))
+
+
 class OneLaptop(LaptopsTest):
     COUNT = 1
 
@@ -174,7 +191,7 @@ class OneLaptop(LaptopsTest):
         self.assertIn(created, self.run_on(CLIENT, "gavel auction list --timeout 30"))
         self.run_on(1, f"gavel cluster use {created[:6]} --key 'our house.pub' --timeout 30")
         self.run_on(1, "env -C / gavel auction list --timeout 30")
-        self.assertIn(created, self.run_on(1, "gavel-sniff --key 'our house.key' -n 1 --timeout 30"))
+        self.assertIn(created, self.run_on(1, "gavel-sniff --key 'our house.key' lane=beat -n 1 --timeout 30"))
 
         node.end(30)
         self.start(1, "gavel-node --data-dir .node/data --cluster blue")
@@ -197,8 +214,11 @@ class OneLaptop(LaptopsTest):
     def test_order(self) -> None:
         """a client prefers variables, the saved choice, the loopback cluster, build/cluster and a network node, in that order"""
         def assert_uses(node: str, variables: str = "") -> None:
-            self.assertRegex(self.run_on(1, f"{variables} gavel -v health --wait 60s"), f"welcomed {node} at")
+            self.assertRegex(self.run_on(1, f"{variables} gavel -v health --wait 60s"), f"connected: {node} at")
+        early = self.terminal(1, "gavel health --wait 90s --timeout 2")
+        early.wait_for("waiting", PATIENCE)
         self.start(1, "make node FIRST=1 'ARGS=--name network'")
+        self.assertEqual(early.wait_for_exit(), 0)
         assert_uses("network")
         self.addCleanup(self.run_on, 1, "make down")
         self.run_on(1, "make up N=1")
@@ -221,7 +241,7 @@ class OneLaptop(LaptopsTest):
         screen = self.terminal(CLIENT, "make bid")
         screen.wait_for("q quit", PATIENCE)
         screen.press("q")
-        self.assertNotIn("lamp", self.run_on(CLIENT, "gavel auction item list --timeout 30"))
+        self.assertIn("no items", self.run_on(CLIENT, "gavel auction item list --timeout 30"))
         for line in ("account create dan", "login dan", "cluster report"):
             self.assertIn("dan", self.run_on(CLIENT, f"gavel {line} --timeout 30"))
         node.end(30)
