@@ -46,7 +46,7 @@ targets    = $(call compile,$(1),$(if $(wildcard build/$(1)/CMakeCache.txt),,-D 
 help: ## list the targets
 	@awk -f tools/make-help.awk Makefile
 
-deps: ## install the packages for development (tools/packages.txt); other targets install only what they need
+deps: ## install all packages for development (tools/packages.txt)
 	@$(install) programs $(quick_compiler) documents test-libraries quick-tests lab long-tests lint model
 
 deps-programs:
@@ -64,14 +64,14 @@ $(modules): %/node_modules: %/package-lock.json | deps-tests
 	@cd $* && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && touch node_modules
 modules: $(modules)
 
-deps-peers: ## install the systems that bench-peers compares (tools/bench/peers/packages.txt)
+deps-peers: ## install the systems that bench-peers compares
 	@tools/install-packages tools/bench/peers/packages.txt
 
 build: ## build the optimized programs into build/bin/
 	@$(install) programs documents test-libraries
 	@$(call targets,release,$(shipped) gavel-sim,$(with_tests))
 
-quick: deps-tests ## build unoptimized programs into build/bin/, or only some TARGETS (make quick TARGETS="gavel unit_sale")
+quick: deps-tests ## build unoptimized programs, or TARGETS="gavel unit_sale"
 	@$(call targets,quick,$(or $(TARGETS),$(shipped)),$(with_tests))
 
 .PHONY: bus test-bus
@@ -85,28 +85,28 @@ all: deps modules ## build the programs and all tests
 	@$(call targets,release,$(shipped) gavel-sim sim-tests,$(with_tests))
 
 demo: progress = tools/cmake/progress.py
-demo: deps-quick ## run an auction on five nodes, kill two leaders, and check that no bid is lost (WEB=1 adds a web page)
+demo: deps-quick ## kill two leaders during an auction (WEB=1 adds a web page)
 	@$(call targets,quick,gavel-node gavel $(if $(filter-out 0,$(WEB)),gavel-web))
 	@$(cluster) demo
 
 up: house ## start a local cluster of N nodes (default 5)
 	@$(cluster) up $(N)
 
-shop: deps-quick ## start a local cluster with a payment service, and print example commands (WEB=4 adds four web servers)
+shop: deps-quick ## start a cluster with a shop (WEB=4 adds four web servers)
 	@$(call targets,quick,gavel-node gavel gavel-payment $(if $(WEB),gavel-web))
 	@$(cluster) shop $(N) $(if $(WEB),--web $(WEB))
 
-serve: ## run a complete auction house in the folder HOUSE until Ctrl-C, with the optimized programs (ARGS="--listen ...")
+serve: ## run an auction house in folder HOUSE (ARGS="--listen ...")
 	@$(install) programs documents
 	@$(call targets,release,$(served))
 	@exec build/release/bin/gavel serve $(HOUSE) $(ARGS)
 
-sale: ## start a local cluster and the web server with the sample sale open
+sale: ## start a cluster and a web server with the sample sale
 	@$(install) programs $(quick_compiler) documents
 	@$(call targets,quick,gavel-node gavel gavel-payment gavel-web gavel-mail gavel-pdf)
 	@$(cluster) sale
 
-web: deps-quick ## serve the web UI of the local cluster at http://127.0.0.1:7480 until Ctrl-C
+web: deps-quick ## serve the local cluster's web UI at http://127.0.0.1:7480
 	@$(call targets,quick,gavel-web)
 	@$(cluster) web
 
@@ -122,10 +122,10 @@ lab: deps-lab house ## open the sniffer, the bidding screen and a shell together
 
 .PHONY: bid sniff restart add
 
-bid: house ## open the bidding screen on a sample auction; starts the local cluster if necessary (BIDDER=ann)
+bid: house ## open the bidding screen on a sample auction (BIDDER=ann)
 	@$(cluster) bid $(if $(BIDDER),--as '$(BIDDER)')
 
-sniff: house ## open the sniffer's screen, which shows the local cluster's traffic and diagnoses faults
+sniff: house ## open the sniffer, which shows requests and diagnoses faults
 	@$(cluster) sniff
 
 # $(call typed,VARIABLE,OPTION) passes on a variable only from the command line, because names such as KEY are common in the environment.
@@ -148,19 +148,19 @@ down: ## stop the local cluster
 status: ## show the local cluster's nodes, groups and leaders
 	@$(cluster) status
 
-kill-leader: ## kill the leader of a running auction, or else the metadata leader
+kill-leader: ## kill a running auction's leader, or else the metadata leader
 	@$(cluster) kill-leader
 
-kill: ## kill node N or a service (make kill N=3, N=payment, N=web, N=web2, N=supervisor, N=mail)
+kill: ## kill node N, or N=payment, web, web2, supervisor or mail
 	@$(cluster) kill $(node)
 
-partition: ## split the network between two sets of nodes (make partition A=1,2 B=3,4,5; ONE_WAY=1 cuts only A to B)
+partition: ## split the network: A=1,2 B=3,4,5 (ONE_WAY=1: only A to B)
 	@$(cluster) partition A=$(A) B=$(B) $(if $(ONE_WAY),--one-way)
 
-slow: ## delay a node's disk and network by MS milliseconds, or each by DISK and NET (make slow N=2 DISK=200)
+slow: ## delay node N by MS milliseconds, or only its DISK or NET
 	@$(cluster) slow $(node) $(if $(MS),--ms $(MS)) $(if $(DISK),--disk $(DISK)) $(if $(NET),--net $(NET))
 
-drop: ## drop a share of a node's incoming peer messages (make drop N=2 PERCENT=30)
+drop: ## drop PERCENT of the messages that node N gets from its peers
 	@$(cluster) drop $(node) $(if $(node),$(PERCENT))
 
 heal: ## remove all injected faults
@@ -169,18 +169,18 @@ heal: ## remove all injected faults
 rolling-restart: ## restart the nodes one at a time, without downtime
 	@$(cluster) rolling-restart
 
-chaos soak: deps-programs ## inject random faults (chaos) or check for resource leaks (soak) for MINUTES (default 10; SEED=)
+chaos soak: deps-programs ## inject random faults, or look for leaks (MINUTES=10, SEED=)
 	@$(call targets,release,gavel-node gavel gavel-sniff $(if $(filter soak,$@),gavel-web gavel-payment))
 	@$(cluster) $@ --minutes $(MINUTES) $(if $(SEED),--seed $(SEED))
 
-field: deps-programs ## test network outages of up to a minute under load (ten minutes; needs root)
+field: deps-programs ## test network outages under load (ten minutes; needs root)
 	@$(call targets,release,gavel-node gavel gavel-sniff)
 	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py --field
 
-bench: bench-programs ## run the main benchmarks on this machine (RUNS, default 2: about 90 seconds)
+bench: bench-programs ## run the main benchmarks (RUNS=2: about 90 seconds)
 	@build/bin/gavel-bench goals --runs $(RUNS)
 
-bench-limits: bench-programs ## compare bid rates with raw ZeroMQ messages and raw disk syncs
+bench-limits: bench-programs ## compare bid rates with raw ZeroMQ messages and disk syncs
 	@build/bin/gavel-bench limits
 
 bench-programs: deps-programs
@@ -189,11 +189,11 @@ bench-programs: deps-programs
 logs: ## follow the logs of the local cluster, or of node N
 	@$(cluster) logs --follow $(node)
 
-bench-peers: deps-programs ## compare Gavel with the systems from deps-peers (ARGS="--only etcd --runs 1")
+bench-peers: deps-programs ## compare with other systems (ARGS="--only etcd --runs 1")
 	@$(call targets,release,gavel-node gavel-payment gavel-bench gavel-bench-peers,-D GAVEL_BENCH_PEERS=ON)
 	@build/bin/gavel-bench-peers $(ARGS)
 
-test: test-programs ## run the quick tests: unit, property, trace, architecture, installation
+test: test-programs ## run the quick tests
 	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)' -E $(call listed,slow)
 
 test-bus: ## run only the quick tests of the bus, without npm
@@ -204,7 +204,7 @@ test-bus: ## run only the quick tests of the bus, without npm
 test-programs: deps-tests tests/web/node_modules
 	@$(call targets,quick,quick-tests $(filter-out gavel-bench,$(shipped)),$(with_tests))
 
-check long-tests: ## run all tests: more random cases, 2,000 simulator seeds, injected bugs, real clusters with faults, a browser
+check long-tests: ## run the quick, simulator, cluster and browser tests in full
 	@$(MAKE) --no-print-directory --keep-going -j1 thorough-tests cluster-tests sim-tests
 
 # The parts of check.
@@ -232,23 +232,23 @@ quick-sim-tests: deps quick
 	@$(call targets,quick,gavel-sim sim-tests,$(with_tests))
 	@$(call ctest,build/quick) -L '^(sim|toolchain)$$' -E $(call listed,speed)
 
-release-check: ## run or resume the checks for a release: packages, lintian, the image, large trials, fuzzing and sanitizers (hours; needs root)
+release-check: ## run or resume the checks for a release (hours; needs root)
 	@test -x "$$GAVEL_RELEASED_BIN/gavel-web" || \
 	  { echo "Cannot test the upgrade. Set GAVEL_RELEASED_BIN to a folder with the programs of the previous release." >&2; exit 1; }
 	@tools/make-parts build/release-check lintian check-package check-image serve-trials \
 	  --ignore-manual model 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
 
-trials: serve-trials house-trials ## run serve-trials, and the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
+trials: serve-trials house-trials ## run serve-trials and house-trials (SEEDS=1..2000)
 
 house-trials: deps-tests ## run the model test of the whole house over SEEDS
 	@$(call targets,quick,property_house,$(with_tests))
 	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
 
 .PHONY: sniffer-trials
-sniffer-trials: build ## check the sniffer's diagnosis in 20 rounds with random faults (about five minutes)
+sniffer-trials: build ## check the diagnosis of random faults (five minutes)
 	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py diagnosis_trial
 
-serve-trials: deps modules ## test gavel serve on three machines, in an upgrade, with separate users and with mocks of outside services (needs root)
+serve-trials: deps modules ## test gavel serve on three machines and upgraded (needs root)
 	@$(call targets,release,$(served))
 	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial trouble_trial alerts_trial upgrade_trial
 	@GAVEL_BIN=$(CURDIR)/build/release/bin node tests/web/serve.trial.js
@@ -268,7 +268,7 @@ sim: build ## run the simulator over SEEDS (default 1..2000)
 	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS) --mode slow
 
 .PHONY: model
-model: ## check the ordering protocol's model with Spin (QUICK=1 omits the large configurations)
+model: ## check the protocol with Spin (QUICK=1: only small models)
 	@$(install) model
 	@python3 -B tests/model/check_test.py
 	@python3 -B tests/model/check.py --jobs $(JOBS) $(if $(filter-out 0,$(QUICK)),--quick)
@@ -283,29 +283,29 @@ fuzz: fuzz-programs ## fuzz each parser for MINUTES (default 10) or SECONDS
 # These slow tests add little under a sanitizer: they check the help and the manual, or search for injected bugs.
 asan: omitted = commands are NOUN VERB|links of the manual|it is noticed if|injected bugs|deliberate mistake
 asan: export LSAN_OPTIONS = suppressions=$(CURDIR)/tests/leaks.supp:print_suppressions=0
-asan: deps modules ## run the quick tests, a few seeds and the services' cluster tests under AddressSanitizer and UBSan
+asan: deps modules ## run tests under AddressSanitizer and UBSan
 	@$(install) fuzz
 	@$(call compile,$@) --target quick-tests gavel-pdf gavel-sim
 	@build/$@/bin/gavel-sim --seeds 1..20 --jobs $(JOBS)
 	@GAVEL_FEWER_CASES=1 tests/sanitized build/$@/reports $(call ctest,build/$@) -LE '$(slow)|^lint$$' -E '$(omitted)'
 
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1:atexit_sleep_ms=0
-tsan: deps modules ## run the tests of code with threads, including gavel serve and the screens, under ThreadSanitizer
+tsan: deps modules ## run the tests of code with threads under ThreadSanitizer
 	@$(call compile,$@) --target threads-tests
 	@tests/sanitized build/$@/reports $(call ctest,build/$@) -L '^threads$$'
 
-lint: tidy ## check formatting, architecture and new files (LINT_TIDY=1 runs clang-tidy on all files)
+lint: tidy ## check format, layers and new files (LINT_TIDY=1: all files)
 	@clang-format --dry-run -Werror $(sources)
 	@python3 tests/lint/architecture.py
 	@$(if $(LINT_TIDY),$(call compile,dev) && run-clang-tidy -quiet -p build/dev '$(CURDIR)/(common|node|client|tools)/')
 
-tidy: deps modules ## check the files that are not in tests/lint/released.txt: clang-tidy, flake8, mypy, ESLint, tsc (ONLY="common/wire node")
+tidy: deps modules ## run the linters on new files (ONLY="common/wire node")
 	@$(call configure,quick,$(with_tests))
 	@python3 tests/lint/new_files.py build/quick $(ONLY)
 	@$(if $(ONLY),,npm run --silent --prefix tests/web lint)
 
 # The check of WIRE.md's tables comes last, so that a missing row leaves no other file out of date.
-generate: deps-tests tests/web/node_modules ## regenerate vectors.json, verdicts.txt, the traces and client/js/types; fails if a released vector or sample would change
+generate: deps-tests tests/web/node_modules ## rewrite the generated files (tools/docs/contributing.md)
 	@git diff --exit-code --stat --diff-filter=M HEAD -- 'tests/released/format-*' || \
 	  { echo "Released samples must not change. Restore the files above with git restore." >&2; exit 1; }
 	@$(call targets,quick,property_wire unit_admission trace_scenarios gavel-web,$(with_tests))
@@ -318,29 +318,29 @@ generate: deps-tests tests/web/node_modules ## regenerate vectors.json, verdicts
 format: deps ## reformat all sources
 	@clang-format -i $(sources)
 
-install: install-lib ## install the programs and the library under PREFIX (default /usr/local)
+install: install-lib ## install the programs and the library (PREFIX=/usr/local)
 	@$(install) documents
 	@$(call targets,release,$(shipped))
 	@cmake --install build/release --prefix $(PREFIX) --component programs
 
-install-lib: deps-programs ## install only the library under PREFIX (tools/docs/how-to/use-the-library.md)
+install-lib: deps-programs ## install only the library under PREFIX
 	@$(call compile,library)
 	@cmake --install build/library --prefix $(PREFIX) --component library
 
-package: ## build the Debian packages into build/package/ (REVISION=2 for a rebuild that upgrades them)
+package: ## build Debian packages into build/package/ (REVISION=2)
 	@$(install) programs documents package
 	@$(call targets,release,$(shipped) gavel_group)
 	@tools/package/build $(REVISION)
 
-check-package: package ## install, use, upgrade and remove the packages in Debian containers (five minutes; needs root)
+check-package: package ## test the packages in containers (five minutes; needs root)
 	@$(install) check-package
 	@tests/install/packages_test
 
 .PHONY: image check-image
-image: ## build the container image localhost/gavel with Docker, Podman or Buildah (BASE= names another Debian image)
+image: ## build the container image localhost/gavel (BASE=IMAGE)
 	@tools/package/build-image
 
-check-image: package ## build the image from the packages, and run both Compose files in network namespaces (needs root)
+check-image: package ## test the image and both Compose files (needs root)
 	@$(install) check-image
 	@tests/install/check_image
 
