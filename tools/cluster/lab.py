@@ -16,7 +16,8 @@ COLUMNS, ROWS = 80, 23
 AUCTION_SECONDS = 2 * 60 * 60
 CONFIGURATION = pathlib.Path(__file__).resolve().with_name("lab.tmux.conf")
 # In the smallest window, the bidding screen gets 46 columns and 11 rows.
-LAYOUT = "if -F '#{window_zoomed_flag}' '' 'resize-pane -t %1 -x 58% -y 50%'"
+LAYOUT = "resize-pane -t %1 -x 58% -y 50%"
+AFTER_RESIZE = f"if -F '#{{window_zoomed_flag}}' '{LAYOUT} ; resize-pane -Z' '{LAYOUT}'"
 # The panes must not act as parts of the make or the tmux that started the lab.
 OUTER_VARIABLES = ("TMUX", "TMUX_PANE", "MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES")
 
@@ -46,7 +47,8 @@ PS1='$ '
 unset HISTFILE PROMPT_COMMAND
 make() {{ command {make} "$@"; }}
 tips() {{ echo {tips}; }}
-trap 'tmux kill-session 2>/dev/null' EXIT
+readonly LAB_TMUX=$TMUX
+trap 'TMUX=$LAB_TMUX tmux kill-session 2>/dev/null' EXIT
 tips
 """
 
@@ -97,7 +99,7 @@ def show(cluster: LocalCluster, auction: str | None, bidder: str | None, environ
             *tmux, "new-session", SCREEN_SCRIPT.format(command="gavel-sniff --screen"), ";",
             "split-window", "-v", "-l", "50%", SCREEN_SCRIPT.format(command=shlex.join(bidding)), ";",
             "split-window", "-d", "-h", "-l", "42%", "bash", "--rcfile", str(setup), ";",
-            "set-hook", "-g", "window-resized", LAYOUT,
+            "set-hook", "-g", "window-resized", AFTER_RESIZE,
         ], cwd=ROOT, env=pane_environment(cluster, auction, environment))
         while window.poll() is None and not stop.signal:
             time.sleep(0.1)
