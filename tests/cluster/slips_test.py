@@ -294,7 +294,7 @@ class Slips(ClusterTest):
         self.assertNotRegex(screen.wait_for("(?s)260.00.*Your login has ended"), "You were outbid|Outbid on|bidding as")
         view.wait_for("Your login has ended")
         screen.type("max 400\r")
-        screen.wait_for(r"^ \d\d:\d\d:\d\d .*log")
+        screen.wait_for(r"^ \d\d:\d\d:\d\d no bid was placed \(max 400 on winter/1\): .*\n.*gavel login")
         self.script("login ann", stdin=PASSWORD)
         screen.wait_for("(?s)bidding as ann.*Your maximum is 300.00")
         view.wait_for(r"(?s)leads(?!.*login has ended)")
