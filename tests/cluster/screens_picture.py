@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from harness import ROOT
 from tmux import Tmux
 
-COLUMNS, ROWS = 100, 36
+COLUMNS, ROWS = 116, 40
 CELL_WIDTH, CELL_HEIGHT, MARGIN = 8.4, 17, 14
 PAPER, INK, FAINT = "#14191f", "#d8dee6", "#808b98"
 # By their SGR codes.
@@ -25,7 +25,7 @@ def spans(capture: str) -> Iterator[tuple[int, int, str, set[int]]]:
         column = 0
         for codes, text in re.findall(r"\x1b\[([\d;]+)m|([^\x1b]+)", line):
             for code in map(int, re.findall(r"\d+", codes)):
-                style = set() if code == 0 else (style - set(COLOURS) if 30 <= code <= 39 else style) | {code}
+                style = set() if code == 0 else (style - set(COLOURS) if code // 10 in (3, 9) else style) | {code}
                 if code == USUAL_PAPER:
                     style -= {BLUE_PAPER}
             if text:
