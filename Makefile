@@ -308,11 +308,12 @@ tidy: deps modules ## run the linters on new files (ONLY="common/wire node")
 generate: deps-tests tests/web/node_modules ## rewrite the generated files (tools/docs/contributing.md)
 	@git diff --exit-code --stat --diff-filter=M HEAD -- 'tests/released/format-*' || \
 	  { echo "Released samples must not change. Restore the files above with git restore." >&2; exit 1; }
-	@$(call targets,quick,property_wire unit_admission trace_scenarios gavel-web,$(with_tests))
+	@$(call targets,quick,property_wire unit_admission trace_scenarios gavel gavel-node gavel-sniff gavel-web,$(with_tests))
 	@build/quick/tests/property_wire '[.write]'
 	@GAVEL_REWRITE_VERDICTS=1 build/quick/tests/unit_admission
 	@build/quick/tests/trace_scenarios '[.write]'
 	@GAVEL_BIN=$(CURDIR)/build/quick/bin npm run --silent --prefix tests/web types
+	@python3 -B tools/package/manual_tables.py build/quick/bin
 	@build/quick/tests/property_wire '[tables]'
 
 format: deps ## reformat all sources

@@ -14,6 +14,7 @@ from released_commands import released_commands
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools/package"))
 from from_help import helps, output  # noqa: E402
+from manual_tables import BEGIN, END, current_pages, setting_table, with_generated_part  # noqa: E402
 
 BIN = pathlib.Path(sys.argv.pop(1))
 PROGRAMS = ["gavel", "gavel-node", "gavel-web", "gavel-payment", "gavel-mail", "gavel-sniff"]
@@ -84,6 +85,20 @@ class Manual(unittest.TestCase):
     def test_what_the_pages_name_is_there(self) -> None:
         found = [f"{page.relative_to(ROOT)}: {mistake}" for page in PAGES for mistake in mistakes_in(page, page.read_text())]
         self.assertFalse(found, "\n".join(["", *found]))
+
+    def test_the_generated_tables_are_up_to_date(self) -> None:
+        stale = [page.name for page, current in current_pages(BIN).items() if page.read_text() != current]
+        self.assertEqual(stale, [], "run make generate")
+
+    def test_generating_replaces_only_the_marked_part(self) -> None:
+        self.assertEqual(with_generated_part(f"before\n{BEGIN}old\n{END}after\n", "new\n"), f"before\n{BEGIN}\nnew\n\n{END}after\n")
+
+    def test_no_setting_is_left_out_or_unexplained(self) -> None:
+        self.assertIn("| `a.b` | `7` | One two. |", setting_table('kSettings = {"a.b", Type::number, "One " "two.", "7", true}'))
+        with self.assertRaisesRegex(ValueError, "a.b has no comment"):
+            setting_table('kSettings = {"a.b", Type::number, "", "7"}')
+        with self.assertRaisesRegex(ValueError, "cannot parse"):
+            setting_table('kSettings = {"a.b", Type::number, kComment, "7"}')
 
     def test_the_index_links_to_every_page_of_the_manual(self) -> None:
         manual = ROOT / "tools/docs"
