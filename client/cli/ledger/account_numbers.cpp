@@ -59,7 +59,7 @@ void edit_account_numbers(Context& context, const TypedWords& typed) {
 
 void add_ledger_accounts(args::Command& ledger, Context& context) {
   SaleCommand(
-      ledger, context, edit_account_numbers, "accounts", "List or set the journal's account numbers (staff only)",
+      ledger, context, edit_account_numbers, "accounts", "List or set the journal's account numbers (admin)",
       "ledger accounts\nledger accounts bank=1800 card-online=1460\nledger accounts tax:output-19=3806 tax:input=1400")
       .takes_many("NUMBERS", "Each is ACCOUNT=NUMBER or ACCOUNT:TAX_CODE=NUMBER. The number 'none' removes one");
 }

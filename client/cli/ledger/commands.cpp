@@ -184,7 +184,7 @@ void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& i
 
 void add_ledger_commands(args::Command& app, Context& context) {
   args::Command& ledger =
-      SaleCommand::group(app, "ledger", "Manage tax, credit notes, settlements, payouts and pickups (staff only)",
+      SaleCommand::group(app, "ledger", "Manage tax, credit notes, settlements, payouts and pickups (mostly admin)",
                          "ledger tax use de\n"
                          "ledger list winter --open\n"
                          "ledger settle winter --net\n"

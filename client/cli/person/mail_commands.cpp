@@ -158,13 +158,14 @@ void add_mail_commands(args::Command& app, Context& context) {
                                   "  gavel mail settings --off outbid\n\n"
                                   "The program gavel-mail sends the messages.");
   noun->require_subcommand(1);
-  noun->add_subcommand("status",
-                       "Count the waiting, failed and sent messages (staff only)\n\nExamples:\n  gavel mail status")
+  noun->add_subcommand(
+          "status", "Count the waiting, failed and sent messages (admin or operator)\n\nExamples:\n  gavel mail status")
       ->callback(context.deferred([&context] { show_mail_status(context); }));
 
-  auto* list = noun->add_subcommand("list",
-                                    "List the messages that have not been sent (staff only)\n\nExamples:\n  gavel mail "
-                                    "list\n  gavel mail list --failed");
+  auto* list =
+      noun->add_subcommand("list",
+                           "List the messages that have not been sent (admin or operator)\n\nExamples:\n  gavel mail "
+                           "list\n  gavel mail list --failed");
   auto* only_failed = app.keep<bool>(false);
   auto* limit = app.keep<std::uint32_t>(200U);
   list->add_flag("--failed", *only_failed, "List only the messages that failed permanently");
@@ -176,7 +177,7 @@ void add_mail_commands(args::Command& app, Context& context) {
 
   auto* id = app.keep<std::string>();
   auto* retry = noun->add_subcommand("retry",
-                                     "Send a failed or delayed message again now (staff only)\n\n"
+                                     "Send a failed or delayed message again now (admin or operator)\n\n"
                                      "Examples:\n  gavel mail retry 17\n  gavel mail retry all\n\n"
                                      "The message goes to the person's current address.");
   retry->add_option("ID", *id, "Retry this message, or all")->required();
@@ -185,7 +186,7 @@ void add_mail_commands(args::Command& app, Context& context) {
   }));
 
   auto* discard = noun->add_subcommand("discard",
-                                       "Remove a message without sending it (staff only)\n\n"
+                                       "Remove a message without sending it (admin or operator)\n\n"
                                        "Examples:\n  gavel mail discard 17\n  gavel mail discard failed");
   discard->add_option("ID", *id, "Remove this message, or with 'failed' all failed ones")->required();
   discard->callback(context.deferred([&context, id] {
@@ -193,7 +194,7 @@ void add_mail_commands(args::Command& app, Context& context) {
   }));
 
   auto* release = noun->add_subcommand("release",
-                                       "Send the e-mail that is held after a restore (staff only)\n\n"
+                                       "Send the e-mail that is held after a restore (admin or operator)\n\n"
                                        "Examples:\n  gavel mail release\n  gavel mail release --discard\n\n"
                                        "Messages about restored sales and documents wait for this command.");
   auto* drops = app.keep<bool>(false);

@@ -217,7 +217,7 @@ void add_sale_audit(const SaleGroups& under, Context& context) {
       "sale audit winter --file winter.audit")
       .needs("LOT", "A lot, or a sale for all its lots. For a single auction, use gavel cluster verify")
       .takes("--receipt FILE", "Check that this bid is in the record. Any bidder can do this")
-      .takes("--export FILE", "Write an audit file that a third party can verify (staff only)")
+      .takes("--export FILE", "Write an audit file that a third party can verify (admin)")
       .takes("--file FILE", "Read an audit file, a backup or an archive instead of the cluster");
 }
 

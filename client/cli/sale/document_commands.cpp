@@ -179,20 +179,21 @@ void add_document_commands(args::Command& ledger, Context& context) {
               "ledger pdf winter-0001\nledger pdf winter-0001 invoice.pdf\nledger pdf --store-missing")
       .takes("NUMBER", "The document's number")
       .takes("TO", "The file to write (default: NUMBER.pdf)")
-      .flag("--store-missing", "Render and store each PDF that was never stored or is lost (staff only)");
-  SaleCommand(ledger, context, send_documents, "send", "Send documents to their recipients by e-mail (staff only)",
+      .flag("--store-missing", "Render and store each PDF that was never stored or is lost (admin)");
+  SaleCommand(ledger, context, send_documents, "send",
+              "Send documents to their recipients by e-mail (admin, or cashier with --receipt)",
               "ledger send winter-0001\nledger send --sale winter\nledger send --automatic off")
       .takes_many("NUMBERS", "The documents' numbers")
       .takes("--sale SALE", "Send each document of this sale, unless it was sent in the last 20 hours")
       .flag("--receipt", "Send a receipt for the payments of each invoice instead")
       .takes("--automatic STATE", "Choose whether documents are sent when they are issued (default: on)")
       .one_of({"on", "off"});
-  SaleCommand(ledger, context, send_reminders, "remind", "Send payment reminders by e-mail (staff only)",
+  SaleCommand(ledger, context, send_reminders, "remind", "Send payment reminders by e-mail (admin)",
               "ledger remind winter-0001\nledger remind --sale winter")
       .takes_many("NUMBERS", "The numbers of unpaid invoices")
       .takes("--sale SALE", "Remind of each overdue invoice of this sale, unless that was done in the last 20 hours");
   SaleCommand(ledger, context, export_journal, "journal",
-              "Export the journal of all sales and the shop for an accountant (staff only)",
+              "Export the journal of all sales and the shop for an accountant (admin)",
               "ledger journal journal.xlsx\nledger journal january.csv --from 2027-01-01 --until 2027-01-31")
       .takes("TO", "The file to write: .csv, .tsv, .xlsx, .json, .pdf or .html (default: show a table)")
       .takes("--from DATE", "Start with this day, such as 2027-01-01")

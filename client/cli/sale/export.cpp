@@ -57,10 +57,10 @@ void list_bids_of_lot(Context& context, const TypedWords& typed) {
 
 void add_sale_export(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, list_bidders, "bidders",
-              "List the registered bidders with their paddles and limits (staff only)", "sale bidders winter")
+              "List the registered bidders with their paddles and limits (clerk or admin)", "sale bidders winter")
       .of_sale();
   SaleCommand(under.lot, context, list_bids_of_lot, "bids",
-              "List all bids of a lot, with names and maximum bids (staff only)", "lot bids winter/12A")
+              "List all bids of a lot, with names and maximum bids (clerk or admin)", "lot bids winter/12A")
       .of_lot();
   SaleCommand(under.sale, context, export_book, "export",
               "Export a sale's books to a file. Buyers can export their own invoices",

@@ -300,7 +300,7 @@ void pay_invoice(Context& context, const TypedWords& typed) {
 
 void add_sale_invoices(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, bill_sale, "bill",
-              "Issue invoices for sold lots, and credit notes for corrections (staff only)",
+              "Issue invoices for sold lots, and credit notes for corrections (admin, or cashier for one buyer)",
               "sale bill winter --preview\nsale bill winter\nsale bill winter --paddle 218")
       .of_sale()
       .takes("--for NAME", "Bill only this buyer")
@@ -308,7 +308,7 @@ void add_sale_invoices(const SaleGroups& under, Context& context) {
       .flag("--reissue", "Also replace issued invoices whose tax rate, premium or ownership has changed")
       .flag("--preview", "Show the invoices without issuing them");
   SaleCommand(under.sale, context, list_invoices, "invoices",
-              "List your invoices and their balances. Staff see all invoices", "sale invoices winter")
+              "List your invoices and their balances. Admins see all invoices", "sale invoices winter")
       .of_sale()
       .takes("--for NAME", "List only this buyer's invoices")
       .takes("--paddle N", "List only this paddle's invoices")
@@ -318,7 +318,7 @@ void add_sale_invoices(const SaleGroups& under, Context& context) {
       .needs("INVOICE", "The invoice number, such as winter-0007");
   add_lot_cancellation(under.lot, context);
   SaleCommand paid(under.sale, context, enter_payment, "paid",
-                   "Record a payment by bank transfer, cash, card terminal or cheque (staff only)",
+                   "Record a payment by bank transfer, cash, card terminal or cheque (admin)",
                    "sale paid winter-0007 --by cash\nsale paid winter-0007 500 --by bank --reference 2026-1187");
   takes_payment(paid.needs("INVOICE", "The invoice number, such as winter-0007"),
                 "Record a refund. To undo a payment, use gavel ledger reverse")

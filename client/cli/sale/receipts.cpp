@@ -124,7 +124,7 @@ void add_sale_receipts(const SaleGroups& under, Context& context) {
               "lot receipt get winter/12A > bid.json")
       .of_lot()
       .takes("BID", "The bid's number (default: your last bid)")
-      .takes("--for NAME", "Get this bidder's receipt (staff only)");
+      .takes("--for NAME", "Get this bidder's receipt (admin)");
   SaleCommand(receipt, context, verify_receipt, "verify", "Verify a receipt's signature offline",
               "lot receipt verify bid.json --key cluster.pub")
       .needs("FILE", "The receipt")

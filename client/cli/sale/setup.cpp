@@ -388,13 +388,13 @@ void archive_sale(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_setup(const SaleGroups& under, Context& context) {
-  takes_terms(SaleCommand(under.sale, context, add_sale, "add", "Create a sale (staff only)",
+  takes_terms(SaleCommand(under.sale, context, add_sale, "add", "Create a sale (admin)",
                           "sale add winter \"Winter sale\" --soft-close 2m --premium \"25 100000:20\" --tax 19")
                   .of_sale()
                   .needs("TITLE", "The title that bidders see")
                   .flag("--draft", "Show the sale only to admins until you run gavel sale publish")
                   .takes("--currency CODE", "ISO 4217 currency of all amounts (default: that of gavel sale defaults)"));
-  takes_terms(SaleCommand(under.sale, context, set_sale, "set", "Change a sale's terms (staff only)",
+  takes_terms(SaleCommand(under.sale, context, set_sale, "set", "Change a sale's terms (admin)",
                           "sale set winter --limit 5000\nsale set winter --tax 7 --reason \"the rate for art\"")
                   .of_sale()
                   .takes("--title TEXT", "The title that bidders see")
@@ -403,12 +403,12 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, delete_draft_sale, "delete", "Delete a draft sale and its lots (admin)",
               "sale delete winter")
       .of_sale();
-  SaleCommand(under.sale, context, publish_sale, "publish", "Make a draft sale public, permanently (staff only)",
+  SaleCommand(under.sale, context, publish_sale, "publish", "Make a draft sale public, permanently (admin)",
               "sale publish winter")
       .of_sale();
   SaleCommand(under.sale, context, list_sales, "list", "List all sales and their status", "sale list")
       .flag("--all", "Include archived sales");
-  SaleCommand(under.sale, context, start_sale, "start", "Open the planned lots, now or at a set time (staff only)",
+  SaleCommand(under.sale, context, start_sale, "start", "Open the planned lots, now or at a set time (admin)",
               "sale start winter --duration 2h\nsale start winter --at \"2027-06-20 18:00\" --duration 3d --every "
               "1m\nsale start "
               "winter --live")
@@ -434,7 +434,7 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
   defaults.takes("--currency CODE", "Use this currency, such as USD")
       .flag("--reset", "Return to the built-in defaults");
   takes_bidding_terms(defaults);
-  SaleCommand(under.sale, context, archive_sale, "archive", "Close a sale's books and make it read-only (staff only)",
+  SaleCommand(under.sale, context, archive_sale, "archive", "Close a sale's books and make it read-only (admin)",
               "sale archive winter")
       .of_sale()
       .flag("--unsettled", "Archive it even if lots are unbilled, invoices unpaid or consignors unsettled");

@@ -262,7 +262,7 @@ void add_sale_watching(const SaleGroups& under, Context& context) {
       .of_lot()
       .or_of_file();
   SaleCommand(under.sale, context, list_notices, "notices",
-              "List the notices to all bidders, for a program that sends mail (staff only)",
+              "List the notices to all bidders, for a program that sends mail (admin)",
               "sale notices winter --after 1234 --follow -o jsonl")
       .of_sale()
       .takes("--after NUMBER", "Skip the notices up to this number")

@@ -155,7 +155,7 @@ std::vector<Row> photo_rows(const Photos& photos) {
 
 void add_photo_commands(args::Command& app, Context& context) {
   SaleCommand(*app.find_subcommand("sale"), context, import_folder, "photos",
-              "Add photographs to lots, matched by file name (staff only)",
+              "Add photographs to lots, matched by file name (admin)",
               "sale photos winter photos/\nsale photos winter photos/ --dry-run")
       .of_sale()
       .needs("DIRECTORY", "A directory with files such as 12A.jpg, 12A-2.jpg and 12A_3.jpg")
