@@ -286,6 +286,19 @@ TEST_CASE_METHOD(Keyboard, "a compact bidding screen shows the bids, the chat, t
   CHECK_THAT(compact(), Contains("lot-10"));
 }
 
+TEST_CASE_METHOD(Keyboard, "a long result hides neither a lot's warning nor, while you type, your own bid") {
+  Listings lots = *state.snapshot.listings;
+  lots.front().rule = "You pay your full bid";
+  state.update({std::make_shared<const Listings>(lots)});
+  state.snapshot.details = {lots.front(), "25.00 EUR"};
+  state.snapshot.details.own_bid = "Your bid is 24.00 EUR";
+  state.progress.result = {std::string(900, 'x')};
+  CHECK_THAT(draw(state, {46, 11}, {}).text(), Contains("You pay your full bid"));
+  type("3");
+  CHECK_THAT(draw(state, {46, 11}, {}).text(),
+             Contains("You pay your full bid") && Contains("1m30s left") && Contains("Your bid is 24.00 EUR"));
+}
+
 TEST_CASE("the bidding screen says that no bid was placed only if that is certain") {
   const Request bid{Request::Kind::bid, "lamp", "70"};
   for (const Exit code : {Exit::usage, Exit::rejected, Exit::not_found, Exit::no_quorum, Exit::not_authorised})

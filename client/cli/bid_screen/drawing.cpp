@@ -190,7 +190,8 @@ Lines draw_auctions(const State& state, screen::Size size, WallTime now, bool co
   lines.push_back(line(heading(state.selected + place + ": " + details.listing.title, size.columns), Ink::faint));
   lines.push_back(line(" " + details.price + "   ", Ink::strong).add(details.standing.text, details.standing.ink));
   lines.push_back(draw_countdown(details, size.columns, now));
-  if (!rule.empty()) lines.push_back(line(" " + rule, Ink::warning));
+  // In a compact window, a long result covers everything below the third row.
+  if (!rule.empty()) lines.insert(lines.end() - (compact ? 1 : 0), line(" " + rule, Ink::warning));
   if (!details.own_bid.empty()) lines.push_back(line(" " + details.own_bid));
   if (lines.size() >= size.rows) return lines;
   const screen::Size rest{size.columns, size.rows - lines.size()};
@@ -231,8 +232,9 @@ std::size_t message_room(const State& state, screen::Size size) {
   const std::size_t room = size.rows - kFixedRows + kMessageRows - draw_alert(state, size).size();
   if (!is_compact(size) || !state.progress.question.empty() || !state.hint.empty())
     return room - draw_consequence(state, size.columns).size();
-  // A result stays until the next request, so it must not cover the price, the list or the help.
-  return state.shows_help || state.mode == Mode::search ? kMessageRows : room - kSummaryRows;
+  // A result stays until the next request, so it must not cover the price, the list or the help. It shrinks
+  // while the user types the next one.
+  return state.shows_help || state.mode == Mode::search || !state.input.empty() ? kMessageRows : room - kSummaryRows;
 }
 
 screen::Span message_of(const State& state) {
