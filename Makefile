@@ -132,7 +132,7 @@ sniff: house ## open the sniffer, which shows requests and diagnoses faults
 typed = $(if $(filter command line,$(origin $(1))),--$(2)="$$$(1)")
 
 .PHONY: node
-node: house ## run one node on the local network until Ctrl-C (FIRST=1 creates the cluster; INTERFACE=, KEY=, CLUSTER=)
+node: house ## run a node on your network (FIRST=1 creates the cluster)
 	@exec $(cluster) node $(call typed,FIRST,first) $(call typed,INTERFACE,interface) $(call typed,CLUSTER,cluster) \
 	  $(call typed,KEY,key) $(call typed,JOIN,join) $(call typed,ARGS,args)
 

@@ -13,7 +13,6 @@ from local_cluster import ROOT, LocalCluster
 from processes import Failure
 
 COLUMNS, ROWS = 80, 23
-AUCTION_SECONDS = 2 * 60 * 60
 CONFIGURATION = pathlib.Path(__file__).resolve().with_name("lab.tmux.conf")
 # In the smallest window, the bidding screen gets 46 columns and 11 rows.
 LAYOUT = "resize-pane -t %1 -x 58% -y 50%"
@@ -21,12 +20,14 @@ AFTER_RESIZE = f"if -F '#{{window_zoomed_flag}}' '{LAYOUT} ; resize-pane -Z' '{L
 # The panes must not act as parts of the make or the tmux that started the lab.
 OUTER_VARIABLES = ("TMUX", "TMUX_PANE", "MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES")
 
-# Quitting a screen quits the lab. A screen that fails keeps its pane, so that the user can read the error.
+# A closed screen keeps its pane, so that a stray key does not stop the cluster, and the user can read an error.
 SCREEN_SCRIPT = """\
 trap : INT
-until {command} || [ $? = 130 ]; do
-  printf 'Press Enter to try again. '
-  read -r line || break
+while :; do
+  {command}
+  printf 'Press Enter to reopen this screen.\\nTo quit the lab, press F9, or q and Enter. '
+  read -r line && [ "${{line#q}}" = "$line" ] || break
+  echo
 done
 tmux kill-session"""
 

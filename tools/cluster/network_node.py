@@ -93,6 +93,9 @@ def run(first: bool, changes: dict[str, str], arguments: str) -> None:
         raise Failure(f"this checkout's node is already running. Stop it with Ctrl-C, or with: kill {card()['pid']}")
     settings = remembered() | {name: value or DEFAULTS[name] for name, value in changes.items()}
     if (former := card().get("cluster")) not in (None, settings["cluster"]):
+        if cluster_id() is None:
+            raise Failure(f"this node was started with CLUSTER={former}, but never joined a cluster, so it has no data to lose. "
+                          f"Run `rm -r {os.path.relpath(DATA)}`, and try again")
         raise Failure(f"this node's data belongs to the cluster '{former}'. Run `make node CLUSTER={former}`, "
                       f"or delete {os.path.relpath(DATA)} to start a new node")
     interface = network_interfaces.choose(settings["interface"])

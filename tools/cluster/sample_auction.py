@@ -11,6 +11,7 @@ from local_cluster import LocalCluster
 
 SELLER = "sample-seller"
 SECONDS = 15 * 60
+LESSON_SECONDS = 2 * 60 * 60  # For the lab, and for laptops that still have to build Gavel.
 # Each rival stops at a limit, in cents, so that you can win.
 LIMITS = {"rival-1": 6000, "rival-2": 9000, "rival-3": 12000}
 REMARKS = ("Does it still work?", "It would suit my desk.", "I am not giving up yet.")

@@ -29,7 +29,7 @@ class NetworkCluster:
         if self.has_own_node:
             anonymous = own_cluster().client(prefix=["env", f"XDG_STATE_HOME={network_node.DIRECTORY / 'seller'}"])
             try:
-                command.append(sample_auction.find_or_start_with(anonymous, sample_auction.SECONDS))
+                command.append(sample_auction.find_or_start_with(anonymous, sample_auction.LESSON_SECONDS))
             except ClientError as error:
                 print(f"cluster: cannot start the sample auction: {error}", file=sys.stderr, flush=True)
         os.execve(command[0], command, environment)
@@ -49,8 +49,8 @@ def saved_choice() -> dict[str, str] | None:
 
 
 def network_cluster(directory: pathlib.Path) -> NetworkCluster | None:
-    """Returns None for the local cluster in `directory`. A directory other than build/cluster overrides the saved choice."""
-    if directory.resolve() != (ROOT / "build/cluster").resolve():
+    """Returns None for the local cluster in `directory`. The lab's shell, or any directory but build/cluster, always gets that."""
+    if "GAVEL_LAB_AUCTION" in os.environ or directory.resolve() != (ROOT / "build/cluster").resolve():
         return None
     local = LocalCluster.load(directory)
     local_name = local.name if local and local.live() else None
