@@ -67,6 +67,13 @@ class LaptopsTest(MachinesTest):
             ip("-n", self.machines.namespace(laptop), *words.split())
         wait_until("docker0 has a link", lambda: "state UP" in self.run_on(laptop, "ip link show docker0"), PATIENCE, interval=0.3)
 
+    def count_packets_of_bidder(self) -> None:
+        self.machines.set_rules(CLIENT, "add table ip test", "add chain ip test sent { type filter hook output priority 0; }",
+                                "add rule ip test sent oifname != lo counter")
+
+    def packets_of_bidder(self) -> int:
+        return int(re.findall(r"packets (\d+)", self.run_on(CLIENT, "nft list chain ip test sent"))[0])
+
     def move(self, laptop: int, address: str) -> None:
         self.machines.take_address(laptop)
         ip("-n", self.machines.namespace(laptop), "addr", "add", f"{address}/24", "brd", "+", "dev", "eth0")
@@ -82,9 +89,6 @@ class Tutorial(LaptopsTest):
         self.assertIn(containing, line)
         return LAPTOPS[who], line + " --timeout 30" * line.startswith("build/bin/gavel")
 
-    def packets_of_bidder(self) -> int:
-        return int(re.findall(r"packets (\d+)", self.run_on(CLIENT, "nft list chain ip test sent"))[0])
-
     def test_three_laptops(self) -> None:
         """the tutorial of three laptops works as written, and its bidder keeps to the cluster that he chose"""
         self.steps = re.findall(r"(?m)^(\w+)\$ (.*)", (ROOT / "tools/docs/tutorials/three-laptops.md").read_text())
@@ -93,14 +97,13 @@ class Tutorial(LaptopsTest):
         self.add_docker(2)
         for laptop in (2, CLIENT):
             ip("-n", self.machines.namespace(laptop), "route", "add", "default", "via", self.machines.address(254))
-        self.machines.set_rules(CLIENT, "add table ip test", "add chain ip test sent { type filter hook output priority 0; }",
-                                "add rule ip test sent oifname != lo counter")
+        self.count_packets_of_bidder()
         nodes = [self.start(*self.step("make node")) for _ in range(3)]
         self.assertIn("The traffic is open", self.machines.log(1))
         self.assertIn("using this machine's node", self.run_on(*self.step("health")))
         self.run_on(2, "gavel-sniff -n 1 --timeout 30")
         screen = self.terminal(*self.step("make bid"))
-        screen.wait_for("A brass desk lamp", PATIENCE)
+        screen.wait_for(r"(?s)A brass desk lamp.*1h5\dm left", PATIENCE)
 
         self.choose()
         self.assertIn(f"using the saved cluster 'gavel' (ID {self.cluster_id(1)})", self.run_on(*self.step("bid lamp-1 25")))
@@ -123,6 +126,7 @@ class Tutorial(LaptopsTest):
 
     def choose(self) -> None:
         self.run_on(*self.step("make bus"))
+        self.assertIn("gavel cluster use", self.run_on(CLIENT, "make sniff", code=2))
         for line in ("gavel status --timeout 1.2", "gavel-sniff --timeout 1.2", "gavel cluster find"):
             self.assertRegex(self.run_on(CLIENT, line, code=5), "on this machine .*not chosen.*`gavel cluster use`")
         choosing = self.terminal(*self.step("cluster use"))
@@ -174,12 +178,14 @@ class OneLaptop(LaptopsTest):
         self.assertRegex(self.run_on(1, "make node", code=2), "INTERFACE=eth0.*\n.*INTERFACE=docker0")
         self.run_on(1, "gavel cluster keygen 'our house.key'")
         self.start(1, "make node INTERFACE=eth0 CLUSTER=blue 'KEY=~/our house.key'").end(30)
-        for mistake, error in (("KEY=none.key", "none.key"), ("CLUSTER=red", "CLUSTER=blue"), ("INTERFACE=wlan9", "INTERFACE=eth0")):
+        for mistake, error in (("KEY=none.key", "none.key"), ("CLUSTER=red", "never joined"), ("INTERFACE=wlan9", "INTERFACE=eth0")):
             self.assertIn(error, self.run_on(1, f"make node {mistake}", code=2))
         self.start(1, "make node FIRST=1").end(30)
         created = self.cluster_id(1)
+        self.assertIn("make node CLUSTER=blue", self.run_on(1, "make node CLUSTER=red", code=2))
         node = self.start(1, "make node FIRST=1")
         self.assertIn("already running", self.run_on(1, "make node", code=2))
+        self.assertIn("gavel status", self.run_on(1, "make status", code=2))
         self.assertNotRegex(self.machines.log(1), "traffic is open|its last run")
         self.assertIn("node of cluster 'blue'", self.run_on(1, "gavel --key 'our house.key' health --wait 60s"))
 
@@ -232,6 +238,20 @@ class OneLaptop(LaptopsTest):
         assert_uses("network")
         assert_uses("loopback", "GAVEL_CLUSTER=gavel")
         self.assertIn("because GAVEL_CLUSTER is set", self.run_on(1, "GAVEL_CLUSTER=gone gavel status --timeout 0.1", code=5))
+
+    def test_choice_on_loopback(self) -> None:
+        """a choice on loopback sends nothing to the network, and neither the lab's shell nor a file's reader uses a choice"""
+        self.count_packets_of_bidder()
+        self.start(CLIENT, "gavel-node --data-dir data --bootstrap --listen 127.0.0.1:7400")
+        self.run_on(CLIENT, "gavel health --wait 60s")
+        self.assertIn("--node", self.run_on(CLIENT, "gavel cluster use 127.0.0.1:7400", code=2))
+        for choice in ("gavel", "--node 127.0.0.1:7400", "--node localhost:7400"):
+            for line in (f"gavel cluster use {choice}", "gavel auction list", "gavel-sniff -n 1"):
+                self.run_on(CLIENT, f"{line} --timeout 30")
+        self.assertEqual(self.packets_of_bidder(), 0)
+        self.assertIn("no cluster runs in build/cluster", self.run_on(CLIENT, "make sniff GAVEL_LAB_AUCTION=lamp-1", code=2))
+        self.assertIn("saved cluster", self.run_on(CLIENT, "gavel cluster backup --to copy.backup --timeout 30"))
+        self.assertNotIn("saved cluster", self.run_on(CLIENT, "gavel cluster verify --file copy.backup"))
 
     def test_namesake(self) -> None:
         """a chosen cluster gets no sample auction, and another one at its address gets neither requests nor its login"""

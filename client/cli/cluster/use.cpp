@@ -1,4 +1,5 @@
 // cluster use: chooses the cluster for later commands.
+#include <algorithm>
 #include <charconv>
 #include <filesystem>
 #include <sstream>
@@ -12,6 +13,8 @@
 #include "client/remote/pass.hpp"
 #include "client/remote/saved_cluster.hpp"
 #include "common/base/print.hpp"
+#include "common/bus/endpoint.hpp"
+#include "common/bus/machine_beacons.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -54,7 +57,7 @@ ListedCluster pick_cluster(Context& context, const std::vector<ListedCluster>& c
   if (!wanted.empty() && matching.size() == 1) return matching.front();
   context.output().list(cluster_list_section(matching.empty() ? clusters : matching));
   if (matching.empty())
-    fail_with(Exit::not_found, "no cluster has the name or ID '" + wanted + "'; choose one from the list");
+    fail_with(Exit::not_found, "no cluster has the name or ID '" + wanted + "'; choose a name or an ID from the list");
   if (somebody_is_there(context)) return prompt_for_cluster(context, matching);
   fail_with(Exit::usage, (wanted.empty() ? "a name or an ID is required without a terminal"
                                          : "several clusters match '" + wanted + "'") +
@@ -110,6 +113,12 @@ ClusterId verify_cluster_choice(const Settings& typed, const SavedCluster& choic
   return id;
 }
 
+bool is_loopback_node_address(const std::string& node) {
+  constexpr std::string_view kScheme = "tcp://";
+  const auto address = bus::parse_host(node.substr(node.starts_with(kScheme) ? kScheme.size() : 0));
+  return address && (address->host == "localhost" || bus::is_loopback(address->host));
+}
+
 void print_cluster_choice(const Context& context, const SavedCluster& choice) {
   context.output().record({{"cluster", choice.name},
                            {"id", hex(choice.id.value)},
@@ -125,7 +134,8 @@ void choose_and_save_cluster(Context& context, const UseOptions& options, Cluste
   const Duration duration = duration_option("--duration", options.duration);
   const std::string wanted = options.wanted.empty() && sources.contains("--cluster") ? typed.cluster : options.wanted;
   if (const auto valid = wire::checked_cluster_name(wanted); !valid && !wanted.empty())
-    fail_with(Exit::usage, harmless(valid.error().message));
+    fail_with(Exit::usage, harmless(valid.error().message) +
+                               (wanted.find(':') == std::string::npos ? "" : ". For an address, use --node HOST:PORT"));
   SavedCluster choice{.name = typed.cluster,
                       .id = {},
                       .nodes = typed.nodes,
@@ -150,6 +160,9 @@ void choose_and_save_cluster(Context& context, const UseOptions& options, Cluste
     set_name_or_id(choice, wanted);
   }
   choice.id = verify_cluster_choice(typed, choice, nodes);
+  // A local cluster or an SSH tunnel is no reason to probe the networks.
+  if (choice.beacon_interface.empty() && std::ranges::all_of(nodes, is_loopback_node_address))
+    choice.beacon_interface = bus::kLoopbackAddress;
   need(save_cluster(choice));
   print_cluster_choice(context, choice);
 }
@@ -178,9 +191,10 @@ void add_use_command(args::Command& cluster, Context& context) {
                              "Examples:\n"
                              "  gavel cluster use                        list the clusters and choose one\n"
                              "  gavel cluster use gavel --key house.pub  choose by name, and remember a key\n"
-                             "  gavel cluster use --node 10.0.0.5:7400   choose without broadcasts\n"
+                             "  gavel cluster use --node 10.0.0.5:7400   choose that node's cluster\n"
                              "  gavel cluster use --forget\n\n"
                              "The choice stores the cluster's ID, so it survives new addresses.\n"
+                             "Later commands broadcast a probe for it, unless its nodes are on loopback.\n"
                              "IDs are public: only a key stops an impostor.");
   auto* options = cluster.keep<UseOptions>();
   auto* wanted =

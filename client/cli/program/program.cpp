@@ -2,6 +2,8 @@
 
 #include <langinfo.h>
 
+#include <algorithm>
+#include <array>
 #include <clocale>
 #include <cstdlib>
 #include <string_view>
@@ -31,6 +33,13 @@ constexpr const char* kProgramFooter =
     "To see the messages between the nodes, run the sniffer: gavel-sniff --screen\n\n"
     "Exit codes: 0 ok, 1 internal error, 2 usage, 3 rejected, 4 not found, 5 no quorum or no node, 6 outcome unknown, "
     "7 not authorized, 130 interrupted.";
+
+bool reads_files_instead_of_cluster(const args::Command& command) {
+  return std::ranges::any_of(std::array{"--file", "--data-dir"}, [&command](const char* name) {
+    const args::Option* option = command.find_option(name);
+    return option != nullptr && option->count() > 0;
+  });
+}
 
 }  // namespace
 
@@ -83,7 +92,8 @@ int run_program(int argc, char** argv) {
     const std::string command = current_spelling(path_of(app.chosen()));
     if (command == "cluster keygen" || command == "version" || command == "serve" || command == "cluster invite")
       context.settings.key.clear();  // GAVEL_KEY may name what it is to make
-    else if (command != "help" && command != "completion" && command != "cluster use")
+    else if (command != "help" && command != "completion" && command != "cluster use" &&
+             !reads_files_instead_of_cluster(app.chosen()))
       need(select_cluster(context.settings, cluster_options(app), "gavel"));
     if (const auto checked = check_key(context.settings); !checked) fail_with(checked.error());
     recall_log_in(context.settings);

@@ -64,9 +64,13 @@ void verify_receipt(Context& context, const TypedWords& typed) {
   } else if (key) {
     const std::string house = "the cluster key " + keys::fingerprint(key->open);
     if (!keys::is_signed_by(key->open, sale::endorsed_words(receipt.sale, receipt.signer), receipt.endorsement))
-      fail_with(Exit::rejected, house +
-                                    " did not certify the receipt's signer. If the sale is older than this key, pass "
-                                    "the previous key, or use --signer");
+      fail_with(Exit::rejected,
+                house +
+                    " did not certify the receipt's signer. If the sale is older than this key, pass "
+                    "the previous key, or use --signer" +
+                    (context.settings.chosen_id
+                         ? ". If the receipt is not from your saved cluster, pass its cluster's key with --key"
+                         : ""));
     whose = house + " certifies it";
   }
   Row all = receipt_row(receipt);
