@@ -67,14 +67,15 @@ std::unique_ptr<View> make_view(const SniffOptions& options, int fd, std::ostrea
                        options.read.empty() ? "cluster " + options.settings.cluster
                                             : std::filesystem::path(options.read).filename().string(),
                        options.filter_text, colour);
+  const auto terminal = cli::terminal_extent(fd);
   if (options.requests)
     return make_row_printer(out, names,
                             {.filter = options.filter,
                              .with_routine = options.all_requests,
                              .jsonl = options.jsonl,
                              .colour = colour,
+                             .columns = terminal.columns,
                              .most = options.most});
-  const auto terminal = cli::terminal_extent(fd);
   // A filter on the contents of a request can judge it only after its batch has revealed the command.
   const auto picks = [&sniffing, needs_command = options.filter.looks_inside()](const Seen& seen) {
     return !(needs_command && seen.lane == Lane::client && seen.command.empty()) && sniffing.wants(seen);

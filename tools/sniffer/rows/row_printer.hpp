@@ -14,6 +14,7 @@ struct RowPrinterOptions {
   bool with_routine = false;
   bool jsonl = false;
   bool colour = false;
+  std::size_t columns = 80;
   std::uint64_t most = 0;  ///< The number of rows after which to stop, or 0.
 };
 

@@ -84,7 +84,11 @@ std::string request_cell(const RequestRow& row, const Names& names) {
     if (!row.previous_leader) return "becomes leader";
     return row.previous_leader == row.term.uid ? "stays leader" : "replaces " + names.node(row.previous_leader);
   }
-  if (const std::string& text = summary_of(row, names).text; !text.empty()) return text;
+  if (const std::string& text = summary_of(row, names).text; !text.empty()) {
+    if (row.type != chat::Say::kKind) return text;
+    const std::string own_room = " in " + names.group(row.group);
+    return text.ends_with(own_room) ? text.substr(0, text.size() - own_room.size()) : text;
+  }
   if (std::string phrase = row_phrase(row.type, {}); !phrase.empty()) return phrase;
   const Schema* schema = schema_of_kind(row.type);
   if (schema == nullptr) return row.kind == RequestRow::Kind::command ? "command" : "request";

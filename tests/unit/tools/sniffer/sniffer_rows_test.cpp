@@ -165,6 +165,7 @@ TEST_CASE_METHOD(Traffic, "reads, new sessions and room presence are rows only o
   for (const std::uint64_t id : {100U, 101U, 200U}) add(answer(1, id, 28));
   chat::Say say;
   say.who.name = "ann";
+  say.room = "lot-1";
   say.text = "hi";
   command(1, wire::encode_as<chat::Command>(say), "not present");
   command(2, wire::encode_as<chat::Command>(chat::Enter{"", say.who}));
