@@ -1,6 +1,7 @@
 // The messages of a client's request, for the tests of rows.
 #pragma once
 
+#include "common/wire/family.hpp"
 #include "common/wire/services/auction.hpp"
 #include "tests/unit/tools/sniffer/sniffer_bus.hpp"
 
