@@ -40,6 +40,10 @@ bool invites_retry(std::optional<wire::AnswerStatus> status) {
          status == wire::AnswerStatus::unknown_group;
 }
 
+bool row_is_overdue(const RequestRow& row, WallTime now) {
+  return std::chrono::abs(now - row.last_at) >= (row.status ? kDeclinedRowPatience : kRowPatience);
+}
+
 bool has_begun(const RequestRow& row) { return row.place.second != 0; }
 
 }  // namespace
@@ -63,7 +67,7 @@ void RequestTracker::tick(WallTime now) {
   for (auto next = waiting_.begin(); next != waiting_.end();) {
     const SharedRow row = (next++)->second;
     const bool became_slow = !row->is_slow && !row->status && now - row->at >= kRowIsSlowAfter;
-    const bool is_overdue = std::chrono::abs(now - row->last_at) >= (row->status ? kDeclinedRowPatience : kRowPatience);
+    const bool is_overdue = row_is_overdue(*row, now);
     if (became_slow) row->is_slow = true;
     if (is_overdue) stop_waiting(row, RequestRow::State::timed_out);
     if (became_slow || is_overdue) consumer_(row);
@@ -83,6 +87,8 @@ void RequestTracker::on_call(const Seen& seen, const wire::TappedClient& call) {
   row->client = call.client;
   row->via = seen.from;
   row->last_at = seen.at;
+  if (is_command && row->attempts > 0 && (!row->status || row->status == wire::AnswerStatus::lost))
+    row->is_in_doubt = true;
   ++row->attempts;
   // The group's decision is final, even if its response did not reach the client.
   if (row->status != wire::AnswerStatus::ok) start_waiting(row, seen);
@@ -144,7 +150,9 @@ SharedRow RequestTracker::command_row(const CommandKey& key, WallTime now) {
   SharedRow& row = commands_[key];
   if (!row || now - row->last_at > kLatestRetry) {
     row = std::make_shared<RequestRow>();
-    std::tie(row->group, row->session, row->number) = key;
+    row->group = key.group;
+    row->session = key.session;
+    row->number = key.number;
     row->last_at = now;
   }
   return row;
@@ -158,7 +166,7 @@ SharedRow RequestTracker::read_row(const Seen& seen, const wire::TappedClient& c
     const bool repeats = key.first == call.client && call.id - key.second <= kTrackedAttempts && !earlier->session &&
                          earlier->group == call.group && earlier->type == call.request;
     const bool has_failed = earlier->status || earlier->via != seen.from || seen.at - earlier->at >= kShortestAttempt;
-    if (repeats && has_failed) return earlier;
+    if (repeats && has_failed && !row_is_overdue(*earlier, seen.at)) return earlier;
   }
   auto row = std::make_shared<RequestRow>();
   row->kind = call.request == 0 && tap_names_requests_ ? RequestRow::Kind::session : RequestRow::Kind::read;

@@ -4,7 +4,7 @@
 
 #include <deque>
 #include <map>
-#include <tuple>
+#include <unordered_map>
 
 #include "tools/sniffer/message/names.hpp"
 #include "tools/sniffer/rows/row.hpp"
@@ -24,7 +24,19 @@ class RequestTracker {
 
  private:
   /// Session IDs repeat across groups, and a web server has one client ID for all its visitors.
-  using CommandKey = std::tuple<GroupId, SessionId, RequestNumber>;
+  struct CommandKey {
+    GroupId group;
+    SessionId session;
+    RequestNumber number;
+
+    bool operator==(const CommandKey&) const = default;
+  };
+  struct CommandHash {
+    std::size_t operator()(const CommandKey& key) const {
+      constexpr std::uint64_t kGoldenRatio = 0x9e3779b97f4a7c15;
+      return (key.group.value * kGoldenRatio + key.session.value) * kGoldenRatio + key.number.value;
+    }
+  };
 
   void on_call(const Seen& seen, const wire::TappedClient& call);
   void on_response(const Seen& seen, const wire::TappedClient& response);
@@ -42,7 +54,7 @@ class RequestTracker {
   std::map<std::uint64_t, SharedRow> waiting_;  ///< By their serial numbers.
   std::deque<SharedRow> remembered_;
   // These two index only rows that are waiting or remembered.
-  std::map<CommandKey, SharedRow> commands_;
+  std::unordered_map<CommandKey, SharedRow, CommandHash> commands_;
   std::map<std::pair<ClientId, std::uint64_t>, SharedRow> calls_;
   std::uint64_t serial_ = 0;
   bool tap_names_requests_ = false;

@@ -43,7 +43,9 @@ struct RequestRow {
   std::optional<Duration> took = {};
   GroupId group = {};
   Slot index = {};
-  bool is_consumed = false;  ///< The consumer sets this when it has stored or printed the row.
+  // Only the consumer uses these two.
+  bool is_consumed = false;  ///< It has stored or printed the row.
+  bool is_queued = false;    ///< It has yet to examine a change.
 
   // A client's request.
   ClientId client = {};
@@ -56,6 +58,7 @@ struct RequestRow {
   std::optional<wire::AnswerStatus> status = {};  ///< Nothing while the latest attempt has no response.
   std::string refusal = {};
   bool has_verdict = false;  ///< The tap would report a refusal by this service.
+  bool is_in_doubt = false;  ///< An earlier attempt may have taken effect.
   bool is_slow = false;      ///< It has waited for a second.
   /// Under load, most rows are never displayed. A short command is therefore summarized on first use.
   Bytes command = {};

@@ -5,14 +5,18 @@
 #include "client/screen/frame.hpp"
 #include "common/base/print.hpp"
 #include "common/requests/row.hpp"
+#include "common/wire/cursor.hpp"
+#include "common/wire/family.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
+#include "common/wire/services/directory.hpp"
 #include "common/wire/services/likes.hpp"
 #include "tools/sniffer/diagnosis/diagnosis.hpp"
 #include "tools/sniffer/message/body_json.hpp"
 #include "tools/sniffer/message/contents.hpp"
+#include "tools/sniffer/message/public_fields.hpp"
 #include "tools/sniffer/message/words.hpp"
 #include "tools/sniffer/view/lines.hpp"
 
@@ -41,12 +45,16 @@ std::string row_phrase(std::uint64_t type, const cli::Row& fields) {
     return text.empty() ? text : before + text + after;
   };
   switch (type) {
-    case auction::Bid::kKind: {
-      const std::string amount = part(" ", "amount");
-      return "bid" + amount.substr(0, amount.rfind(' '));
-    }
-    case sale::Bid::kKind:
-      return "bid" + part(" on lot ", "lot");
+    case sale::Enrol::kKind:
+      return "register to bid";
+    case directory::AddItem::kKind:
+      return "add item" + part(" ", "id");
+    case directory::StartAuction::kKind:
+      return "start auction" + part(" ", "item");
+    case directory::AddSale::kKind:
+      return "create a sale";
+    case directory::OpenStanding::kKind:
+      return "open group" + part(" ", "name");
     case auction::Join::kKind:
       return "join the auction";
     case auction::Leave::kKind:
@@ -64,6 +72,34 @@ std::string row_phrase(std::uint64_t type, const cli::Row& fields) {
     default:
       return {};
   }
+}
+
+/// A filter examines every bid under load, so bids avoid the conversion to JSON.
+CommandSummary summarize_auction_bid(const Bytes& command) {
+  const Schema& schema = *schema_of_kind(auction::Bid::kKind);
+  static const bool kIsPublic = is_public(schema, "bidder") && is_public(schema, "amount");
+  const wire::Decoded<auction::Command> decoded(command);
+  const auto* bid = decoded.get_if<auction::Bid>();
+  if (bid == nullptr || !kIsPublic) return {};
+  const std::string bidder = clipped_for_row(cli::harmless(bid->bidder));
+  return {.who = bidder, .text = "bid " + format_amount(bid->amount), .bidder = bidder};
+}
+
+/// It reads only the first two fields, because the erased ones after them no longer decode.
+CommandSummary summarize_sale_bid(const Bytes& command) {
+  const Schema& schema = *schema_of_kind(sale::Bid::kKind);
+  static const bool kIsPublic = is_public(schema, schema.field(0)) && is_public(schema, schema.field(1));
+  wire::Cursor cursor(command);
+  std::size_t elements = 0;
+  BytesView lot;
+  BytesView name;
+  if (!kIsPublic || !cursor.array(elements) || !cursor.skip() || !cursor.array(elements) || !cursor.bin(lot) ||
+      !cursor.bin(name))
+    return {};
+  const std::string bidder = clipped_for_row(cli::harmless(std::string(name)));
+  const std::string number = clipped_for_row(cli::harmless(std::string(lot)));
+  return {
+      .who = bidder.empty() ? "(floor)" : bidder, .text = "bid on lot " + number, .bidder = bidder, .lots = {number}};
 }
 
 std::string member_changes_text(const RequestRow& row, const Names& names) {
@@ -89,6 +125,7 @@ std::string request_cell(const RequestRow& row, const Names& names) {
     const std::string own_room = " in " + names.group(row.group);
     return text.ends_with(own_room) ? text.substr(0, text.size() - own_room.size()) : text;
   }
+  if (row.type == auction::Bid::kKind || row.type == sale::Bid::kKind) return "bid";
   if (std::string phrase = row_phrase(row.type, {}); !phrase.empty()) return phrase;
   const Schema* schema = schema_of_kind(row.type);
   if (schema == nullptr) return row.kind == RequestRow::Kind::command ? "command" : "request";
@@ -101,6 +138,7 @@ std::string result_cell(const RequestRow& row) {
   if (row.kind == RequestRow::Kind::members)
     return row.state == RequestRow::State::settled ? "committed" : "no commit seen";
   if (!row.status) return "no response seen";
+  if (row.is_in_doubt && row.status != wire::AnswerStatus::ok) return "outcome unknown";
   switch (*row.status) {
     case wire::AnswerStatus::ok:
       break;
@@ -130,12 +168,25 @@ std::string took_cell(Duration took) {
   return std::to_string(took / 1s) + "." + std::to_string(took / 100ms % 10) + " s";
 }
 
+RowCells cells_without_times(const RequestRow& row, const Names& names) {
+  return {std::string(),
+          row.is_group_event() ? names.node(row.term.uid) : summary_of(row, names).who,
+          request_cell(row, names),
+          names.group(row.group),
+          row.via ? names.node(row.via) : "",
+          row.index ? std::to_string(row.index.value) : "",
+          result_cell(row),
+          std::string()};
+}
+
 }  // namespace
 
 CommandSummary summarize_command(const Bytes& command, const Names& names) {
+  const std::uint64_t type = wire::claimed_kind(command).value_or(0);
+  if (type == auction::Bid::kKind) return summarize_auction_bid(command);
+  if (type == sale::Bid::kKind) return summarize_sale_bid(command);
   const cli::Row fields = fields_as_json(command, names);
   if (fields.is_null()) return {};
-  const std::uint64_t type = schema_claimed_by(command)->kind;
   const std::string phrase = row_phrase(type, fields);
   CommandSummary summary{.text = clipped_for_row(phrase.empty() ? words_for_message(command, names) : phrase),
                          .bidder = clipped_for_row(public_text(fields, "bidder"))};
@@ -144,7 +195,7 @@ CommandSummary summarize_command(const Bytes& command, const Names& names) {
   else if (type == auction::Join::kKind || type == auction::Leave::kKind)
     summary.who = clipped_for_row(public_text(fields, "name"));
   else
-    summary.who = type == sale::Bid::kKind && summary.bidder.empty() ? "(floor)" : summary.bidder;
+    summary.who = summary.bidder;
   if (fields.contains("lot") || fields.contains("lots"))
     for (const Bytes& lot : lots_in(command))
       if (summary.lots.size() < kMostLotsInRow) summary.lots.push_back(clipped_for_row(lot));
@@ -161,14 +212,10 @@ const CommandSummary& summary_of(const RequestRow& row, const Names& names) {
 RowCells row_headings() { return {"TIME", "WHO", "REQUEST", "GROUP", "VIA", "INDEX", "RESULT", "TOOK"}; }
 
 RowCells cells_of(const RequestRow& row, const Names& names) {
-  return {shown_second(row.at),
-          row.is_group_event() ? names.node(row.term.uid) : summary_of(row, names).who,
-          request_cell(row, names),
-          names.group(row.group),
-          row.via ? names.node(row.via) : "",
-          row.index ? std::to_string(row.index.value) : "",
-          result_cell(row),
-          row.took ? took_cell(*row.took) : ""};
+  RowCells cells = cells_without_times(row, names);
+  cells[row_column::time] = shown_second(row.at);
+  if (row.took) cells[row_column::took] = took_cell(*row.took);
+  return cells;
 }
 
 cli::Ink ink_of_cell(const RequestRow& row, std::size_t column) {
@@ -182,10 +229,9 @@ cli::Ink ink_of_cell(const RequestRow& row, std::size_t column) {
 }
 
 std::string searchable_text(const RequestRow& row, const Names& names) {
-  const RowCells cells = cells_of(row, names);
   std::string text;
-  for (std::size_t column = row_column::who; column <= row_column::result; ++column)
-    if (!cells[column].empty()) text.append(text.empty() ? "" : " ").append(cells[column]);
+  for (const std::string& cell : cells_without_times(row, names))
+    if (!cell.empty()) text.append(text.empty() ? "" : " ").append(cell);
   return text;
 }
 

@@ -53,15 +53,22 @@ bool MessageList::is_match(const Seen& seen, const Names& names) {
 void MessageList::add(const SharedSeen& seen, const Names& names) {
   (is_routine(*seen) || seen->lane == Lane::tap || is_read_round(*seen) || track_poll(*seen) ? routine_ : others_)
       .push(seen);
-  if (is_match(*seen, names)) matches_.push(seen);
+  if (!is_hidden_ && is_match(*seen, names)) matches_.push(seen);
 }
 
 void MessageList::select(const Filter& filter, bool with_routine, bool with_polls) {
+  is_hidden_ = false;
   filter_ = filter;
   with_routine_ = with_routine;
   with_polls_ = with_polls;
   matches_ = {};
   unexamined_ = all();
+}
+
+void MessageList::hide() {
+  is_hidden_ = true;
+  matches_ = {};
+  unexamined_.clear();
 }
 
 bool MessageList::work(const Names& names) {

@@ -24,6 +24,8 @@ class MessageList {
   /// The earlier messages reappear through work(), newest first. Polls are the reads that an idle bidding screen
   /// repeats, their responses, and all read rounds.
   void select(const Filter& filter, bool with_routine, bool with_polls);
+  /// Keeps the messages, but matches none until the next select().
+  void hide();
   /// Returns false if there was nothing to do.
   bool work(const Names& names);
 
@@ -47,6 +49,7 @@ class MessageList {
   Ring matches_;
   std::vector<SharedSeen> unexamined_;
   Filter filter_;
+  bool is_hidden_ = true;
   bool with_routine_ = false;
   bool with_polls_ = false;
   std::set<std::pair<ClientId, std::uint64_t>> open_polls_;

@@ -5,6 +5,8 @@
 namespace gavel::sniffer {
 namespace {
 
+constexpr std::size_t kMostChangedRows = 512;
+
 bool row_precedes(const SharedRow& a, const SharedRow& b) { return a->place < b->place; }
 
 }  // namespace
@@ -15,12 +17,24 @@ void RowList::update(const SharedRow& row, const Names& names) {
     kept.push_back(row);
     if (kept.size() > kMostRows) kept.pop_front();
   }
-  examine(row, names);
+  if (!std::exchange(row->is_queued, true)) changed_.push_back(row);
+  if (changed_.size() == kMostChangedRows) examine_changed(names);
+}
+
+void RowList::examine_changed(const Names& names) {
+  for (const SharedRow& row : changed_) {
+    row->is_queued = false;
+    examine(row, names);
+  }
+  changed_.clear();
 }
 
 void RowList::examine(const SharedRow& row, const Names& names) {
-  const bool is_newest = matches_.empty() || row_precedes(matches_.back(), row);
-  const auto place = is_newest ? matches_.end() : std::lower_bound(matches_.begin(), matches_.end(), row, row_precedes);
+  // Nearly every change concerns one of the last rows, so the search widens from the end.
+  const auto size = std::ssize(matches_);
+  std::ptrdiff_t span = 0;
+  while (span < size && !row_precedes(matches_[size - span - 1], row)) span = std::min(size, 8 * span + 32);
+  const auto place = std::lower_bound(matches_.end() - span, matches_.end(), row, row_precedes);
   const bool is_listed = place != matches_.end() && *place == row;
   if (is_listed == filter_.lists(*row, names, with_routine_)) return;
   if (is_listed)
@@ -43,6 +57,7 @@ void RowList::select(const Filter& filter, bool with_routine) {
 
 bool RowList::work(const Names& names) {
   constexpr std::size_t kRowsInSlice = 64;
+  examine_changed(names);
   std::size_t done = 0;
   for (; !unexamined_.empty() && done < kRowsInSlice; ++done) {
     examine(unexamined_.back(), names);

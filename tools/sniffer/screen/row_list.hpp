@@ -13,17 +13,19 @@ class RowList {
  public:
   static constexpr std::size_t kMostRows = 10'000;
 
-  /// Takes a new or changed row. A change can add it to the matches, or remove it.
+  /// Takes a new or changed row. The next work() adds it to the matches or removes it, so that
+  /// a request under load is filtered once, and not after each of its messages.
   void update(const SharedRow& row, const Names& names);
   /// The earlier rows reappear through work(), newest first.
   void select(const Filter& filter, bool with_routine);
-  /// Returns false if there was nothing to do.
+  /// Returns false if no earlier row was left.
   bool work(const Names& names);
 
   /// In the order of their first messages.
   const std::deque<SharedRow>& matches() const { return matches_; }
 
  private:
+  void examine_changed(const Names& names);
   void examine(const SharedRow& row, const Names& names);
 
   // These are kept apart, so that reads do not displace the last bid, and bids do not displace the last election.
@@ -31,6 +33,7 @@ class RowList {
   std::deque<SharedRow> commands_;
   std::deque<SharedRow> group_events_;
   std::deque<SharedRow> matches_;
+  std::vector<SharedRow> changed_;
   std::vector<SharedRow> unexamined_;
   Filter filter_;
   bool with_routine_ = false;

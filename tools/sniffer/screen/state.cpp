@@ -165,8 +165,10 @@ void ScreenState::apply_filter() {
   // Filtering is the main cost under load, so the hidden list gets no filter.
   const auto select = [&](Lists& lists) {
     lists.rows.select(lists_messages() ? Filter() : filter_, choices_.with_routine);
-    lists.messages.select(lists_messages() ? filter_ : Filter(), choices_.with_routine,
-                          with_polls || !lists_messages());
+    if (lists_messages())
+      lists.messages.select(filter_, choices_.with_routine, with_polls);
+    else
+      lists.messages.hide();
   };
   select(live_);
   if (paused_) select(*paused_);

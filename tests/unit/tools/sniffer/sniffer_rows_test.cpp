@@ -189,6 +189,21 @@ TEST_CASE_METHOD(Traffic, "a read that waits for a second is one row, however of
   CHECK(rows() == Texts{"read AskShow lot-1 n2 28 answered 1.2 s"});
 }
 
+TEST_CASE_METHOD(Traffic, "a much later read is not a retry of one whose response was missed") {
+  add(read_call(1, 1));
+  wait(11s);
+  add(read_call(1, 2));
+  add(answer(1, 2, 28));
+  CHECK(rows({}, true) == Texts{"read AskShow lot-1 n1 no response seen", "read AskShow lot-1 n1 28 answered <1 ms"});
+}
+
+TEST_CASE_METHOD(Traffic, "a gateway's refusal of a retry says nothing about an unanswered attempt") {
+  add(bid_call(1, 1));
+  add(bid_call(2, 2));
+  add(answer(2, 2, 0, Status::needs_log_in));
+  CHECK(rows() == Texts{"bid lot-1 n2 outcome unknown <1 ms"});
+}
+
 TEST_CASE_METHOD(Traffic, "a filter applies to the whole row") {
   command(1, encoded_bid("ann", 25));
   command(2, encoded_bid("ann", 2), "too low");

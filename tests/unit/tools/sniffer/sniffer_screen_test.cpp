@@ -16,11 +16,13 @@ using Code = screen::Key::Code;
 struct Screen : MockCluster<ScreenState> {
   Screen() : MockCluster("") {}
 
-  Drawing draw() { return draw_screen(listener, "test", size); }
+  Drawing draw() {
+    while (listener.work()) continue;
+    return draw_screen(listener, "test", size);
+  }
   std::string text() { return draw().frame.text(); }
   std::string press(const screen::Key& key) {
     listener.press(key, draw().viewport);
-    while (listener.work()) continue;
     return text();
   }
   std::string type(std::string_view letters) {
@@ -211,6 +213,7 @@ TEST_CASE_METHOD(Screen, "Enter opens the election of its row, which bids do not
   }
   listener.tick(now + 2s);
   for (std::uint64_t number = 1; number <= RowList::kMostRows; ++number) bid(number);
+  draw();
   CHECK(listener.rows().size() == RowList::kMostRows);
   CHECK_THAT(type("/node=n2\n\n"), Contains("won by n3"));
   press({Code::escape});
