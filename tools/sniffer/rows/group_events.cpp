@@ -51,7 +51,8 @@ void GroupEvents::take(const Seen& seen) {
     groups_.erase(groups_.begin());
   }
   Group& group = groups_[seen.group];
-  const auto on_candidate = [&](const wire::Term& term) {
+  const auto on_candidate = [&](const wire::Term& term, bool is_transfer) {
+    if (is_transfer) group.transferred = term;
     if (term.round <= group.election_round) return;
     group.election_round = term.round;
     group.election_began = seen.at;
@@ -72,13 +73,13 @@ void GroupEvents::take(const Seen& seen) {
     for (Slot index = sent->previous; const auto& full : sent->entries)
       if (++index > sent->commit) on_entry(group, seen, full.entry, index);
   } else if (const auto* token = seen.as<wire::Token>()) {
-    on_candidate(token->term);
+    on_candidate(token->term, token->hand_over);
     if (group.members.voters.empty()) {
       group.members.voters = token->ring;
       std::ranges::sort(group.members.voters);
     }
   } else if (const auto* request = seen.as<wire::AskVote>(); request && !request->trial) {
-    on_candidate(request->term);
+    on_candidate(request->term, request->hand_over);
   }
 }
 
@@ -97,6 +98,8 @@ void GroupEvents::on_term(Group& group, const Seen& seen, const wire::Term& term
   const SharedRow row = group_event_row(RequestRow::Kind::election, seen, term, {});
   row->state = RequestRow::State::settled;
   row->previous_leader = previous.uid;
+  if (term == group.transferred && previous && previous.uid != term.uid)
+    row->changes.push_back({"takes over from", {previous.uid}});
   if (saw_election) row->took = std::max(seen.at - group.election_began, Duration{});
   consumer_(row);
 }

@@ -20,7 +20,8 @@ class GroupEvents {
     Slot commit;
     std::uint64_t election_round = 0;
     WallTime election_began;
-    wire::Config members;  ///< Empty until a token or a log entry lists them.
+    wire::Term transferred;  ///< The latest term that a leadership transfer began.
+    wire::Config members;    ///< Empty until a token or a log entry lists them.
     bool knows_learners = false;
     std::pair<wire::Term, Slot> last_change;
     SharedRow uncommitted;  ///< A group changes its members one entry at a time.

@@ -13,6 +13,7 @@
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/likes.hpp"
+#include "common/wire/shop/desk.hpp"
 #include "tools/sniffer/diagnosis/diagnosis.hpp"
 #include "tools/sniffer/message/body_json.hpp"
 #include "tools/sniffer/message/contents.hpp"
@@ -45,6 +46,12 @@ std::string row_phrase(std::uint64_t type, const cli::Row& fields) {
     return text.empty() ? text : before + text + after;
   };
   switch (type) {
+    case auction::AskShow::kKind:
+      return "read the auction";
+    case desk::Enrol::kKind:
+      return "create an account";
+    case desk::Enter::kKind:
+      return "log in";
     case sale::Enrol::kKind:
       return "register to bid";
     case directory::AddItem::kKind:
@@ -114,7 +121,7 @@ std::string member_changes_text(const RequestRow& row, const Names& names) {
 }
 
 std::string request_cell(const RequestRow& row, const Names& names) {
-  if (row.kind == RequestRow::Kind::members) return member_changes_text(row, names);
+  if (!row.changes.empty()) return member_changes_text(row, names);
   if (row.kind == RequestRow::Kind::session) return "open a session";
   if (row.kind == RequestRow::Kind::election) {
     if (!row.previous_leader) return "becomes leader";

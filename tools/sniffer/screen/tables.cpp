@@ -67,9 +67,11 @@ std::pair<std::size_t, std::size_t> list_window(std::size_t items, std::size_t s
 }
 
 /// The usual widths fill 80 columns, so that the columns rarely move. A width of 0 hides a column.
-RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns, std::size_t gap) {
+RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns, std::size_t gap,
+                         std::size_t longest_election) {
   namespace column = row_column;
   constexpr std::size_t kRoomyRequest = 32;
+  constexpr std::size_t kDefaultNodeName = 11;
   RowWidths needed{};
   RowWidths widths{8, 7, kRoomyRequest, 9, 3, 5, 17, 6};
   for (const RowCells& cells : table)
@@ -83,17 +85,19 @@ RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns
     return sum - gap;
   };
   // The least useful space goes first.
-  const std::pair<std::size_t, std::size_t> cuts[]{{column::request, 16},
+  const std::pair<std::size_t, std::size_t> cuts[]{{column::request, std::max<std::size_t>(16, longest_election)},
                                                    {column::result, needed[column::result]},
                                                    {column::group, needed[column::group]},
-                                                   {column::request, 13},
-                                                   {column::via, 6},
+                                                   {column::request, std::max<std::size_t>(13, longest_election)},
+                                                   {column::via, kDefaultNodeName},
                                                    {column::group, 9},
-                                                   {column::who, 8},
+                                                   {column::who, kDefaultNodeName},
                                                    {column::result, 19},
                                                    {column::index, 0},
                                                    {column::took, 0},
                                                    {column::via, 0},
+                                                   {column::who, 8},
+                                                   {column::request, 13},
                                                    {column::time, 0},
                                                    {column::group, 6},
                                                    {column::result, 8}};
@@ -160,6 +164,9 @@ ScreenLines group_table(const ClusterState& cluster, screen::Size room) {
     if (screen::width_of(row.text()) <= room.columns + 1) continue;
     for (std::size_t voter = 3; voter < row.spans.size(); ++voter)
       while (row.spans[voter].text.ends_with("  ")) row.spans[voter].text.pop_back();
+    if (screen::width_of(row.text()) <= room.columns + 1 || row.spans.size() <= 4) continue;
+    while (row.spans.size() > 4 && screen::width_of(row.text()) >= room.columns) row.spans.pop_back();
+    row.add("…");
   }
   mention_omitted(table, cluster.groups.size() - groups.size(), "g");
   return table;
@@ -193,9 +200,14 @@ ScreenLines request_table(const ScreenState& state, screen::Size room) {
   const auto [visible, below] = list_window(rows.size(), selected, room.rows);
   const std::size_t first = rows.size() - below - visible;
   std::vector<RowCells> cells{row_headings()};
-  for (std::size_t i = 0; i < visible; ++i) cells.push_back(cells_of(*rows[first + i], state.names()));
+  std::size_t longest_election = 0;
+  for (std::size_t i = first; i < first + visible; ++i) {
+    cells.push_back(cells_of(*rows[i], state.names()));
+    if (rows[i]->kind == RequestRow::Kind::election)
+      longest_election = std::max(longest_election, screen::width_of(cells.back()[row_column::request]));
+  }
   const std::size_t gap = room.columns < kWideScreen ? 1 : 2;
-  const RowWidths widths = request_widths(cells, room.columns, gap);
+  const RowWidths widths = request_widths(cells, room.columns, gap, longest_election);
   ScreenLines table(cells.size());
   for (std::size_t line = 0; line < table.size(); ++line) {
     for (std::size_t column = 0; column < widths.size(); ++column) {

@@ -173,7 +173,7 @@ TEST_CASE_METHOD(Traffic, "reads, new sessions and room presence are rows only o
   command(4, wire::encode_as<chat::Command>(chat::Leave{"", say.who}));
   CHECK(rows() == Texts{"ann chat \"hi\" lot-1 n1 31 accepted 2 ms"});
   CHECK(rows({"text=refused"}).empty());
-  CHECK(rows({"type=AskShow"}) == Texts(2, "read AskShow lot-1 n1 28 answered <1 ms"));
+  CHECK(rows({"type=AskShow"}) == Texts(2, "read the auction lot-1 n1 28 answered <1 ms"));
   CHECK(rows({}, true).size() == 7);
   CHECK(rows({}, true).at(2) == "open a session lot-1 n1 28 answered <1 ms");
 }
@@ -184,9 +184,9 @@ TEST_CASE_METHOD(Traffic, "a read that waits for a second is one row, however of
   add(read_call(2, 0x103));
   CHECK(rows().empty());
   wait(600ms);
-  CHECK(rows() == Texts{"read AskShow lot-1 n2 waiting"});
+  CHECK(rows() == Texts{"read the auction lot-1 n2 waiting"});
   add(answer(2, 0x103, 28));
-  CHECK(rows() == Texts{"read AskShow lot-1 n2 28 answered 1.2 s"});
+  CHECK(rows() == Texts{"read the auction lot-1 n2 28 answered 1.2 s"});
 }
 
 TEST_CASE_METHOD(Traffic, "a much later read is not a retry of one whose response was missed") {
@@ -194,7 +194,8 @@ TEST_CASE_METHOD(Traffic, "a much later read is not a retry of one whose respons
   wait(11s);
   add(read_call(1, 2));
   add(answer(1, 2, 28));
-  CHECK(rows({}, true) == Texts{"read AskShow lot-1 n1 no response seen", "read AskShow lot-1 n1 28 answered <1 ms"});
+  CHECK(rows({}, true) ==
+        Texts{"read the auction lot-1 n1 no response seen", "read the auction lot-1 n1 28 answered <1 ms"});
 }
 
 TEST_CASE_METHOD(Traffic, "a gateway's refusal of a retry says nothing about an unanswered attempt") {
@@ -227,6 +228,15 @@ TEST_CASE_METHOD(Traffic, "each new leader is a row, but not the one that the sn
   add(heard(3, leader_beat(term(3, 3), 30, 30)));
   CHECK(rows() == Texts{had_leader ? "n3 replaces n1 lot-1 elected 12 ms" : "n3 becomes leader lot-1 elected 12 ms",
                         "n3 stays leader lot-1 elected"});
+}
+
+TEST_CASE_METHOD(Traffic, "a leadership transfer does not read like a failover") {
+  add(heard(1, leader_beat(term(1, 1), 28, 28)));
+  wire::Token token = token_of_three(term(2, 2));
+  token.hand_over = true;
+  add(heard(2, token, 3));
+  add(heard(2, leader_beat(term(2, 2), 29, 29)));
+  CHECK(rows() == Texts{"n2 takes over from n1 lot-1 elected <1 ms"});
 }
 
 TEST_CASE_METHOD(Traffic, "each change of members is one row, which waits for its commit") {

@@ -231,6 +231,14 @@ TEST_CASE_METHOD(Screen, "a low screen keeps the diagnosis and the requests, and
   CHECK_THAT(text(), Contains("bidder1") && Contains("LEADER") && Contains("RECEIVES FROM"));
 }
 
+TEST_CASE_METHOD(Screen, "in 80 columns, an election names both nodes by their default names") {
+  names.learn_node(Uid{1}, "node-d31b14");
+  names.learn_node(Uid{2}, "node-0a77c2");
+  bid(1, "ann", 2, "too low");
+  for (const std::uint64_t node : {1U, 2U}) listener.take(heard(node, leader_beat(term(node, node), 29, 29)));
+  CHECK_THAT(text(), Contains("node-0a77c2 replaces node-d31b14") && Contains("refused (too low)"));
+}
+
 TEST_CASE_METHOD(Screen, "a row fits any width, and keeps its bid and its result") {
   names.learn_group(kLot, std::string(60, 'g'));
   bid(1, std::string(60, 'b'), 25, "below increment");
