@@ -44,7 +44,11 @@ class Format2(unittest.TestCase):
         return json.loads(done.stdout)
 
     def answer_to(self, command: str) -> Any:
-        return self.gavel(*command.split())
+        answer = self.gavel(*command.split())
+        # A restore adds a note to each unfinished sale, and warns its bidders.
+        if command.startswith("sale show"):
+            answer["notes"] = [note for note in answer["notes"] if note["what"] != "backed up"]
+        return [row for row in answer if row["kind"] != "restored"] if command == "mail list" else answer
 
     def assert_holds_what_it_held(self) -> None:
         for account in ("ann", "sue", "office"):

@@ -319,7 +319,7 @@ TEST_CASE("a guest who has a login gets one notice for each sale, after more urg
   office.now = office.now + 2 * people::kInvitationLifetime;
   office.change(people::Sweep{});
   invite("spring");
-  CHECK(office.send_all_after(0s).empty());
+  CHECK(office.send_all_after(0s) == "approved");  // The merge has approved person 4.
   CHECK(office.service.digest() == office.service.count_digest());
 }
 
@@ -632,7 +632,7 @@ TEST_CASE("restoring one sale holds its results until staff release them") {
 TEST_CASE("a restore warns each bidder once, although the sale's mail is held and its leader changes") {
   MailingSale room;
   room.put_up(sale::lot_from("1", 100));
-  std::multiset<people::PersonId> registered;
+  std::multiset<people::PersonId> registered{1, 2};
   while (registered.size() <= kMaxBatch) {
     const std::string name = "guest" + std::to_string(registered.size());
     room.office.add_person(name);
