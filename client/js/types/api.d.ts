@@ -141,6 +141,10 @@ export interface components {
             layout: components["schemas"]["BankLayout"] | null;
             /** @description Why the answers were not stored after booking */
             layout_problem: string;
+            /** @description False below feature level 8 */
+            keeps_lines: boolean;
+            /** @description How many lines a confirmation stores, even if it books nothing */
+            new_lines: number;
         };
         BankPreviewLine: {
             line: number;
@@ -164,6 +168,12 @@ export interface components {
             before_sale: string;
             /** @description The unknown words that booked_words can confirm */
             new_words: components["schemas"]["BankWord"][];
+            /** @description open, reconciled or dismissed. Empty if the ledger does not keep the line */
+            state: string;
+            /** @description Of the stored line, or 0 */
+            id: number;
+            /** @description It repeats the stored line, which came from another statement */
+            is_duplicate: boolean;
         };
         BankReading: {
             columns: string[];
@@ -424,6 +434,9 @@ export interface components {
             documents: components["schemas"]["OpenDocument"][];
             next: number;
         };
+        DebitedLots: {
+            lots: string[];
+        };
         Decline: {
             key: string;
             reason: string;
@@ -456,6 +469,9 @@ export interface components {
             vat_number: string;
             tax_exemption: string;
             language: string;
+        };
+        DismissedBankLines: {
+            dismissed: number[];
         };
         DisputeStatus: {
             key: string;
@@ -996,6 +1012,7 @@ export interface components {
             email: string;
             /** @enum {string} */
             status: "ready" | "invited" | "pending" | "has_login" | "no_address" | "shared_address" | "deleted" | "queue_full" | "consignor" | "blocked";
+            notice: ("ready" | "invited" | "pending" | "has_login" | "no_address" | "shared_address" | "deleted" | "queue_full" | "consignor" | "blocked") | null;
         };
         ListedGuests: {
             guests: components["schemas"]["ListedGuest"][];
@@ -1031,6 +1048,9 @@ export interface components {
             began: components["schemas"]["Time"];
             last_used: components["schemas"]["Time"];
             until: components["schemas"]["Time"];
+        };
+        LoginLinks: {
+            offered: boolean;
         };
         Logins: {
             logins: components["schemas"]["Login"][];
@@ -1252,6 +1272,9 @@ export interface components {
             fate: "waits" | "leads" | "outbid" | "won" | "lost" | "offered";
             highest: number;
         };
+        NamesWithoutRole: {
+            names: string[];
+        };
         NewLotNumber: {
             lot: string;
             to: string;
@@ -1325,6 +1348,34 @@ export interface components {
             /** @enum {string} */
             "List-Unsubscribe"?: "One-Click";
         };
+        OpenBankLine: {
+            id: number;
+            date: string;
+            amount: components["schemas"]["Money"];
+            name: string;
+            text: string;
+            /** @description payment, payout, refund, reversal, run or link. Empty if there is no suggestion */
+            book_as: string;
+            /** @description Invoices or settlements */
+            documents: components["schemas"]["BankShare"][];
+            /** @description The payout run to confirm, or those that the line resembles */
+            runs: number[];
+            reason: string;
+            has_unknown_word: boolean;
+            /** @description The bank's part of a return, which is not booked */
+            fee: number;
+            /** @description The first open day, on which a line of the closed period is booked */
+            moved_to: string;
+            fingerprint: string;
+        };
+        OpenBankLines: {
+            lines: components["schemas"]["OpenBankLine"][];
+            open_invoices: components["schemas"]["BankOpenInvoice"][];
+        };
+        OpenBankTotal: {
+            count: number;
+            amount: components["schemas"]["Money"];
+        };
         OpenDocument: {
             number: string;
             /** @enum {string} */
@@ -1332,6 +1383,11 @@ export interface components {
             sale: string;
             currency: string;
             owed: number;
+        };
+        OpenWork: {
+            bank_lines: components["schemas"]["OpenBankTotal"][];
+            payout_runs: components["schemas"]["UnconfirmedRun"][];
+            uninvoiced: components["schemas"]["UninvoicedSale"][];
         };
         Outcome: {
             terms: components["schemas"]["LotTerms"];
@@ -1854,6 +1910,8 @@ export interface components {
             total: number;
             /** @description Pass it as from to get the next page; null on the last page */
             next: number | null;
+            /** @description Sales may be missing, because the cluster is starting or has no quorum */
+            outdated: boolean;
         };
         SaleParty: {
             paddle: number;
@@ -2143,6 +2201,11 @@ export interface components {
             premium_tenths: number;
             commission_tenths: number;
             payout_tenths: number;
+        };
+        UnconfirmedRun: {
+            run: number;
+            day: string;
+            total: components["schemas"]["Money"];
         };
         UnconfirmedVat: {
             person: number;

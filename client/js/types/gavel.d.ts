@@ -85,6 +85,16 @@ export class Gavel {
         device?: string;
     }): Promise<Api["LoggedIn"]>;
     /**
+     * Logs in for 30 days with a reset link. Calls with the same random `retry_key` count as one use of the link.
+     * @param {{token: string, device?: string, retry_key: string}} fields
+     * @returns {Promise<Api['LoggedIn']>}
+     */
+    signInByResetLink(fields: {
+        token: string;
+        device?: string;
+        retry_key: string;
+    }): Promise<Api["LoggedIn"]>;
+    /**
      * Creates an account and logs in. The request is sent once. In a crowd, it can take up to a minute.
      * @param {{name?: string, password: string, remember?: boolean, device?: string}} fields without `name`, the cluster generates one
      * @returns {Promise<Api['LoggedIn']>}

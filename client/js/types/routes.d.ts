@@ -18,11 +18,13 @@ export interface GetRoutes {
     "/api/ledger/accounts": { request: {}; reply: Api["AccountNumbers"] };
     "/api/ledger/balance": { request: { document?: string; person?: number; login?: string; after?: number }; reply: Api["CustomerBalance"] };
     "/api/ledger/bank/layouts": { request: { after?: number }; reply: Api["StoredBankLayouts"] };
+    "/api/ledger/bank/lines": { request: {}; reply: Api["OpenBankLines"] };
     "/api/ledger/cards": { request: { payment?: string; flagged?: boolean; after?: number }; reply: Api["CardPayments"] };
     "/api/ledger/cards/latest": { request: { before?: number }; reply: Api["CardPayments"] };
     "/api/ledger/cards/search": { request: { q?: string; after?: number }; reply: Api["FoundCardPayments"] };
     "/api/ledger/checkouts": { request: {}; reply: Api["CardPayments"] };
     "/api/ledger/closing-date": { request: {}; reply: Api["ClosedPeriod"] };
+    "/api/ledger/debited-lots": { request: { sale?: string }; reply: Api["DebitedLots"] };
     "/api/ledger/default-terms": { request: { currency?: string }; reply: Api["Terms"] };
     "/api/ledger/disputed-invoices": { request: { sale?: string; invoice?: string }; reply: Api["DisputedInvoices"] };
     "/api/ledger/documents": { request: { after?: number }; reply: Api["OwnDocuments"] };
@@ -31,6 +33,7 @@ export interface GetRoutes {
     "/api/ledger/house-account": { request: {}; reply: Api["HouseAccountNow"] };
     "/api/ledger/link": { request: { token?: string }; reply: Api["LinkedInvoice"] };
     "/api/ledger/open-documents": { request: {}; reply: Api["LedgerDocumentSummaries"] };
+    "/api/ledger/open-work": { request: { last_day?: string }; reply: Api["OpenWork"] };
     "/api/ledger/payer-address": { request: { run?: number }; reply: Api["PayerAddressNow"] };
     "/api/ledger/payout-runs": { request: { before?: number; person?: number }; reply: Api["PayoutRuns"] };
     "/api/ledger/payout-runs/{}": { request: {}; reply: Api["PayoutRun"] };
@@ -50,6 +53,7 @@ export interface GetRoutes {
     "/api/lot-fields": { request: {}; reply: Api["LotFields"] };
     "/api/lots": { request: { q?: string; status?: "all" | "available" | "sold" | "unsold"; sort?: "newest" | "oldest" | "highest" | "lowest"; after?: string; limit?: number }; reply: Api["FoundLots"] };
     "/api/people": { request: { after?: number }; reply: Api["People"] };
+    "/api/people/accounts-without-role": { request: {}; reply: Api["NamesWithoutRole"] };
     "/api/people/bank-account": { request: { person?: number }; reply: Api["BankAccountNow"] };
     "/api/people/duplicates": { request: {}; reply: Api["LikelyDuplicates"] };
     "/api/people/invalid-tax": { request: {}; reply: Api["IgnoredTaxValues"] };
@@ -63,6 +67,8 @@ export interface GetRoutes {
     "/api/person": { request: { with_notes?: boolean }; reply: Api["People"] };
     "/api/person/invitation": { request: { token?: string }; reply: Api["InvitedGuest"] };
     "/api/person/invitation/account": { request: { token?: string }; reply: Api["InvitedAccount"] };
+    "/api/person/invitation/owner": { request: { token?: string }; reply: Api["InvitedAccount"] };
+    "/api/person/login-links": { request: {}; reply: Api["LoginLinks"] };
     "/api/person/new-email": { request: {}; reply: Api["AddressChange"] };
     "/api/person/notifications": { request: {}; reply: Api["MailPreferences"] };
     "/api/profile": { request: {}; reply: Api["HouseProfile"] };
@@ -132,6 +138,7 @@ export interface PostRoutes {
     "/api/account/sessions": { request: {}; reply: Api["Session"] };
     "/api/account/sign-in": { request: { name?: string; password?: string; remember?: boolean; device?: string; code?: string }; reply: Api["LoggedIn"] };
     "/api/account/sign-in/link": { request: { token?: string; password?: string; remember?: boolean; device?: string; code?: string }; reply: Api["LoggedIn"] };
+    "/api/account/sign-in/reset-link": { request: { token?: string; device?: string; retry_key?: string }; reply: Api["LoggedIn"] };
     "/api/account/sign-up": { request: { name?: string; password?: string; remember?: boolean; device?: string; setup_token?: string | null }; reply: Api["LoggedIn"] };
     "/api/account/stay": { request: {}; reply: Api["SessionNow"] };
     "/api/account/totp/disable": { request: { password?: string; code?: string }; reply: Api["LoggedOut"] };
@@ -150,6 +157,8 @@ export interface PostRoutes {
     "/api/ledger/automatic-mail": { request: { on?: boolean }; reply: Api["DocumentsSent"] };
     "/api/ledger/bank/import": { request: { file?: string; currency?: string; columns?: Array<string>; date_order?: string; decimal_mark?: string; encoding?: string; assign?: Array<Api["BankAssignment"]>; accept?: Array<number>; skip?: Array<number>; confirm?: string; booked_words?: Array<string> }; reply: Api["BankPreview"] };
     "/api/ledger/bank/layouts/forget": { request: { id?: number }; reply: Api["LedgerDone"] };
+    "/api/ledger/bank/lines/book": { request: { line?: number; book_as?: string; documents?: Array<string>; confirm?: string }; reply: Api["OpenBankLine"] };
+    "/api/ledger/bank/lines/dismiss": { request: { lines?: Array<number>; before?: string }; reply: Api["DismissedBankLines"] };
     "/api/ledger/cards/resolve": { request: { payment?: string; note?: string }; reply: Api["CardNow"] };
     "/api/ledger/closing-date": { request: { last_day?: string | null; seen?: string | null }; reply: Api["ClosedPeriod"] };
     "/api/ledger/corrections": { request: { document?: string; lots?: Array<string>; amount?: number; reason?: string; idempotency_key?: string }; reply: Api["OfficeDone"] };
