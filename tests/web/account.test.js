@@ -189,6 +189,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await german.fill('dialog [name=code]', recoveryCode);
     await look(german, 'code');
     await german.press('dialog [name=code]', 'Enter');
+    await german.waitForURL('**/account/settings');
+    await german.goto(`${url}/account`);
     await shows(german, '.mine li', 'Überboten');
     const token = new URL(link).searchParams.get('token');
     await assert.rejects(elsewhere.post('/api/account/password/reset', { token, password: newPassword }), { verdict: 'link_invalid', code: 'link_invalid' });

@@ -99,6 +99,17 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal((await admin.get('/api/accounts')).accounts.length, 2);
   });
 
+  await claim('on a shared tablet, a link does not return to another guest’s page', async () => {
+    const tablet = await open(`${url}/sales/first`);
+    await press(tablet, 'Log in');
+    await fillIn(tablet, 'E-mail me a link', { 'E-mail address': 'bo@example.org' });
+    await admin.post('/api/person/reset', { email: ann });
+    await tablet.goto(linkIn(await nextMail(ann, /^Log in/), '/account/reset'));
+    await useLink(tablet);
+    await shows(tablet, '#about', 'logged in as Annie Ash');
+    await tablet.close();
+  });
+
   await claim('a link from another tab renews a login and keeps what was typed, and removing the address warns', async () => {
     await newPhone.goto(`${url}/account/settings`);
     await newPhone.fill('[name=email]', '');

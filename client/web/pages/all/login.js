@@ -339,10 +339,7 @@ export async function logIn(creates = false, name = '') {
   const otherSteps = el('p.spread', goTo(t('Create an account'), 'create'), goTo(t('Forgot your password?'), 'forgot'));
   await (creates ? askForAccount(goTo) : askForLogin(otherSteps, name));
   if (next === 'forgot')
-    await import('./login_link.js').then(
-      async links => (await links.askForReset()) && links.keepThisPage(),
-      tellNotLoaded,
-    );
+    await import('./login_link.js').then(links => links.askForReset().then(links.keepThisPage), tellNotLoaded);
   else if (next) return logIn(next === 'create');
   return Boolean(account.me);
 }

@@ -26,18 +26,29 @@ export const hasLoginLinks = () =>
     error => (verdictOf(error) === 'malformed' ? false : Promise.reject(error)),
   );
 
-/** @param {string} title @param {string} about @param {string} address @returns {Promise<boolean>} false if cancelled */
+/** Whether the account that is logged in has verified this address. @param {string} email */
+export async function ownsAddress(email) {
+  const person = await readPerson().catch(() => undefined);
+  return Boolean(person?.email_verified && person.details.email.toLowerCase() === email.toLowerCase());
+}
+
+/**
+ * @param {string} title @param {string} about @param {string} address
+ * @returns {Promise<string>} the address that the visitor entered, or '' if they cancel
+ */
 async function requestLink(title, about, address) {
-  const isSent = await ask(title, [el('p', about), emailField(true, address)], t('Send link'), ({ email }) =>
-    gavel
-      .post('/api/person/reset', { email: email.trim() })
-      .catch(error => verdictOf(error) === 'not_open' || Promise.reject(error)),
-  );
+  let entered = '';
+  const isSent = await ask(title, [el('p', about), emailField(true, address)], t('Send link'), ({ email }) => {
+    entered = email.trim();
+    return gavel
+      .post('/api/person/reset', { email: entered })
+      .catch(error => verdictOf(error) === 'not_open' || Promise.reject(error));
+  });
   if (isSent)
     inform(t('Check your e-mail'), [
       el('p', t('If this address belongs to an account, we have sent it a link. The link works for one hour.')),
     ]);
-  return isSent;
+  return isSent ? entered : '';
 }
 
 export const askForReset = (address = '') =>
@@ -56,16 +67,20 @@ export const askForLoginLink = (address = '') =>
     address,
   );
 
-/** Remembers this page for the link. The bid form over a list stands for its lot. */
-export function keepThisPage() {
+/**
+ * Remembers this page for the link. The bid form over a list stands for its lot.
+ * @param {string} email where the link went, or '' if none was sent
+ */
+export function keepThisPage(email) {
   const lot = /** @type {HTMLAnchorElement | null} */ (document.querySelector('dialog.sheet h2 a'));
-  if (config.page !== 'reset') swapPage((lot ?? location).href);
+  if (email && config.page !== 'reset') swapPage({ href: (lot ?? location).href, email });
 }
 
 /** Goes to the page on which this browser requested a link. Returns false if there is none. */
-export function returnToKeptPage() {
-  const href = swapPage();
-  if (!href) return false;
+export async function returnToKeptPage() {
+  const { href, email = '' } = swapPage() ?? {};
+  // On a shared device, the page may be another guest's invitation.
+  if (!href || !(await ownsAddress(email))) return false;
   sessionStorage.setItem(returnKey, JSON.stringify([href, account.me?.account]));
   location.replace(href);
   return true;
@@ -81,13 +96,14 @@ export function hasReturnedByLink() {
 
 /**
  * The link opens in another tab. When the visitor comes back with a new login, the dialog ends as after a password.
- * @param {HTMLDialogElement} dialog @param {Offer} offer
+ * @param {HTMLDialogElement} dialog @param {string} email @param {Offer} offer
  */
-function closeAfterLogin(dialog, { onlogin, name }) {
+function closeAfterLogin(dialog, email, { onlogin, name }) {
   const before = account.me?.began;
   const check = async () => {
     const me = !document.hidden && (await gavel.get('/api/account').catch(() => null));
-    if (!me || !dialog.open || me.began === before || (name && me.account !== name)) return;
+    if (!me || me.began === before || (name && me.account !== name)) return;
+    if (!(await ownsAddress(email)) || !dialog.open) return;
     await onlogin?.(me);
     const dialogs = [...document.querySelectorAll('dialog')];
     if (dialog.open) for (const above of dialogs.slice(dialogs.indexOf(dialog) + 1)) above.close();
@@ -104,13 +120,11 @@ export async function drawLinkOffer(place, offer) {
   const dialog = place.closest('dialog');
   if (!isOffered || !dialog) return;
   const nameField = /** @type {HTMLInputElement | null} */ (dialog.querySelector('[name=name]'));
-  let isWaiting = false;
   const request = async () => {
     const address = nameField?.value ?? person?.details.email ?? '';
-    if (!(await (offer.onlogin ? askForLoginLink : askForReset)(address.includes('@') ? address : ''))) return;
-    keepThisPage();
-    if (offer.onlogin && !isWaiting) closeAfterLogin(dialog, offer);
-    isWaiting = true;
+    const email = await (offer.onlogin ? askForLoginLink : askForReset)(address.includes('@') ? address : '');
+    keepThisPage(email);
+    if (email && offer.onlogin) closeAfterLogin(dialog, email, offer);
   };
   const question = offer.onlogin ? t('No password?') : t('No password? Choose one with a link.');
   fill(place, el('span', question), button('button', t('E-mail me a link'), request)).hidden = false;

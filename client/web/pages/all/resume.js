@@ -3,6 +3,7 @@ import { config } from './config.js';
 import { account } from './site.js';
 
 /** @typedef {{sale: string, lot: string, minor: number}} UnplacedBid */
+/** @typedef {{href: string, email: string}} KeptPage */
 
 const [bidKey, linkKey, pageKey] = ['unplaced bid', 'payment link', 'page before login'].map(
   name => `${name} ${config.base}`,
@@ -22,12 +23,15 @@ export function keptBid() {
   return kept && account.me && kept.owner === account.me.account && Date.now() < kept.time + week ? kept : undefined;
 }
 
-/** Stores the page to which a login link returns, and returns the previous one. @returns {string} */
-export function swapPage(href = '') {
-  if (!navigator.cookieEnabled) return '';
+/**
+ * Stores the page to which a login link returns, and returns the previous one.
+ * @param {KeptPage} [page] @returns {KeptPage | undefined}
+ */
+export function swapPage(page) {
+  if (!navigator.cookieEnabled) return undefined;
   const kept = JSON.parse(localStorage.getItem(pageKey) ?? '{}');
-  localStorage.setItem(pageKey, JSON.stringify({ href, until: Date.now() + 2 * 3600000 }));
-  return Date.now() < kept.until ? kept.href : '';
+  localStorage.setItem(pageKey, JSON.stringify({ page, until: Date.now() + 2 * 3600000 }));
+  return Date.now() < kept.until ? kept.page : undefined;
 }
 
 /** Stores the token of the link with which this tab goes to a checkout, and returns the previous one. */

@@ -2,8 +2,7 @@
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { el } from '../all/dom.js';
 import { askForLogin, device, logInByLink } from '../all/login.js';
-import { hasLoginLinks, hasReturnedByLink } from '../all/login_link.js';
-import { readPerson } from '../all/person.js';
+import { hasLoginLinks, hasReturnedByLink, ownsAddress } from '../all/login_link.js';
 import { become, confirmed, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 import { randomSecret } from './secret.js';
@@ -134,8 +133,7 @@ async function claimPaddle(token) {
 
 /** Logs in to the account that has verified this address, unless the browser has that login. @param {string} email */
 async function enterOwnersAccount(email) {
-  const person = (await hasLogin()) && (await readPerson());
-  if (person && person.email_verified && person.details.email.toLowerCase() === email.toLowerCase()) return;
+  if ((await hasLogin()) && (await ownsAddress(email))) return;
   const reason = t('This address already has an account. Log in to accept the invitation.');
   if (!(await askForLogin(el('p.small', reason), email))) throw new Error(reason);
 }

@@ -90,7 +90,10 @@ async function reset(values) {
   } = await gavel.post('/api/account/password/reset', { token, password: String(values.get('password')) });
   if (account.me?.account === name) await become(null);
   // A reset link goes to a verified address, which also works as the user name.
-  const enter = async () => (await logIn(false, isGenerated(name) ? '' : name)) && location.assign(url('/account'));
+  const enter = async () => {
+    if ((await logIn(false, isGenerated(name) ? '' : name)) && !(await returnToKeptPage()))
+      location.assign(url('/account'));
+  };
   show(
     t('Password changed'),
     t('All your devices are logged out. Log in with your new password.'),
@@ -115,7 +118,7 @@ async function logInHere() {
       t('Staff and accounts with two-step login cannot log in with a link. Use your password, or choose a new one.'),
     );
   }
-  if (returnToKeptPage()) return;
+  if (await returnToKeptPage()) return;
   show(
     t('You are logged in'),
     t('This browser stays logged in as {0} for 30 days.', await readOwnName(account.me?.account ?? '')),
