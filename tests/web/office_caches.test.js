@@ -34,10 +34,10 @@ exec "${programs}/gavel-pdf" "$@"
     const reports = Array.from({ length: 17 }, () => statusOf(admin, '/api/ledger/reports/tax/file?format=pdf'));
     assert.equal(await Promise.race(reports), 429);
     await until(() => readdirSync(house.directory).filter(name => name.startsWith('renderer-')).length >= 2);
-    const status = await statusOf(cashier, '/api/sales/winter/cashier/1');
+    const statuses = [await statusOf(cashier, '/api/sales/winter/cashier/1'), await statusOf(admin, '/api/ledger/uninvoiced?sale=winter')];
     rmSync(`${house.directory}/hold`);
     assert.equal((await Promise.all(reports)).filter(one => one === 200).length, 16);
-    assert.equal(status, 200);
+    assert.deepEqual(statuses, [200, 200]);
   });
 
   await claim('an account leaves the list of those without a role when it is approved', async () => {

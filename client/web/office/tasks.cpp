@@ -25,13 +25,13 @@ constexpr std::ptrdiff_t kMostKeys = 20'000;
 
 /// These tasks can read the whole ledger or render a long file. They have their own queue and workers, so that a
 /// cashier never waits for them.
-bool is_long_task(const Route& route) {
+bool is_long_task(const Route& route, const Fields& query) {
   constexpr std::string_view kPrefixes[]{
-      "/api/ledger/reports/",    "/api/ledger/journal",        "/api/ledger/bank/",
-      "/api/ledger/summary",     "/api/ledger/open-documents", "/api/ledger/uninvoiced",
-      "/api/ledger/due-payouts", "/api/sales/{sale}/exports/", "/api/people/{person}/export"};
+      "/api/ledger/reports/",  "/api/ledger/journal",     "/api/ledger/bank/",          "/api/ledger/open-documents",
+      "/api/ledger/open-work", "/api/ledger/due-payouts", "/api/sales/{sale}/exports/", "/api/people/{person}/export"};
   const std::string_view path = route.path;
   if (path == "/api/ledger/closing-date") return route.method == "POST";
+  if (path == "/api/ledger/summary" || path == "/api/ledger/uninvoiced") return !query.contains("sale");
   return std::ranges::any_of(kPrefixes, [path](std::string_view prefix) { return path.starts_with(prefix); });
 }
 
@@ -130,7 +130,7 @@ class TaskRunner {
     const Visit& visit = call.visit;
     const Request& request = visit->request;
     if (!link_.has_level(3)) return visit->answer(needs_upgrade("the back office"));
-    Queue& queue = is_long_task(call.route) ? long_tasks_ : short_tasks_;
+    Queue& queue = is_long_task(call.route, request.query) ? long_tasks_ : short_tasks_;
     if (queue.seats.use_count() > kMostTasks)
       return visit->answer(
           refusal(429, "busy", "the back office has too many requests in progress; retry in a moment"));
