@@ -77,6 +77,49 @@ class MonthEnd(PayoutTest):
         self.assertEqual(self.balances(), {})
 
 
+class OpenBankLines(PayoutTest):
+    def test_debits(self) -> None:
+        """open debits hold payout runs and survive a restore, and staff finish them without the file"""
+        self.typed(HOUSE)
+        self.add_people(3, 3)
+        self.hold_sale("may", [(1, 4, 1000), (2, 5, 200), (3, 6, 300)])
+        for invoice in (1, 2, 3):
+            self.typed(f"sale paid may-000{invoice} --by bank")
+        today = datetime.datetime.now(datetime.timezone.utc).date()
+        day = today - datetime.timedelta(days=2)
+        rows = ["-900.00,Weiss,may-S0001", "-208.00,Secret,Cheque may-0002", "1.20,,Interest", "-70.00,Lee,Wages"]
+        statement = "ledger bank import " + self.write("bank.csv", "Date,Amount,Name,Text", [f"{day},{row}" for row in rows])
+        self.typed(statement + " --dry-run")
+        self.assertEqual(self.data("ledger bank lines"), [])
+        self.assertEqual([(row["id"], row["state"]) for row in self.data(statement + " --yes")],
+                         [(1, "open"), (2, "open"), (3, "open"), (None, None)])
+        self.assertRegex(self.typed("ledger payouts create --new-accounts"), r"(?s)may-S0001: bank line 1.*may-S0002: bank line 2")
+        self.assertEqual(self.transfers(1), {iban(3): 270})
+        for line in ("sale cashier may 2", "ledger collected may 2"):
+            warning = self.typed(line)
+            self.assertIn("take back the payment for lot 2", warning)
+            self.assertNotIn("Secret", warning)
+        self.assertIn("2 open bank lines", self.run_line(f"ledger close {day}").stderr)
+
+        before = self.data("ledger bank lines")
+        self.typed("cluster backup --to lines.gavel")
+        [node] = self.cluster.nodes
+        self.kill(node)
+        shutil.rmtree(node.data)
+        self.cluster.launch(node, ["--restore", str(self.directory / "lines.gavel")])
+        self.cluster.wait_serving([node])
+        self.assertEqual(self.data("ledger bank lines"), before)
+
+        for line, code in (("book 1 --dry-run", 0), ("book 1", 0), ("book 1", REJECTED), ("book 9", NOT_FOUND), ("book 2", REJECTED),
+                           ("book 2 --as reversal", 0), ("dismiss", USAGE), ("dismiss 3 9", NOT_FOUND), ("dismiss --before soon", USAGE)):
+            self.typed("ledger bank " + line, code)
+        for limit, dismissed in ((day, []), (today, [3])):
+            self.assertEqual(self.data(f"ledger bank dismiss --before {limit}"), {"dismissed": dismissed})
+        self.assertNotIn("ledger reverse", self.typed(statement))
+        self.assertEqual(self.data("ledger bank lines"), [])
+        self.assertEqual(self.balances(), {"may-0002": 20000, "may-S0002": 18000, "may-S0003": 27000})
+
+
 class PayoutRuns(PayoutTest):
     def test_open_run(self) -> None:
         """a payout run reserves its settlements, and books what its file said after a correction, a merge and a new account"""

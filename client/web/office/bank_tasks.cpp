@@ -326,7 +326,7 @@ DismissedBankLines dismiss_chosen_bank_lines(TaskCall& call, const BankDismissal
 void add_bank_tasks(Routes& routes) {
   routes.push_back(task<import_bank_file>("POST", "/api/ledger/bank/import", Access::admin,
                                           "Preview a bank statement, or book its matching and accepted lines"));
-  routes.push_back(task<get_open_bank_lines>("GET", "/api/ledger/bank/lines", Access::admin,
+  routes.push_back(task<get_open_bank_lines>("POST", "/api/ledger/bank/lines/review", Access::admin,
                                              "List the open lines of bank statements, with suggestions"));
   routes.push_back(task<book_chosen_bank_line>("POST", "/api/ledger/bank/lines/book", Access::admin,
                                                "Preview or confirm the booking of an open line"));

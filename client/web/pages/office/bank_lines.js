@@ -1,6 +1,6 @@
 // The lines that imports of bank statements have left open.
 import { el } from '../all/dom.js';
-import { ask, confirmed, gavel, notice } from '../all/site.js';
+import { ask, confirmed, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { reasonText } from './bank.js';
 import { dayNamed, movedNote } from './closing.js';
@@ -158,7 +158,7 @@ function linesTable(lines, invoices, selected) {
 
 /** @returns {Promise<Draw>} */
 export async function bankLinesScreen() {
-  const { lines, open_invoices } = await gavel.get('/api/ledger/bank/lines');
+  const { lines, open_invoices } = await runTask('/api/ledger/bank/lines/review', {});
   /** @type {Set<Line>} */
   const selected = new Set();
   return () => {

@@ -1,6 +1,6 @@
 // The closing date of the books, and the checks of a payment's date.
 import { el } from '../all/dom.js';
-import { confirmed, gavel } from '../all/site.js';
+import { confirmed, explain, gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { calendarDay, doubleCheck, edit, text } from './forms.js';
 import { action, h, runTask, section } from './view.js';
@@ -28,14 +28,20 @@ export function paymentDay({ sale_day }, chosen) {
   return { ...field, check };
 }
 
-/** If the user declines, the form stays open. @param {string} last_day */
-async function confirmOpenWork(last_day) {
+/** @param {string} last_day */
+async function readOpenWork(last_day) {
   const { bank_lines, payout_runs, uninvoiced } = await gavel.get('/api/ledger/open-work', { last_day });
-  const items = [
+  return [
     ...bank_lines.map(one => t('Open bank lines: {0}, for {1}', one.count, money(one.amount, true))),
     ...payout_runs.map(one => t('Payout run {0} is not confirmed: {1}', one.run, money(one.total, true))),
     ...uninvoiced.map(one => t('Not invoiced in {0}: {1}', one.sale, one.problem || money(one.amount, true))),
   ];
+}
+
+/** If the user declines, the form stays open. @param {string} lastDay */
+async function confirmOpenWork(lastDay) {
+  // A sale that does not respond must not prevent the closing.
+  const items = await readOpenWork(lastDay).catch(error => [`${t('Error')}: ${explain(error)}`]);
   const content = [
     el('ul', ...items.map(item => el('li', item))),
     el('p', t('If you finish this work later, it is booked after the closing date.')),

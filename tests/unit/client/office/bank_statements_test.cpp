@@ -107,6 +107,11 @@ TEST_CASE("bank: a CAMT statement gives the booked amounts that have moved") {
   CHECK(outline(camt(0, 4, part + part)) == "12-01 5.00, =100");
 }
 
+TEST_CASE("bank: tabs after quoted cells are padding, unless they separate the cells") {
+  CHECK(outline("Date,Amount,Text\n\"2026-12-01\"\t,\"5.00\"\t,\"Vase\"\t\n") == "12-01 5.00, ?");
+  CHECK(outline("Date\tName\tAmount\n\"2026-12-01\"\t\t\"5.00\"\n") == "12-01 5.00, ?");
+}
+
 TEST_CASE("bank: overlapping statements list a transfer once, and identical transfers all count") {
   CHECK(outline(sample("overlap.zip")) == "12-07 40.00, 12-08 100.00, 12-08 100.00, 12-08 100.00, 12-09 -9.90, =0=0=0");
   CHECK(outline("<a>" + camt(0, 5) + camt(5, 10) + camt(5, 10) + "</a>") == "12-01 5.00, 12-01 5.00, =0=0=0");

@@ -94,6 +94,20 @@ TEST_CASE("a shop settlement is not paid out after its seller was corrected", "[
   CHECK(house.payouts() == (is_own ? "" : "person:7 gets 900"));
 }
 
+TEST_CASE("an open debit for the shop holds its settlement, also after a reissue", "[handover]") {
+  HouseWithShopLot house;
+  house.buy({1});
+  house.settle_shop();
+  const ledger::StatementLine debit{
+      .key = "a", .day = "2027-01-04", .amount = {-900'00, {}}, .documents = {GENERATE("SHOP-0001", "SHOP-S0001")}};
+  house.to_ledger(wire::encode_as<ledger::BankCommand>(ledger::KeepBankLines{{debit}}));
+  const Bytes due = wire::encode_as<payouts::Question>(payouts::AskDueSettlements{0, true});
+  CHECK_THAT(house.books.query(due), Catch::Contains("SHOP-S0001: bank line 1"));
+  house.in_office(ledger::CorrectDocument{"SHOP-S0001", {}, 0, "wrong address"});
+  house.settle_shop();
+  CHECK_THAT(house.books.query(due), Catch::Contains("SHOP-S0003: bank line 1"));
+}
+
 TEST_CASE("a shop lot keeps its own agreed commission when its seller is merged", "[handover]") {
   HouseWithShopLot house("person:8");
   house.in_office(ledger::PutAgreement{{"winter", 0, {7, "person:7"}, {}, Bands{{0, 20'000}}}});

@@ -1,0 +1,309 @@
+// Open bank lines, from a CSV file through the real matcher to the ledger.
+#include "client/office/bank/open_lines.hpp"
+
+#include "client/office/bank/kept_lines.hpp"
+#include "client/office/bank/values.hpp"
+#include "common/wire/services/refusals.hpp"
+#include "tests/unit/node/ledger/parties_driver.hpp"
+
+namespace gavel::sale::open_lines_test {
+namespace {
+
+using Texts = std::vector<std::string>;
+
+/// Mei owes 100 euros on each of winter-0001 and winter-0002. Jan is owed winter-S0001, and Eva winter-S0002.
+struct BankRoom : PartyRoom {
+  BankRoom() {
+    for (const char* name : {"Jan Roe", "Eva Dean", "Mei Abel"}) add_person(name);
+    for (const std::string number : {"1", "2"}) {
+      trade(number, "person:" + number, "person:3");
+      done(IssueInvoices{});
+      done(IssueSettlements{});
+    }
+  }
+
+  std::uint64_t runs = 0;
+
+  /// Returns the code of the refusal, if any.
+  template <class Family>
+  std::string submit(wire::MessageRef<Family> command) {
+    const Bytes reply = to_ledger(wire::encode_as(command));
+    REQUIRE(ledger->digest() == ledger->count_digest());
+    return wire::refusal_code_in(reply);
+  }
+  template <class Expected, class Answers = ledger::BankAnswer, class Questions = ledger::BankQuestion, class Ask>
+  Expected fetch(const Ask& question) const {
+    const wire::Decoded<Answers> reply(ledger->query(wire::encode_as<Questions>(question)));
+    return std::get<Expected>(*reply);
+  }
+  bank::LedgerView books() const {
+    bank::LedgerView all{
+        .documents = statements(),
+        .transfers =
+            fetch<ledger::TransferredPayments, ledger::TransferAnswer, ledger::TransferQuestion>(ledger::AskTransfers{})
+                .payments,
+        .known = fetch<ledger::KnownBankLines>(ledger::AskBankLines{}).lines,
+        .keeps_lines = has(level, Feature::open_bank_lines),
+        .lines = fetch<ledger::StatementLines>(ledger::AskStatementLines{}).lines};
+    for (std::uint64_t run = 1; run <= runs; ++run)
+      all.runs.push_back(fetch<payouts::PayoutRun, payouts::Reply, payouts::Question>(payouts::AskPayoutRun{run}));
+    return all;
+  }
+  std::string today() const { return bank::print_day(static_cast<bank::Day>(now.micros / 86'400'000'000)); }
+
+  /// Returns each line's status, and the state that the client predicts.
+  Texts import_csv(const std::string& csv, const bank::Assignments& assignments = {}, const bank::Choices& choices = {},
+                   const std::string& date_order = {}) {
+    const bank::LedgerView before = books();
+    const bank::StatementFile file = bank::read_statement_file(csv, {"EUR", {}, date_order});
+    REQUIRE(file.problem == "");
+    auto proposals = bank::match_lines(file.lines, before, assignments).value();
+    bank::compare_with_kept_lines(proposals, before);
+    const auto batches = bank::batches_for(proposals, choices);
+    for (const bank::Batch& batch : batches.value()) {
+      submit<ledger::BankCommand>(batch.command);
+      for (const std::size_t i : batch.proposals) proposals[i].status = bank::Status::booked;
+    }
+    bank::compare_with_kept_lines(proposals, before);
+    for (ledger::KeepBankLines& command : bank::lines_to_keep(proposals)) {
+      command.last = books().lines.size();
+      REQUIRE(submit<ledger::BankCommand>(command) == "");
+    }
+    Texts results;
+    for (const bank::Proposal& one : proposals)
+      results.push_back(std::string(words_for(one.status)) + (one.state ? " " : "") + std::string(one.state_name()));
+    return results;
+  }
+  /// Each row is "amount,name,text". The other format gives the lines other keys.
+  std::string csv_of(const Texts& rows, bool is_other_format = false) const {
+    std::string csv = is_other_format ? "Date,Amount,Name,Text,Memo\n" : "Date,Amount,Name,Text\n";
+    for (const std::string& row : rows) csv += today() + ',' + row + (is_other_format ? ",SEPA transfer\n" : "\n");
+    return csv;
+  }
+  Texts import_rows(const Texts& rows, bool is_other_format = false) {
+    return import_csv(csv_of(rows, is_other_format));
+  }
+
+  /// Each open line's ID and suggestion.
+  Texts open_lines() const {
+    Texts texts;
+    for (const bank::LinePlan& plan : bank::suggest_for_open_lines(books()))
+      texts.push_back(std::to_string(plan.line.id) + ':' + std::string(words_for(plan.action)));
+    return texts;
+  }
+  std::string book_line(const bank::LineChoice& choice) {
+    const auto plan = bank::plan_open_line(books(), choice);
+    if (!plan) return plan.error().refusal.name;
+    if (plan->confirmation) return submit<payouts::Command>(*plan->confirmation);
+    return plan->payment ? submit<ledger::BankCommand>(*plan->payment)
+                         : submit<ledger::BankCommand>(plan->booking.value());
+  }
+  void type(const std::string& number, Amount euros = 0, bool refund = false) {
+    REQUIRE(submit<ledger::Command>(ledger::RecordPayment{number, euros * 100, refund}) == "");
+  }
+  void reverse(const std::string& number) {
+    REQUIRE(submit<ledger::TransferCommand>(ledger::ReverseTransfer{number}) == "");
+  }
+  Amount euros_open(const std::string& number) const {
+    return ledger::balance_of(ledger->store().find(number).value()) / 100;
+  }
+  Texts held() const {
+    Texts numbers;
+    for (const auto& due :
+         fetch<payouts::DueSettlements, payouts::Reply, payouts::Question>(payouts::AskDueSettlements{0, true})
+             .settlements)
+      if (due.hold.find("bank line") != std::string::npos) numbers.push_back(due.number);
+    return numbers;
+  }
+  std::string create_run() {
+    const payouts::Payout jan{1, {"Jan Roe", "1234"}, {{"winter-S0001", 10'000}}};
+    const payouts::Payout eva{2, {"Eva Dean", "5678"}, {{"winter-S0002", 10'000}}};
+    std::string code = submit<payouts::Command>(payouts::CreatePayoutRun{.day = today(), .transfers = {jan, eva}});
+    if (code.empty()) ++runs;
+    return code;
+  }
+};
+
+TEST_CASE("a payout on a statement holds its settlement until it is booked, recorded or dismissed") {
+  BankRoom room;
+  const Texts rows{GENERATE("-100.00,,winter-S0001", "-100.00,J ROE,Proceeds"), "-100.00,Lee Lord,Wages"};
+  CHECK(room.import_rows(rows) == Texts{"debit open", "debit"});
+  CHECK(room.books().lines.size() == 1);
+  CHECK(room.held() == Texts{"winter-S0001"});
+  CHECK(room.create_run() == "payout_held");
+  const int way = GENERATE(0, 1, 2);
+  if (way == 0) CHECK(room.book_line({1}) == "");
+  if (way == 1) room.type("winter-S0001");
+  if (way == 2) CHECK(room.submit<ledger::BankCommand>(ledger::DismissBankLines{{1}}) == "");
+  for (const bool is_other_format : {false, true}) room.import_rows(rows, is_other_format);
+  CHECK(room.open_lines().empty());
+  CHECK(room.held().empty());
+  CHECK(room.euros_open("winter-S0001") == (way == 2 ? 100 : 0));
+  for (const ledger::StatementLine& line : room.books().lines) CHECK(line.name + line.text == "");
+}
+
+TEST_CASE("a record explains one debit, and a second payout is booked only on request") {
+  BankRoom room;
+  room.type("winter-S0001");
+  CHECK(room.import_rows({"-100.00,,winter-S0001", "-100.00,,winter-S0001"}) ==
+        Texts{"debit reconciled", "debit open"});
+  CHECK(room.book_line({2}) == "bank_line_unclear");
+  CHECK(room.book_line({2, "link"}) == "bank_line_unclear");
+  CHECK(room.book_line({2, "payout"}) == "");
+  CHECK(room.euros_open("winter-S0001") == -100);
+  room.import_rows({"100.00,Jan Roe,winter-S0001"});
+  CHECK(room.book_line({3, "refund"}) == "");
+  CHECK(room.euros_open("winter-S0001") == 0);
+}
+
+TEST_CASE("a supposed duplicate opens when one statement shows both debits") {
+  BankRoom room;
+  room.import_rows({"-50.00,,winter-S0001 first"});
+  room.import_rows({"-50.00,,winter-S0001 second"});
+  CHECK(room.open_lines() == Texts{"1:payout"});
+  room.import_rows({"-50.00,,winter-S0001 second", "-50.00,,winter-S0001 first"});
+  CHECK(room.open_lines() == Texts{"1:payout", "2:payout"});
+}
+
+TEST_CASE("a reversed payout explains a debit only once a statement shows its return") {
+  BankRoom room;
+  room.type("winter-S0001");
+  room.reverse("winter-S0001");
+  room.import_rows({"-100.00,,winter-S0001"});
+  CHECK(room.held() == Texts{"winter-S0001"});
+  CHECK(room.import_rows({"95.00,,Returned winter-S0001"}) == Texts{"unmatched reconciled"});
+  CHECK(room.open_lines().empty());
+}
+
+TEST_CASE("a bounce with a fee holds the lots through reissued documents, and reverses only the payment") {
+  BankRoom room;
+  room.type("winter-0001");
+  room.import_rows({GENERATE("-108.00,,Returned winter-0001", "-108.00,Mei Abel,Returned cheque")});
+  for (const char* number : {"winter-0001", "winter-S0001"})
+    room.in_office(ledger::CorrectDocument{number, {}, 0, "address"});
+  room.bill_and_settle();
+  CHECK(room.held() == Texts{"winter-S0004"});
+  CHECK(room.fetch<ledger::DebitedLots>(ledger::AskDebitedLots{"winter"}).lots == Texts{"1"});
+  if (GENERATE(true, false))
+    CHECK(room.book_line({1}) == "");
+  else
+    room.reverse("winter-0004");
+  CHECK(room.open_lines().empty());
+  CHECK(room.euros_open("winter-0004") == 100);
+}
+
+TEST_CASE("the bounce of a cheque holds the lots of all its invoices") {
+  BankRoom room;
+  room.submit<ledger::TransferCommand>(
+      ledger::RecordTransfer{{{"winter-0001", 10'000}, {"winter-0002", 10'000}}, ledger::Method::cheque, "CHQ 004711"});
+  room.import_rows({GENERATE("-200.00,,Debit winter-0001", "-200.00,,CHQ004711")});
+  CHECK(room.held() == Texts{"winter-S0001", "winter-S0002"});
+  CHECK(room.book_line({1}) == "bank_line_unclear");
+  CHECK(room.book_line({1, "reversal"}) == "");
+  CHECK(room.euros_open("winter-0002") == 100);
+}
+
+TEST_CASE("an earlier reversal does not explain the bounce of a later payment") {
+  BankRoom room;
+  room.type("winter-0001");
+  room.reverse("winter-0001");
+  room.type("winter-0001");
+  room.pass(std::chrono::days(10));
+  room.import_rows({"-100.00,,Returned winter-0001"});
+  CHECK(room.open_lines() == Texts{"1:reversal"});
+}
+
+TEST_CASE("a run links its sum or its single transfers, before or after the import") {
+  BankRoom room;
+  REQUIRE(room.create_run() == "");
+  const std::string reference = room.books().runs.at(0).reference;
+  const std::vector<Texts> forms{
+      {"-200.00,,Batch"}, {"-200.00,,winter-S0001 and others"}, {"-100.00,," + reference + "-1", "-100.00,Eva Dean,"}};
+  const bool is_confirmed = GENERATE(true, false);
+  if (is_confirmed) room.submit<payouts::Command>(payouts::ConfirmPayoutRun{1});
+  CHECK(room.import_rows(forms[GENERATE(0U, 1U, 2U)]).back() == (is_confirmed ? "debit reconciled" : "debit open"));
+  if (!is_confirmed) CHECK(room.book_line({1}) == "");
+  CHECK(room.open_lines().empty());
+  CHECK(room.import_rows({"100.00,,Returned " + reference + "-2"}) == Texts{"unmatched open"});
+  room.submit<payouts::Command>(payouts::ReturnPayout{1, 2});
+  CHECK(room.open_lines().empty());
+}
+
+TEST_CASE("the sum of a cancelled run holds its settlements") {
+  BankRoom room;
+  room.create_run();
+  room.submit<payouts::Command>(payouts::CancelPayoutRun{1});
+  room.import_rows({"-200.00,,Batch"});
+  CHECK(room.create_run() == "payout_held");
+  CHECK(room.open_lines() == Texts{"1:run"});
+}
+
+TEST_CASE("an open credit closes when it is booked from the list or from any file") {
+  BankRoom room;
+  const Texts rows{"30.00,Gallery,Deposit", "30.00,Museum,Deposit", "30.00,Club,Deposit"};
+  room.import_rows(rows);
+  CHECK(room.book_line({1, "", {"WINTER-0001"}}) == "");
+  room.import_csv(room.csv_of(rows), {{2, {"winter-0001"}}});
+  CHECK(room.open_lines() == Texts{"3:"});
+  room.import_csv(room.csv_of(rows, true), {{3, {"winter-0002"}}});
+  CHECK(room.open_lines().empty());
+  CHECK(room.euros_open("winter-0001") + room.euros_open("winter-0002") == 110);
+}
+
+TEST_CASE("a dismissed credit is booked only if staff choose it") {
+  BankRoom room;
+  const std::string csv = room.csv_of({"100.00,,winter-0001"});
+  room.import_csv(csv, {}, {.skip = {1}});
+  room.submit<ledger::BankCommand>(ledger::DismissBankLines{{1}});
+  CHECK(room.import_csv(csv) == Texts{"suggestion dismissed"});
+  room.import_csv(csv, {{1, {"winter-0001"}}});
+  CHECK(room.euros_open("winter-0001") == 0);
+}
+
+TEST_CASE("2 March repeats 3 February only in another date order, or if that order is unknown") {
+  BankRoom room;
+  const std::string year = std::to_string(std::stoi(room.today()) + 1);
+  room.pass(std::chrono::days(500));
+  const int way = GENERATE(0, 1, 2);
+  const auto file = [&year](const std::string& day) {
+    return "Date,Amount,Text\n" + day + year + ",50.00,winter-0001\n";
+  };
+  if (way == 2) room.level = 7;
+  room.import_csv(file("03/02/"), {}, {.accept = {1}}, "dmy");
+  room.level = kLevel;
+  CHECK(room.import_csv(file(way == 1 ? "03/02/" : "02/03/"), {}, {}, way == 1 ? "mdy" : "dmy") ==
+        Texts{way == 0 ? "booked reconciled" : "recorded open"});
+}
+
+TEST_CASE("a debit of a closed period is booked on the first open day") {
+  BankRoom room;
+  room.type("winter-0001");
+  room.import_rows({"-100.00,,winter-0001"});
+  const WallTime end = room.now + std::chrono::days(3);
+  room.pass(std::chrono::days(10));
+  room.in_office(ledger::SetClosingDate{{"2026-12-31", "2027-01-01", end}});
+  CHECK(room.book_line({1, GENERATE("refund", "reversal")}) == "");
+  CHECK(room.statements().at(0).payments.at(1).time == end + std::chrono::hours(12));
+}
+
+TEST_CASE("the ledger refuses outdated and invalid commands about lines, and all of them below level 8") {
+  BankRoom room;
+  room.import_rows({"-100.00,," + std::string(300, 'x') + " winter-S0001"});
+  ledger::StatementLine line = room.books().lines.at(0);
+  CHECK(line.text.size() == ledger::kMaxLineTextBytes);
+  const auto code_of = [&room](wire::MessageRef<ledger::BankCommand> command) { return room.submit(command); };
+  CHECK(code_of(ledger::KeepBankLines{{line}, 0}) == "edit_conflict");
+  line.documents.clear();
+  CHECK(code_of(ledger::KeepBankLines{{line}, 1}) == "bank_line_invalid");
+  CHECK(code_of(ledger::ReconcileBankLine{1, {{"winter-S0001", 10'000, 9'000}}}) == "bank_preview_outdated");
+  CHECK(code_of(ledger::ReconcileBankLine{1, {{"winter-S0001", 9'000, 10'000}}}) == "bank_line_invalid");
+  CHECK(code_of(ledger::ReconcileBankLine{.line = 1, .reverses = 99}) == "bank_line_invalid");
+  CHECK(code_of(ledger::DismissBankLines{{1, 2}}) == "unknown_bank_line");
+  room.level = 7;
+  CHECK(code_of(ledger::DismissBankLines{{1}}) == "request_unknown");
+  CHECK(room.import_rows({"-100.00,,winter-S0002"}) == Texts{"debit"});
+  CHECK(room.open_lines() == Texts{"1:payout"});
+}
+
+}  // namespace
+}  // namespace gavel::sale::open_lines_test

@@ -1,0 +1,84 @@
+// An admin finishes the open lines of a bank statement without the file.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { browserFor, follow, logIn, look, press, read, shows, submit } from './browser.js';
+import { inHouse } from './house.js';
+
+const started = Date.now();
+const daysAgo = (/** @type {number} */ days) => new Date(started - days * 86400000).toISOString().slice(0, 10);
+
+await inHouse({ nodes: 1 }, async (house, claim) => {
+  writeFileSync(`${house.directory}/results.csv`, 'lot,price,paddle\n1,1000,1\n2,200,2');
+  for (const line of ['person add --name Jan', 'person add --name Ann', 'person add --name Bob', 'sale add may May',
+    ...[1, 2].map(lot => `lot add may/${lot} --title Vase --start 100 --seller person:1`),
+    'sale register may --person 2', 'sale register may --person 3', 'sale import-results may results.csv --reason Sheets --yes', 'sale bill may',
+    'sale paid may-0001 --by cheque', 'ledger settle may', 'ledger extra add may fee 15 --paddle 2',
+  ]) await house.gavel(line);
+  const { url } = await house.web();
+  const page = await (await browserFor(house))(`${url}/office#/books/bank`);
+  await press(page, 'Log in');
+  await logIn(page, 'office');
+  const confirm = (/** @type {string} */ text) => read(page, 'dialog', text).then(() => submit(page));
+
+  await claim('an import with nothing to book keeps its open lines', async () => {
+    const rows = ['-1200.00,Jan,Proceeds', '-1008.00,Ann,Cheque may-0001', '50.00,<b>Gallery</b>,Deposit', '1.20,,Interest', '7.00,,Rebate', '-900.00,Lee,Wages'];
+    const csv = `Date,Amount,Name,Text\n${rows.map(row => `${daysAgo(3)},${row}\n`).join('')}`;
+    await page.setInputFiles('input[type=file]:enabled', { name: 'bank.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+    await shows(page, 'td', 'The books lack this debit');
+    assert.deepEqual(await house.gavel('ledger bank lines'), []);
+    await look(page, 'office-bank-debits');
+    await press(page, 'Keep the open lines');
+    await follow(page, 'Finish the open lines (5)');
+    await shows(page, 'tr', /Jan.*Payout to a consignor.*may-S0001/);
+    await look(page, 'office-bank-lines');
+  });
+
+  await claim('payout runs, the cashier and the closing date show the open work', async () => {
+    await page.goto(`${url}/office#/books/payouts`);
+    await shows(page, 'tr', 'bank line 1');
+    await page.goto(`${url}/office#/sales/may/cashier`);
+    await page.locator('#paddle').fill('1');
+    await page.keyboard.press('Enter');
+    await shows(page, 'p', 'taken back the payment for these lots: 1.');
+    await look(page, 'office-cashier-debit');
+    await page.goto(`${url}/office#/books`);
+    await press(page, 'Set the closing date');
+    await page.getByLabel('Last closed day').fill(daysAgo(2));
+    await press(page, 'Save');
+    await read(page, 'dialog', /Open bank lines: 2.*Open bank lines: 3.*Not invoiced in may: €15\.00/);
+    await look(page, 'office-open-work');
+    assert.equal((await house.gavel('ledger close')).last_day, null);
+    await press(page, 'Close the period anyway');
+    await shows(page, 'p', 'The books are closed through');
+  });
+
+  await claim('each booking is shown before it is confirmed', async () => {
+    await follow(page, 'Open bank lines');
+    await press(page, 'Confirm: Bank line 1');
+    await confirm('The period is closed');
+    await press(page, 'Assign: Bank line 2');
+    await page.getByLabel('Book as').selectOption('reversal');
+    await look(page, 'office-bank-line-assign');
+    await press(page, 'Preview');
+    await confirm('fee of €8.00 is not booked');
+    await press(page, 'Assign: Bank line 3');
+    await page.getByLabel('may-0002').check();
+    await press(page, 'Preview');
+    await page.getByLabel('Book as').waitFor({ state: 'detached' });
+    await confirm('Payment from a buyer');
+    assert.deepEqual((await house.gavel('ledger list')).map(row => row.open_minor / 100), [1000, 150, 0]);
+  });
+
+  await claim('staff dismiss selected lines, or all before a day', async () => {
+    await page.getByLabel('Select bank line 3').waitFor({ state: 'detached' });
+    await page.getByLabel('Select bank line 4').check();
+    await press(page, 'Dismiss the selected lines');
+    await confirm('Credits: 1. Debits: 0.');
+    await page.getByLabel('Select bank line 4').waitFor({ state: 'detached' });
+    await press(page, 'Dismiss older lines');
+    await page.getByLabel('All lines before').fill(daysAgo(2));
+    await press(page, 'Preview');
+    await confirm('Credits: 1. Debits: 0.');
+    await shows(page, 'p', 'No bank line is open');
+  });
+});
