@@ -159,6 +159,9 @@ export interface PostRoutes {
     "/api/ledger/bank/layouts/forget": { request: { id?: number }; reply: Api["LedgerDone"] };
     "/api/ledger/bank/lines/book": { request: { line?: number; book_as?: string; documents?: Array<string>; confirm?: string }; reply: Api["OpenBankLine"] };
     "/api/ledger/bank/lines/dismiss": { request: { lines?: Array<number>; before?: string }; reply: Api["DismissedBankLines"] };
+    "/api/ledger/bank/lines/book": { request: { line?: number; book_as?: string; documents?: Array<string>; confirm?: string }; reply: Api["OpenBankLine"] };
+    "/api/ledger/bank/lines/dismiss": { request: { lines?: Array<number>; before?: string }; reply: Api["DismissedBankLines"] };
+    "/api/ledger/bank/lines/review": { request: {}; reply: Api["OpenBankLines"] };
     "/api/ledger/cards/resolve": { request: { payment?: string; note?: string }; reply: Api["CardNow"] };
     "/api/ledger/closing-date": { request: { last_day?: string | null; seen?: string | null }; reply: Api["ClosedPeriod"] };
     "/api/ledger/corrections": { request: { document?: string; lots?: Array<string>; amount?: number; reason?: string; idempotency_key?: string }; reply: Api["OfficeDone"] };

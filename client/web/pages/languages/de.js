@@ -109,16 +109,20 @@ export default {
   'Returned payout or refund': 'Zurückgebuchte Auszahlung oder Erstattung',
   'Repayment from a consignor': 'Rückzahlung eines Einlieferers',
   'Already recorded: books no money': 'Schon erfasst: bucht kein Geld',
-  'Its row had an unknown word. Check that the money has arrived.': 'Die Zeile enthielt ein unbekanntes Wort. Prüfen Sie, ob das Geld eingegangen ist.',
+  'Its row had an unknown word. Check that the money has arrived.':
+    'Die Zeile enthielt ein unbekanntes Wort. Prüfen Sie, ob das Geld eingegangen ist.',
   'The bank’s fee of {0} is not booked.': 'Die Bankgebühr von {0} wird nicht gebucht.',
-  'This is more than is due, so the consignor will owe you the rest.': 'Das ist mehr als fällig. Der Einlieferer schuldet Ihnen dann den Rest.',
+  'This is more than is due, so the consignor will owe you the rest.':
+    'Das ist mehr als fällig. Der Einlieferer schuldet Ihnen dann den Rest.',
   'Invoices or settlements, separated by commas': 'Rechnungen oder Abrechnungen, durch Kommas getrennt',
   'Choose…': 'Bitte wählen …',
   'Book as': 'Buchen als',
   'Select': 'Auswählen',
   'No open line is selected.': 'Es ist kein offener Umsatz ausgewählt.',
-  'Credits: {0}. Debits: {1}. They close without a booking, and no import reopens them.': 'Eingänge: {0}. Ausgänge: {1}. Sie werden ohne Buchung geschlossen, und kein Import öffnet sie wieder.',
-  'Payout runs ignore a dismissed debit, and can pay its settlements.': 'Zahlläufe beachten einen verworfenen Ausgang nicht und können seine Abrechnungen auszahlen.',
+  'Credits: {0}. Debits: {1}. They close without a booking, and no import reopens them.':
+    'Eingänge: {0}. Ausgänge: {1}. Sie werden ohne Buchung geschlossen, und kein Import öffnet sie wieder.',
+  'Payout runs ignore a dismissed debit, and can pay its settlements.':
+    'Zahlläufe beachten einen verworfenen Ausgang nicht und können seine Abrechnungen auszahlen.',
   'Dismiss these lines?': 'Diese Umsätze verwerfen?',
   'Dismiss the lines': 'Umsätze verwerfen',
   'Dismiss older lines': 'Ältere Umsätze verwerfen',
@@ -126,27 +130,34 @@ export default {
   'Select bank line {0}': 'Bankumsatz {0} auswählen',
   'Open bank lines': 'Offene Bankumsätze',
   'Dismiss the selected lines': 'Ausgewählte Umsätze verwerfen',
-  'Payout runs omit the settlements that depend on an open debit.': 'Zahlläufe lassen Abrechnungen aus, die von einem offenen Ausgang abhängen.',
+  'Payout runs omit the settlements that depend on an open debit.':
+    'Zahlläufe lassen Abrechnungen aus, die von einem offenen Ausgang abhängen.',
   'No bank line is open.': 'Kein Bankumsatz ist offen.',
   'Stored the lines of a bank statement': 'Umsätze eines Kontoauszugs gespeichert',
   'Booked a bank line': 'Bankumsatz gebucht',
   'Dismissed bank lines': 'Bankumsätze verworfen',
   'It was dismissed earlier.': 'Der Umsatz wurde bereits verworfen.',
-  'It repeats bank line {0}. If it is a further transfer, import a statement that has both.': 'Das wiederholt Bankumsatz {0}. Ist es eine weitere Überweisung, importieren Sie einen Auszug mit beiden.',
+  'It repeats bank line {0}. If it is a further transfer, import a statement that has both.':
+    'Das wiederholt Bankumsatz {0}. Ist es eine weitere Überweisung, importieren Sie einen Auszug mit beiden.',
   'It is already recorded.': 'Der Umsatz ist schon erfasst.',
-  'The books lack this debit. Finish it under “Open bank lines”.': 'Dieser Ausgang fehlt in den Büchern. Bearbeiten Sie ihn unter „Offene Bankumsätze“.',
+  'The books lack this debit. Finish it under “Open bank lines”.':
+    'Dieser Ausgang fehlt in den Büchern. Bearbeiten Sie ihn unter „Offene Bankumsätze“.',
   'Keep the open lines': 'Offene Umsätze speichern',
-  'No lines are kept until the upgrade is complete. Record the debits before the next payout run.': 'Bis das Upgrade abgeschlossen ist, werden keine Umsätze gespeichert. Erfassen Sie die Ausgänge vor dem nächsten Zahllauf.',
-  'This is a preview. When you confirm it, Gavel keeps the unfinished lines for later.': 'Dies ist eine Vorschau. Wenn Sie bestätigen, speichert Gavel die unerledigten Umsätze für später.',
+  'No lines are kept until the upgrade is complete. Record the debits before the next payout run.':
+    'Bis das Upgrade abgeschlossen ist, werden keine Umsätze gespeichert. Erfassen Sie die Ausgänge vor dem nächsten Zahllauf.',
+  'This is a preview. When you confirm it, Gavel keeps the unfinished lines for later.':
+    'Dies ist eine Vorschau. Wenn Sie bestätigen, speichert Gavel die unerledigten Umsätze für später.',
   'Finish the open lines ({0})': 'Offene Umsätze bearbeiten ({0})',
   'Open bank lines: {0}, for {1}': 'Offene Bankumsätze: {0}, über {1}',
   'Payout run {0} is not confirmed: {1}': 'Zahllauf {0} ist nicht bestätigt: {1}',
   'Not invoiced in {0}: {1}': 'Nicht berechnet in {0}: {1}',
-  'If you finish this work later, it is booked after the closing date.': 'Was Sie später erledigen, wird nach dem Abschlussdatum gebucht.',
+  'If you finish this work later, it is booked after the closing date.':
+    'Was Sie später erledigen, wird nach dem Abschlussdatum gebucht.',
   'This period has open work': 'In diesem Zeitraum ist noch etwas offen',
   'Close the period anyway': 'Zeitraum trotzdem abschließen',
   'The period was not closed.': 'Der Zeitraum wurde nicht abgeschlossen.',
-  'The bank may have taken back the payment for these lots: {0}. Ask an admin to check it.': 'Die Bank hat die Zahlung für diese Lose möglicherweise zurückgebucht: {0}. Lassen Sie das von einem Admin prüfen.',
+  'The bank may have taken back the payment for these lots: {0}. Ask an admin to check it.':
+    'Die Bank hat die Zahlung für diese Lose möglicherweise zurückgebucht: {0}. Lassen Sie das von einem Admin prüfen.',
   'Bank statement': 'Kontoauszug',
   'Bank transfer': 'Überweisung',
   'Before premium and tax': 'Ohne Aufgeld und Steuer',

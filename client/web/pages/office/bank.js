@@ -132,8 +132,10 @@ const proposalOf = line => JSON.stringify({ ...line, id: 0 });
 const canConfirm = (/** @type {Line} */ line) => ['match', 'suggestion', 'recorded'].includes(line.status);
 const isOpenCredit = (/** @type {Line} */ line) => canConfirm(line) || line.status === 'unmatched';
 const needsCheck = (/** @type {Line} */ line) =>
-  !isFinished(line) && line.status !== 'match' && line.state !== 'dismissed' &&
- (isOpenCredit(line) || line.state === 'open' || ['returned', 'takes_back'].includes(line.reason));
+  !isFinished(line) &&
+  line.status !== 'match' &&
+  line.state !== 'dismissed' &&
+  (isOpenCredit(line) || line.state === 'open' || ['returned', 'takes_back'].includes(line.reason));
 
 /** Records a second transfer that no field distinguishes from an imported one. @param {Line} line */
 async function bookAgain({ amount, date, invoices }) {
@@ -171,7 +173,8 @@ async function bookAgain({ amount, date, invoices }) {
 
 /** @param {Api['BankPreview']} preview */
 function keptNote({ keeps_lines, new_lines, lines }) {
-  if (!keeps_lines) return t('No lines are kept until the upgrade is complete. Record the debits before the next payout run.');
+  if (!keeps_lines)
+    return t('No lines are kept until the upgrade is complete. Record the debits before the next payout run.');
   if (new_lines) return t('This is a preview. When you confirm it, Gavel keeps the unfinished lines for later.');
   const open = lines.filter(line => line.state === 'open').length;
   return open > 0 && h('a', { href: '#/books/bank/lines' }, t('Finish the open lines ({0})', open));
@@ -555,7 +558,11 @@ class BankImport {
       ),
       h(
         'button.main',
-        { type: 'button', disabled: !ticked.length && !preview.new_lines, onClick: () => this.commit(preview).catch(report) },
+        {
+          type: 'button',
+          disabled: !ticked.length && !preview.new_lines,
+          onClick: () => this.commit(preview).catch(report),
+        },
         ticked.length || !preview.new_lines ? t('Book the selected lines') : t('Keep the open lines'),
       ),
     );
@@ -565,7 +572,11 @@ class BankImport {
     const { preview } = this;
     const take = (/** @type {File[]} */ [file]) => this.open(file);
     return [
-      heading(t('Bank statement'), h('a', { href: '#/books' }, t('Books')), h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines'))),
+      heading(
+        t('Bank statement'),
+        h('a', { href: '#/books' }, t('Books')),
+        h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines')),
+      ),
       h(
         'fieldset.stack.bank',
         { disabled: this.isBusy, 'aria-label': t('Bank statement'), 'aria-busy': String(this.isBusy) },

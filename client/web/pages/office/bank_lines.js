@@ -78,7 +78,14 @@ async function assign(line, invoices) {
   );
   const isSure = line.book_as || line.documents.length === 1;
   const documents = isDebit(line)
-    ? { ...typed, read: () => typed.read().split(/[\s,]+/).filter(Boolean) }
+    ? {
+        ...typed,
+        read: () =>
+          typed
+            .read()
+            .split(/[\s,]+/)
+            .filter(Boolean),
+      }
     : invoicePicker({ ...line, invoices: line.documents, status: isSure ? 'suggestion' : 'unmatched' }, invoices);
   const kinds = Object.entries({ ...(isDebit(line) && { '': t('Choose…') }), ...kindsOf(line) });
   /** @type {Parameters<typeof confirmPlan> | undefined} */
@@ -97,7 +104,14 @@ async function dismiss(lines) {
   if (!lines.length) throw new Error(t('No open line is selected.'));
   const debits = lines.filter(isDebit).length;
   const content = [
-    el('p', t('Credits: {0}. Debits: {1}. They close without a booking, and no import reopens them.', lines.length - debits, debits)),
+    el(
+      'p',
+      t(
+        'Credits: {0}. Debits: {1}. They close without a booking, and no import reopens them.',
+        lines.length - debits,
+        debits,
+      ),
+    ),
     debits > 0 && el('p.wrong', t('Payout runs ignore a dismissed debit, and can pay its settlements.')),
   ];
   if (!(await confirmed(t('Dismiss these lines?'), content, t('Dismiss the lines')))) return false;
@@ -186,7 +200,11 @@ export async function bankLinesScreen() {
             ],
             h('p.cap', null, t('Payout runs omit the settlements that depend on an open debit.')),
             filters,
-            h('div.bank', null, list.paged(rows, some => linesTable(some, open_invoices, selected))),
+            h(
+              'div.bank',
+              null,
+              list.paged(rows, some => linesTable(some, open_invoices, selected)),
+            ),
           )
         : h('p', null, status('lead', t('No bank line is open.'))),
     ];

@@ -82,7 +82,8 @@ class CashiersDesk {
     const searches = buyer && (!this.isBusy || this.duplicates.length > 0);
     const duplicates = searches && (await duplicatesOfBuyer(this.sale, buyer).catch(showError));
     const warning = await debitWarning(buyer?.lines.filter(isReady) ?? []);
-    if (request === this.requests) [this.buyer, this.duplicates, this.debitWarning] = [buyer, duplicates || [], warning];
+    if (request === this.requests)
+      [this.buyer, this.duplicates, this.debitWarning] = [buyer, duplicates || [], warning];
   }
 
   /** @param {number} [paddle] by default, the one that is typed */
@@ -254,7 +255,10 @@ class CashiersDesk {
           handedOver.add(sale);
         }
       },
-      { action: t('Confirm'), about: el('div', this.debitWarning && el('p.wrong', this.debitWarning), ...ready.map(one => one.box.element)) },
+      {
+        action: t('Confirm'),
+        about: el('div', this.debitWarning && el('p.wrong', this.debitWarning), ...ready.map(one => one.box.element)),
+      },
     );
   }
 

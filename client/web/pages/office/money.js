@@ -331,9 +331,17 @@ const handOver = sale =>
       force: tick(t('Even if it is out of date or a payment is disputed')),
     },
     async values => {
-      const { lots } = await gavel.command('/api/ledger/deliveries', { ...values, lots: lotsIn(values.lots), sale: sale.id });
+      const { lots } = await gavel.command('/api/ledger/deliveries', {
+        ...values,
+        lots: lotsIn(values.lots),
+        sale: sale.id,
+      });
       const warning = await debitWarning(lots.map(lot => ({ sale: sale.id, lot })));
-      notice(warning ? 'out' : 'lead', t('Done'), [t('Lots: {0}', lots.join(', ')), warning].filter(Boolean).join('. '));
+      notice(
+        warning ? 'out' : 'lead',
+        t('Done'),
+        [t('Lots: {0}', lots.join(', ')), warning].filter(Boolean).join('. '),
+      );
     },
   );
 

@@ -14,6 +14,7 @@ using Texts = std::vector<std::string>;
 /// Mei owes 100 euros on each of winter-0001 and winter-0002. Jan is owed winter-S0001, and Eva winter-S0002.
 struct BankRoom : PartyRoom {
   BankRoom() {
+    pass(std::chrono::days(20'820));  // To January 2027, because the reader accepts no date of 1970.
     for (const char* name : {"Jan Roe", "Eva Dean", "Mei Abel"}) add_person(name);
     for (const std::string number : {"1", "2"}) {
       trade(number, "person:" + number, "person:3");
