@@ -8,6 +8,7 @@
 #include "common/ledger/write_offs.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/payouts.hpp"
 #include "node/ledger/open_debits.hpp"
 
 namespace gavel::ledger {
@@ -19,9 +20,9 @@ Bytes done_or_refused(const Result<void>& result) {
   return wire::encode_as<Reply>(Refused{error.message, error.code == ErrorCode::not_found, error.refusal.name});
 }
 
-tl::unexpected<Error> too_many_line_items() {
+tl::unexpected<Error> too_many_line_items(std::size_t most = kMaxLineItems) {
   return fail("batch_too_large"_code,
-              "one request can have at most " + std::to_string(kMaxLineItems) + " bank lines, documents or transfers");
+              "one request can have at most " + std::to_string(most) + " bank lines, documents or transfers");
 }
 
 }  // namespace
@@ -148,16 +149,20 @@ Result<void> Reconciliation::dismiss(const DismissBankLines& command) {
 Result<void> Reconciliation::reconcile(const Context& context, const ReconcileBankLine& command) {
   auto line = find_open(command.line);
   if (!line) return tl::unexpected(line.error());
-  if (std::max(command.parts.size(), command.recorded.size()) > kMaxLineItems) return too_many_line_items();
-  if (std::ranges::count(std::array{!command.parts.empty(), command.reverses != 0, !command.recorded.empty()}, true) !=
-      1)
-    return fail("bank_line_invalid"_code, "give either documents, a transfer to reverse, or recorded transfers");
-  const Linked linked = !command.parts.empty()  ? book_parts(context, *line, command)
-                        : command.reverses != 0 ? book_reversal(context, *line, command)
-                                                : check_records(*line, command.recorded);
-  if (!linked) return tl::unexpected(linked.error());
+  if (std::max(command.parts.size(), command.recorded.size()) > payouts::kMaxTransfers)
+    return too_many_line_items(payouts::kMaxTransfers);
+  if ((command.reverses == 0) == (command.parts.empty() && command.recorded.empty()))
+    return fail("bank_line_invalid"_code, "give either a transfer to reverse, or documents and recorded transfers");
+  const auto recorded = check_records(*line, command);
+  if (!recorded) return tl::unexpected(recorded.error());
+  line->transfers = command.recorded;
+  if (command.reverses != 0 || !command.parts.empty()) {
+    const auto booked =
+        command.reverses != 0 ? book_reversal(context, *line, command) : book_parts(context, *line, command, *recorded);
+    if (!booked) return tl::unexpected(booked.error());
+    line->transfers.push_back(*booked);
+  }
   line->state = BankLineState::reconciled;
-  line->transfers = *linked;
   store_.lines().put(*line);
   return {};
 }
@@ -187,8 +192,8 @@ Result<Payment> Reconciliation::check_part(const Context& context, const Stateme
   return Payment{.document = document.id, .time = time, .amount = part.amount, .reference = reference};
 }
 
-Reconciliation::Linked Reconciliation::book_parts(const Context& context, const StatementLine& line,
-                                                  const ReconcileBankLine& command) {
+Result<TransferId> Reconciliation::book_parts(const Context& context, const StatementLine& line,
+                                              const ReconcileBankLine& command, Amount recorded) {
   std::vector<Payment> rows;
   std::set<std::string> sales;
   std::set<DocumentKind> kinds;
@@ -207,7 +212,8 @@ Reconciliation::Linked Reconciliation::book_parts(const Context& context, const 
     causes[row->document] = row->time;
     sum += part.amount;
   }
-  if (sum != std::abs(line.amount.minor) || causes.size() != rows.size() || kinds.size() != 1)
+  if (recorded + (line.amount.minor < 0 ? -sum : sum) != line.amount.minor || causes.size() != rows.size() ||
+      kinds.size() != 1)
     return fail("bank_line_invalid"_code, "the parts must add up to the line, on different documents of one kind");
   const TransferId transfer = transfers_.add(context, rows, command.recorded_by).transfer;
   if (kinds.contains(DocumentKind::invoice))
@@ -215,11 +221,11 @@ Reconciliation::Linked Reconciliation::book_parts(const Context& context, const 
   else
     for (const std::string& id : sales)
       id.empty() ? proceeds_.offset_settlements(context, causes) : store_.offset(context, id, causes);
-  return std::vector{transfer};
+  return transfer;
 }
 
-Reconciliation::Linked Reconciliation::book_reversal(const Context& context, const StatementLine& line,
-                                                     const ReconcileBankLine& command) {
+Result<TransferId> Reconciliation::book_reversal(const Context& context, const StatementLine& line,
+                                                 const ReconcileBankLine& command) {
   const auto record = linker().record_of(command.reverses);
   if (!record || record->is_reversal || !covers_with_fee(line.amount, {-record->amount.minor, record->amount.currency}))
     return fail("bank_line_invalid"_code, "the line does not return the whole of that transfer");
@@ -227,11 +233,11 @@ Reconciliation::Linked Reconciliation::book_reversal(const Context& context, con
   const WallTime date = store_.closing().open_time(std::max(line.date, record->time), context.time);
   const auto booked = transfers_.reverse(context, command.reverses, date, command.recorded_by);
   if (!booked) return tl::unexpected(booked.error());
-  return std::vector{booked->transfer};
+  return booked->transfer;
 }
 
-Reconciliation::Linked Reconciliation::check_records(const StatementLine& line,
-                                                     const std::vector<TransferId>& recorded) const {
+Result<Amount> Reconciliation::check_records(const StatementLine& line, const ReconcileBankLine& command) const {
+  const std::vector<TransferId>& recorded = command.recorded;
   LineLinker links = linker();
   Money sum{0, line.amount.currency};
   bool allows_fee = true;
@@ -244,9 +250,10 @@ Reconciliation::Linked Reconciliation::check_records(const StatementLine& line,
     sum.minor += record->amount.minor;
     allows_fee = allows_fee && record->is_reversal;
   }
-  if (sum != line.amount && !(allows_fee && covers_with_fee(line.amount, sum)))
+  const bool only_links = command.parts.empty() && command.reverses == 0;
+  if (only_links && sum != line.amount && !(allows_fee && covers_with_fee(line.amount, sum)))
     return fail("bank_line_invalid"_code, "the recorded transfers do not add up to the line");
-  return recorded;
+  return sum.minor;
 }
 
 }  // namespace gavel::ledger

@@ -36,11 +36,12 @@ class Reconciliation {
   Result<void> dismiss(const DismissBankLines& command);
   Result<void> reconcile(const Context& context, const ReconcileBankLine& command);
 
-  // These return the transfers that explain the line. If they fail, they have written nothing.
-  using Linked = Result<std::vector<TransferId>>;
-  Linked book_parts(const Context& context, const StatementLine& line, const ReconcileBankLine& command);
-  Linked book_reversal(const Context& context, const StatementLine& line, const ReconcileBankLine& command);
-  Linked check_records(const StatementLine& line, const std::vector<TransferId>& recorded) const;
+  /// Returns the sum of the recorded transfers, with the sign of a statement.
+  Result<Amount> check_records(const StatementLine& line, const ReconcileBankLine& command) const;
+  // If these fail, they have written nothing.
+  Result<TransferId> book_parts(const Context& context, const StatementLine& line, const ReconcileBankLine& command,
+                                Amount recorded);
+  Result<TransferId> book_reversal(const Context& context, const StatementLine& line, const ReconcileBankLine& command);
   Result<Payment> check_part(const Context& context, const StatementLine& line, const Statement& statement,
                              const BankLinePart& part) const;
 

@@ -201,7 +201,9 @@ class LineKeeper {
       proposal.status = Status::suggestion;
       proposal.reason = Reason::dismissed;
       proposal.has_name_and_amount = proposal.is_early_match = false;
-    } else if (proposal.status == Status::debit && proposal.state && proposal.shares.empty()) {
+    } else if (proposal.status == Status::debit && proposal.state &&
+               (proposal.shares.empty() || proposal.reason == Reason::payout)) {
+      proposal.shares.clear();
       for (const std::string& number : proposal.kept.documents) proposal.shares.push_back(index_.share_of(number));
       const ledger::Statement* first = proposal.shares.empty() ? nullptr : index_.find(proposal.shares.front().invoice);
       if (proposal.reason == Reason::none && (first == nullptr || ledger::is_for_consignor(first->document.kind)))

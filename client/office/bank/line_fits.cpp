@@ -15,12 +15,19 @@ constexpr Day kDaysFromPayout = 14;
 
 Day day_in_utc(WallTime time) { return static_cast<Day>(time.micros / 86'400'000'000); }
 
-/// Banks shorten first names to initials, as in "C ROE".
-bool has_payee(const Words& text, const std::string& name) {
+enum class NameFit : std::uint8_t { whole, part, none };
+
+/// Banks shorten first names to initials, as in "C ROE". They also omit middle names, and cut long names.
+NameFit fit_of_name(const Words& text, const std::string& name) {
   const Words parts = name_words(name);
-  return std::ranges::any_of(parts, [&](const std::string& part) { return text.contains(part); }) &&
-         std::ranges::all_of(
-             parts, [&](const std::string& part) { return text.contains(part) || text.contains(part.substr(0, 1)); });
+  const auto found = std::ranges::count_if(parts, [&](const std::string& part) { return text.contains(part); });
+  const bool has_all = std::ranges::all_of(
+      parts, [&](const std::string& part) { return text.contains(part) || text.contains(part.substr(0, 1)); });
+  return found > 0 && has_all ? NameFit::whole : found > 1 ? NameFit::part : NameFit::none;
+}
+
+NameFit fit_of_party(const Words& text, const ledger::Party& party) {
+  return std::min(fit_of_name(text, ledger::display_name(party)), fit_of_name(text, party.name));
 }
 
 }  // namespace
@@ -95,22 +102,33 @@ DocumentNumbers LineFits::by_number(const Line& line, const Clues& clues, const 
   return invoices.empty() ? settlements : invoices;
 }
 
-/// A consignor can get the same amount twice. So an old payout counts only if no due settlement fits.
+/// A consignor can get the same amount twice. So a recorded payout counts only if no due settlement fits.
 DocumentNumbers LineFits::by_amount_and_consignor(const Line& line, const Words& words) const {
-  DocumentNumbers likely;
-  DocumentNumbers others;
+  std::map<std::pair<NameFit, int>, DocumentNumbers> by_rank;
   for (auto [one, last] = payouts_.equal_range({-line.amount.minor, line.amount.currency}); one != last; ++one) {
     const Expected& payout = one->second;
     const ledger::Statement* first = payout.documents.empty() ? nullptr : index_.find(payout.documents.front());
     if (first == nullptr) continue;
-    const ledger::Party& party = first->document.party;
-    if (!has_payee(words, ledger::display_name(party)) && !has_payee(words, party.name) &&
-        !has_payee(words, payout.holder))
-      continue;
+    const NameFit name = std::min(fit_of_party(words, first->document.party), fit_of_name(words, payout.holder));
     const bool is_recent = payout.recorded && std::abs(*payout.recorded - line.day) <= kDaysFromPayout;
-    add_numbers(payout.is_due || is_recent ? likely : others, payout.documents);
+    if (name != NameFit::none) add_numbers(by_rank[{name, payout.is_due ? 0 : is_recent ? 1 : 2}], payout.documents);
   }
-  return likely.empty() ? others : likely;
+  return by_rank.empty() ? DocumentNumbers() : by_rank.begin()->second;
+}
+
+/// A reference such as "May 2027" is also in the text of wages, so the amount or the party must agree too.
+DocumentNumbers LineFits::by_typed_reference(const Line& line, const std::vector<std::string>& words) const {
+  DocumentNumbers numbers = find_reference(references_, words);
+  const auto has_amount = [&line](const ledger::BankRecord& one) {
+    return one.amount == line.amount ||
+           ledger::covers_with_usual_fee(line.amount, {-one.amount.minor, one.amount.currency});
+  };
+  std::erase_if(numbers, [&](const std::string& number) {
+    const ledger::Statement* one = index_.find(number);
+    return one == nullptr || (fit_of_party({words.begin(), words.end()}, one->document.party) == NameFit::none &&
+                              std::ranges::none_of(index_.records_on({number}), has_amount));
+  });
+  return numbers;
 }
 
 /// The bank's text for a bounce often has the payer's name and no number.
@@ -156,8 +174,8 @@ LineFit LineFits::fit_of(const Line& line) const {
   const bool names_run = named != books_.runs.end();
   fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
   if (fit.documents.empty()) fit.documents = by_number(line, clues, text);
-  if (fit.documents.empty()) fit.documents = find_reference(references_, words);
   if (fit.documents.empty()) fit.documents = by_amount_and_consignor(line, {words.begin(), words.end()});
+  if (fit.documents.empty()) fit.documents = by_typed_reference(line, words);
   if (fit.documents.empty() && line.is_return) fit.documents = by_returned_amount(line, clues);
   if (names_run && (fit.documents.empty() || named->total.minor == -line.amount.minor)) {
     fit.runs = {named->run};

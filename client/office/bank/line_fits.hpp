@@ -32,6 +32,7 @@ class LineFits {
   void add_reference(const std::string& reference, const DocumentNumbers& documents);
   DocumentNumbers by_number(const Line& line, const Clues& clues, const std::string& text) const;
   DocumentNumbers by_amount_and_consignor(const Line& line, const Words& words) const;
+  DocumentNumbers by_typed_reference(const Line& line, const std::vector<std::string>& words) const;
   DocumentNumbers by_returned_amount(const Line& line, const Clues& clues) const;
   std::vector<std::uint64_t> by_total(const Line& line) const;
   bool is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const;

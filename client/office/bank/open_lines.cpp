@@ -18,7 +18,7 @@ class LinePlanner {
   LinePlanner(const LedgerView& books, const BookIndex& index, const ledger::StatementLine& line,
               const DocumentNumbers& chosen)
       : books_(books), index_(index), line_(line), is_chosen_(!chosen.empty()), size_(std::abs(line.amount.minor)) {
-    if (is_chosen_) {
+    if (is_chosen_ && chosen != line.documents) {
       line_.documents = chosen;
       line_.runs.clear();
     }
@@ -34,7 +34,7 @@ class LinePlanner {
       case LineAction::reversal:
         return reversal(true);
       case LineAction::run:
-        return run();
+        return run(true);
       case LineAction::link:
         return link(true);
       case LineAction::payment:
@@ -42,7 +42,7 @@ class LinePlanner {
       case LineAction::none:
         break;
     }
-    for (const LinePlan& one : {link(false), run(), payout(false)})
+    for (const LinePlan& one : {link(false), run(false), payout(false)})
       if (one.action != LineAction::none) return one;
     // A debit on a paid invoice can be a refund or a bounce, so only the balance and the bank's text decide.
     const LinePlan refunded = refund(false);
@@ -85,8 +85,30 @@ class LinePlanner {
     return rest == 0 ? made : nothing();
   }
 
+  /// If the debit of a payout by hand has taken one of a run's records, the run's sum has paid that consignor again.
+  LinePlan repeated_in_run() const {
+    for (const std::string& reference : facts_.run_references) {
+      LinePlan made{line_, LineAction::payout};
+      ledger::ReconcileBankLine command{line_.id};
+      ledger::Amount sum = 0;
+      for (const ledger::BankRecord& one : facts_.records) {
+        if (one.is_reversal || !one.reference.starts_with(reference + '-')) continue;
+        sum -= one.amount.minor;
+        if (facts_.is_linked(one.id))
+          made.shares.push_back(index_.share_of(index_.documents_of(one.id).back(), -one.amount.minor));
+        else
+          command.recorded.push_back(one.id);
+      }
+      for (const Share& share : made.shares) command.parts.push_back({share.invoice, share.amount, share.open});
+      made.booking = std::move(command);
+      if (sum == size_ && !made.shares.empty()) return made;
+    }
+    return nothing();
+  }
+
   LinePlan payout(bool is_wanted) const {
     if (line_.amount.minor > 0) return nothing();
+    if (LinePlan repeated = repeated_in_run(); is_wanted && repeated.action != LineAction::none) return repeated;
     return spread(
         LineAction::payout, ledger::DocumentKind::settlement,
         [](const ledger::Statement& one) { return ledger::balance_of(one); }, is_wanted);
@@ -145,18 +167,28 @@ class LinePlanner {
     return made;
   }
 
-  bool is_part_of(const payouts::PayoutRun& one) const {
+  static bool shows_transfer(const ledger::StatementLine& line, const payouts::Payout& transfer) {
+    return line.state == ledger::BankLineState::open && transfer.amount() == -line.amount.minor &&
+           std::ranges::find_first_of(line.documents, settlements_of(transfer)) != line.documents.end();
+  }
+
+  /// A single transfer can be a payout by hand, so a suggestion needs the run's reference or all of its transfers.
+  bool is_part_of(const payouts::PayoutRun& one, bool is_wanted) const {
     if (std::ranges::count(line_.runs, one.run) > 0) return one.total == Money{size_, line_.amount.currency};
-    return line_.runs.empty() && one.state == payouts::RunState::open &&
-           std::ranges::any_of(one.transfers, [this](const payouts::Payout& transfer) {
-             return transfer.amount() == -line_.amount.minor &&
-                    std::ranges::find_first_of(line_.documents, settlements_of(transfer)) != line_.documents.end();
+    if (!line_.runs.empty() || one.state != payouts::RunState::open ||
+        std::ranges::none_of(one.transfers, [this](const auto& transfer) { return shows_transfer(line_, transfer); }))
+      return false;
+    if (is_wanted || line_.text.find(one.reference) != std::string::npos) return true;
+    return line_.date + std::chrono::days(1) > one.created &&
+           std::ranges::all_of(one.transfers, [this](const auto& transfer) {
+             return std::any_of(books_.lines.rbegin(), books_.lines.rend(),
+                                [&](const auto& line) { return shows_transfer(line, transfer); });
            });
   }
 
-  LinePlan run() const {
+  LinePlan run(bool is_wanted) const {
     for (const auto state : {payouts::RunState::open, payouts::RunState::cancelled}) {
-      const auto fits = [&](const payouts::PayoutRun& one) { return one.state == state && is_part_of(one); };
+      const auto fits = [&](const payouts::PayoutRun& one) { return one.state == state && is_part_of(one, is_wanted); };
       if (std::ranges::count_if(books_.runs, fits) > 1) break;
       const auto found = std::ranges::find_if(books_.runs, fits);
       if (found == books_.runs.end()) continue;

@@ -103,7 +103,10 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   std::map<std::string, int> successes;
   int failures = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
-    const Report report = run(with_all_actions(seed));
+    Options options = with_all_actions(seed);
+    // Many actions compete for open trades, so this one rarely finds one by chance.
+    if (seed % 24 == 23) options.focus = {"consign", "sell", "pay a cancelled run"};
+    const Report report = run(options);
     for (const auto& [name, count] : report.successes) successes[name] += count;
     if (seed % 100 == 0) std::cout << "reached seed " << seed << " of " << last << std::endl;
     if (first == last || (!report.failure.empty() && failures == 0)) std::cout << report.story;

@@ -140,8 +140,8 @@ export default {
   'It repeats bank line {0}. If it is a further transfer, import a statement that has both.':
     'Das wiederholt Bankumsatz {0}. Ist es eine weitere Überweisung, importieren Sie einen Auszug mit beiden.',
   'It is already recorded.': 'Der Umsatz ist schon erfasst.',
-  'The books lack this debit. Finish it under “Open bank lines”.':
-    'Dieser Ausgang fehlt in den Büchern. Bearbeiten Sie ihn unter „Offene Bankumsätze“.',
+  'The books lack this debit. Finish it after the import.':
+    'Dieser Ausgang fehlt in den Büchern. Bearbeiten Sie ihn nach dem Import.',
   'Keep the open lines': 'Offene Umsätze speichern',
   'No lines are kept until the upgrade is complete. Record the debits before the next payout run.':
     'Bis das Upgrade abgeschlossen ist, werden keine Umsätze gespeichert. Erfassen Sie die Ausgänge vor dem nächsten Zahllauf.',

@@ -26,7 +26,7 @@ const statusOf = line =>
     recorded: status('watch', t('Already recorded?')),
     unmatched: status('out', t('Not assigned')),
     imported: status('done', t('Imported')),
-    debit: status('done', t('Money out')),
+    debit: status(line.state === 'open' ? 'watch' : 'done', t('Money out')),
   })[line.status];
 
 /** @param {Line} line */
@@ -73,7 +73,7 @@ function reasonOf(line) {
   if (line.status === 'debit' && line.is_duplicate)
     return t('It repeats bank line {0}. If it is a further transfer, import a statement that has both.', line.id);
   if (isFinished(line)) return line.state === 'dismissed' ? reasonText('dismissed') : t('It is already recorded.');
-  if (line.status === 'debit' && line.state) return t('The books lack this debit. Finish it under “Open bank lines”.');
+  if (line.status === 'debit' && line.state) return t('The books lack this debit. Finish it after the import.');
   return line.group === UNKNOWN_WORD ? unknownWordsOf(line) : reasonText(line.group || line.reason);
 }
 
@@ -575,7 +575,7 @@ class BankImport {
       heading(
         t('Bank statement'),
         h('a', { href: '#/books' }, t('Books')),
-        h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines')),
+        !preview?.new_lines && h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines')),
       ),
       h(
         'fieldset.stack.bank',

@@ -15,7 +15,7 @@ using Texts = std::vector<std::string>;
 struct BankRoom : PartyRoom {
   BankRoom() {
     pass(std::chrono::days(20'820));  // To January 2027, because the reader accepts no date of 1970.
-    for (const char* name : {"Jan Roe", "Eva Dean", "Mei Abel"}) add_person(name);
+    for (const char* name : {"Jan Roe", "Eva Maria Dean", "Mei Abel"}) add_person(name);
     for (const std::string number : {"1", "2"}) {
       trade(number, "person:" + number, "person:3");
       done(IssueInvoices{});
@@ -228,6 +228,55 @@ TEST_CASE("a run links its sum or its single transfers, before or after the impo
   CHECK(room.import_rows({"100.00,,Returned " + reference + "-2"}) == Texts{"unmatched open"});
   room.submit<payouts::Command>(payouts::ReturnPayout{1, 2});
   CHECK(room.open_lines().empty());
+}
+
+TEST_CASE("the sum of a run that repeats a payout by hand books only that transfer again") {
+  BankRoom room;
+  room.create_run();
+  room.submit<payouts::Command>(payouts::ConfirmPayoutRun{1});
+  room.import_rows({"-100.00,,winter-S0001"});
+  room.import_rows({"-200.00,,Batch"});
+  CHECK(room.open_lines() == Texts{"2:"});
+  CHECK(room.book_line({2, "payout"}) == "");
+  CHECK(room.euros_open("winter-S0001") == -100);
+  CHECK(room.euros_open("winter-S0002") == 0);
+}
+
+TEST_CASE("staff confirm the link to an earlier reversal if the debit has a fee and marks no return") {
+  BankRoom room;
+  room.type("winter-0001");
+  room.reverse("winter-0001");
+  room.import_rows({"-108.00,,Cheque winter-0001"});
+  CHECK(room.open_lines() == Texts{"1:link"});
+  CHECK(room.book_line({1}) == "");
+  CHECK(room.statements().at(0).payments.size() == 2);
+}
+
+TEST_CASE("a common typed reference neither stores wages nor hides a payout to a shortened name") {
+  BankRoom room;
+  room.submit<ledger::Command>(ledger::RecordPayment{.document = "winter-S0001", .reference = "May 2027"});
+  CHECK(room.import_rows({"-100.00,EVA DEAN,Auction May 2027", "-900.00,Lee Lord,Salary May 2027"}) ==
+        Texts{"debit open", "debit"});
+  CHECK(room.held() == Texts{"winter-S0002"});
+}
+
+TEST_CASE("a debit without a number holds a due settlement, although an equal payout is recorded") {
+  BankRoom room;
+  room.type("winter-S0001");
+  room.trade("3", "person:1", "person:3");
+  room.bill_and_settle();
+  room.import_rows({"-100.00,Jan Roe,Proceeds"});
+  CHECK(room.held() == Texts{"winter-S0003"});
+  CHECK(room.book_line({1, "link", {"winter-S0001"}}) == "");
+}
+
+TEST_CASE("one transfer without a reference does not suggest that the bank has paid its whole run") {
+  BankRoom room;
+  room.create_run();
+  room.import_rows({"-100.00,,winter-S0001"});
+  CHECK(room.book_line({1}) == "settlement_reserved");
+  room.import_rows({"-100.00,,winter-S0002"});
+  CHECK(room.open_lines() == Texts{"1:run", "2:run"});
 }
 
 TEST_CASE("the sum of a cancelled run holds its settlements") {
