@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <utility>
 
 #include "common/base/time.hpp"
 
@@ -16,30 +17,36 @@ enum class AddressState : std::uint8_t {
 
 class AddressHistory {
  public:
-  /// For an outage that began before this process started.
-  void resume_outage(TimePoint now) {
-    machine_lost_at_ = worked_at_ = now;
-    state_ = AddressState::silent;
-  }
-
-  void note_machines(TimePoint now, bool is_any_unreachable) {
-    machine_lost_at_ = is_any_unreachable ? std::optional(machine_lost_at_.value_or(now)) : std::nullopt;
+  void note_machines(TimePoint now, std::size_t unreachable) {
+    // A lost machine can seem to be back for a moment, as it does to a restarted metadata leader.
+    if (is_lost()) trust(now);
+    if (unreachable > std::exchange(unreachable_, unreachable)) machine_lost_at_ = now;
+    if (unreachable == 0) machine_lost_at_.reset();
   }
 
   void note_address(TimePoint now, AddressState state) {
     state_ = state;
-    if (state == AddressState::works) worked_at_ = now;
+    if (state != AddressState::works) return;
+    trust(now);
+    if (machine_lost_at_ && now >= *machine_lost_at_ + kIndependentAfter) machine_lost_at_.reset();
   }
 
-  /// Whether a machine is unreachable, and the address has worked just before that or since.
-  bool is_at_risk() const { return machine_lost_at_ && worked_at_ && *worked_at_ + kJustBefore >= *machine_lost_at_; }
+  /// The address is trusted while it works or is lost with a machine, and just afterwards.
+  void trust(TimePoint now) { trusted_until_ = now + kJustBefore; }
+  bool is_trusted(TimePoint now) const { return now <= trusted_until_; }
+
+  /// Whether an unreachable machine would explain a silent address.
+  bool is_at_risk() const { return machine_lost_at_ && is_trusted(*machine_lost_at_); }
   bool is_lost() const { return is_at_risk() && state_ == AddressState::silent; }
 
  private:
   static constexpr Duration kJustBefore = 30s;
+  /// A web server can outlive its node for a while. An address that works after this long does not need that machine.
+  static constexpr Duration kIndependentAfter = 1h;
 
+  std::size_t unreachable_ = 0;
   std::optional<TimePoint> machine_lost_at_;
-  std::optional<TimePoint> worked_at_;
+  TimePoint trusted_until_ = kLongAgo;
   AddressState state_ = AddressState::unclear;
 };
 

@@ -13,30 +13,41 @@ namespace {
 
 constexpr Duration kAddressVisitInterval = 10s;
 
+/// Contains the public address while that is trusted. All machines may lose power, and its machine may not return.
+fs::path trusted_address_record(const House& house) { return house.data() / "site-trusted"; }
+
+void update_address_record(const House& house, const fs::path& record, bool applies) {
+  if (!applies)
+    fs::remove(record);
+  else if (!names_public_address(house, record))
+    write_file(record, house.config.site_url());
+}
+
 }  // namespace
 
-AddressWatch::AddressWatch(const House& house) : house_(house) {
-  if (is_public_address_lost(house)) history_.resume_outage(bus::steady_now());
-}
+AddressWatch::AddressWatch(const House& house)
+    : house_(house), resumes_trust_(names_public_address(house, trusted_address_record(house))) {}
 
 AddressFault AddressWatch::check() {
   const Config& config = house_.config;
   if (!config.has("site.url") && !config.has("site.domain")) return AddressFault::none;
+  if (resumes_trust_) history_.trust(bus::steady_now());
   failure_of([this] { check_machines(); });  // Without a response from the node, its last one still applies.
   const bool has_expired = !has_own_proxy(config) && serves_expired_certificate(config);
   if (std::exchange(own_certificate_expired_, has_expired) != has_expired) visit_at_ = kLongAgo;
   const bool needs_visits = has_other_machines_ || has_expired;
   if (!needs_visits) latest_visit_ = {};
   if (history_.is_at_risk() || (needs_visits && bus::steady_now() >= visit_at_)) visit();
-  if (!cli::interrupted()) failure_of([this] { record_loss(); });  // The next check tries again.
+  if (!cli::interrupted()) failure_of([this] { update_records(); });  // The next check tries again.
   if (history_.is_lost()) return AddressFault::lost_with_machine;
   return visitors_get_expired_certificate() ? AddressFault::certificate_expired : AddressFault::none;
 }
 
 void AddressWatch::check_machines() {
   if (!cluster_) cluster_.emplace(cli::need(cli::Cluster::at(cli::settings_for_one_node(house_.operator_settings()))));
-  auto nodes = cli::need(cluster_->nodes());
+  auto nodes = cli::need(resumes_trust_ ? cluster_->nodes_now() : cluster_->nodes());
   if (nodes.empty()) return;
+  resumes_trust_ = false;
   std::erase_if(nodes, [this](const auto& node) { return node.name == house_.config["machine.name"]; });
   has_other_machines_ = !nodes.empty();
   // A node that has lost its data is listed twice under its name.
@@ -44,7 +55,7 @@ void AddressWatch::check_machines() {
     return std::ranges::none_of(
         nodes, [&node](const auto& one) { return one.name == node.name && one.life == directory::Life::up; });
   };
-  history_.note_machines(bus::steady_now(), std::ranges::any_of(nodes, is_unreachable));
+  history_.note_machines(bus::steady_now(), static_cast<std::size_t>(std::ranges::count_if(nodes, is_unreachable)));
 }
 
 void AddressWatch::visit() {
@@ -59,11 +70,10 @@ void AddressWatch::visit() {
   visit_at_ = bus::steady_now() + kAddressVisitInterval;
 }
 
-void AddressWatch::record_loss() const {
-  if (!history_.is_lost())
-    fs::remove(lost_address_record(house_));
-  else if (!is_public_address_lost(house_))
-    write_file(lost_address_record(house_), house_.config.site_url());
+void AddressWatch::update_records() const {
+  update_address_record(house_, lost_address_record(house_), history_.is_lost());
+  update_address_record(house_, trusted_address_record(house_),
+                        history_.is_lost() || history_.is_trusted(bus::steady_now()));
 }
 
 // What the public address shows takes precedence. It may lead to another machine's Caddy, or to a proxy that the

@@ -20,10 +20,12 @@ class AddressWatch {
  private:
   void check_machines();
   void visit();
-  void record_loss() const;
+  void update_records() const;
   bool visitors_get_expired_certificate() const;
 
   const House& house_;
+  /// Trust from before this start lasts until the cluster has a quorum, because only that can mark a machine as down.
+  bool resumes_trust_;
   std::optional<cli::Cluster> cluster_;
   AddressHistory history_;
   bool has_other_machines_ = false;

@@ -106,9 +106,9 @@ AddressVisit visit_public_address(const Config& config) {
   return visit;
 }
 
-bool is_public_address_lost(const House& house) {
+bool names_public_address(const House& house, const fs::path& record) {
   std::string url;
-  std::getline(std::ifstream(lost_address_record(house)), url);
+  std::getline(std::ifstream(record), url);
   return url == house.config.site_url();
 }
 
@@ -138,10 +138,11 @@ Words public_address_warnings(const Config& config) {
 
 std::string probe_public_address(const House& house) {
   const std::string url = house.config.site_url();
-  if (is_public_address_lost(house))
+  if (names_public_address(house, lost_address_record(house)))
     return url +
            " does not respond, and a machine is unreachable. Start that machine, or point the address at another one. "
-           "Lots are extended while no machine gets a response";
+           "Lots are extended while no machine gets a response. If the address works in a browser, end that with: "
+           "gavel cluster remove NAME";
   if (!house.config.has("site.url")) return {};
   PublicResponse response;
   if (auto error = failure_of([&] { response = request_public_health(house.config); }); !error.empty())
@@ -149,8 +150,7 @@ std::string probe_public_address(const House& house) {
   // A rate limit for this one address says nothing about other visitors.
   if (cli::interrupted() || response.status == "429") return {};
   const fs::path record = house.data() / "site-reached";
-  bool was_reached = false;
-  failure_of([&] { was_reached = read_file(record) == url; });
+  const bool was_reached = names_public_address(house, record);
   // These refusals come from Gavel, which proves that this machine reaches its own address.
   const bool is_refused = response.contains("host_not_allowed") || response.contains("origin_not_allowed");
   const std::string failure = public_failure_in(response);

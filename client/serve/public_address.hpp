@@ -17,7 +17,7 @@ struct AddressVisit {
 AddressVisit visit_public_address(const Config& config);
 /// Contains the public address while that is lost with a machine.
 inline fs::path lost_address_record(const House& house) { return house.data() / "site-lost"; }
-bool is_public_address_lost(const House& house);
+bool names_public_address(const House& house, const fs::path& record);
 
 /// Describes the settings that are valid, but probably keep visitors out. It uses no network.
 Words public_address_warnings(const Config& config);

@@ -210,10 +210,20 @@ bool is_restic_copy_due(const House& house, const std::string& latest) {
   return progress.copied != latest || progress.is_prune_due();
 }
 
-void claim_restic_repository(const House& house) {
+void claim_restic_repository(const House& house, const std::function<void()>& back_up) {
   if (!house.config.has("machine.restic-repository"))
     fail_with(Exit::usage, "this machine has no repository to claim; set machine.restic-repository, and restart");
   write_file(restic_claim_marker(house), "");
+  // A failed claim must not take effect with a later copy, when the operator may have chosen the other server.
+  try {
+    back_up();
+  } catch (...) {
+    fs::remove(restic_claim_marker(house));
+    throw;
+  }
+  if (fs::remove(restic_claim_marker(house)))
+    fail_with(Exit::no_quorum,
+              "the repository was not claimed, because the copy failed. Correct the cause, and run the command again");
 }
 
 void clear_outdated_restic_findings(const House& house) {

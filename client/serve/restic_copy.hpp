@@ -15,8 +15,8 @@ void check_restic_settings(const House& house);
 bool is_restic_set_up(const House& house);
 /// Whether the backup named `latest` is not copied yet, or the daily work is due.
 bool is_restic_copy_due(const House& house, const std::string& latest);
-/// Lets the next copy end a conflict with another cluster in favour of this one.
-void claim_restic_repository(const House& house);
+/// Runs `back_up`, whose copy then ends a conflict with another cluster in favour of this one. Fails without that copy.
+void claim_restic_repository(const House& house, const std::function<void()>& back_up);
 /// Clears the findings about the contents of a repository that the settings no longer name.
 void clear_outdated_restic_findings(const House& house);
 /// Does the work that is due. Hold the lock of the backups.

@@ -1,12 +1,9 @@
 """The findings of `gavel serve`, and the alerts about them. The unit tests cover when an alert is due."""
 
 import os
-import pathlib
 import shutil
 import signal
 import socket
-import subprocess
-import time
 
 from alerted import ADMIN, AlertTest, wait_for_finding
 from processes import Process

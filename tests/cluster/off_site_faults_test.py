@@ -9,7 +9,7 @@ from alerted import wait_for_finding
 from house_backup_test import OffSiteTest
 from served import Served, until
 
-REJECTED = 3
+REJECTED, UNAVAILABLE = 3, 5
 # Restic 0.18 behaves like this if the storage refuses the key.
 RETRIES_FOREVER = """trap 'echo "Fatal: context canceled"; echo "Is there a repository at the following location?"; exit 1' TERM
 echo "Stat(<config/>) returned error, retrying: The signature does not match your key."
@@ -38,6 +38,7 @@ class OffSiteFaults(OffSiteTest):
         house.stop()
         house.start("--set backups.every=0 --set machine.backup-command-timeout=1s")
         self.assertIn("cannot open the repository within 1s", wait_for_finding(house, "off_site_copy_failed")["what"])
+        house.refuses(f"serve {house.folder} --back-up --claim-repository", UNAVAILABLE, "was not claimed")
         house.stop()
         self.assertEqual(set(calls.read_text().split()), {"cat"})
 
@@ -45,6 +46,7 @@ class OffSiteFaults(OffSiteTest):
         house.start("--set machine.backup-command-timeout=1h")
         until("the backup is copied", lambda: "copied backup" in house.log.read_text())
         self.back_up()
+        self.assertNotIn("claimed", house.log.read_text())
         for code in (0, 1):  # Those of restic 0.18 and 0.14.
             fault.write_text(f"[ $1 != forget ] || exit {code}")
             self.wait_for_daily_work()

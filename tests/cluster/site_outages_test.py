@@ -118,7 +118,7 @@ class AddressFaults(AlertTest):
         house.start("--set alerts.after=3s --set 'site.options=--proxy 127.0.0.1'")
         replace_certificate(-1)
         wait_for_finding(house, "certificate_missing")
-        time.sleep(2)
+        time.sleep(6)  # One check of the address can take five seconds.
         self.assertNotIn("certificate has expired; lots", house.log.read_text())
 
     def test_lost_front_machine(self) -> None:
@@ -136,8 +136,10 @@ class AddressFaults(AlertTest):
         wait_for_extensions(south)
         until("health names the cause", lambda: "a machine is unreachable" in south.run("health").stdout)
         west.stop()
+        (west.folder / "data/site-lost").unlink(missing_ok=True)  # It may have lost power together with the first machine.
         west.launch()
         wait_for_log(west, "the public address is silent")
+        wait_for_extensions(south)
 
         # The address now responds, but with a certificate that only that server has.
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)

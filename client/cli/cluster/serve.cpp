@@ -89,9 +89,10 @@ void back_up_house(const Context& context, const serve::House& house, bool claim
   if (is_edited) serve::log_warning("backup", "house.toml has changed; restart gavel serve to apply it to backups");
   // The backup must belong to the user who later removes it.
   become_node_user(house);
-  if (claims_repository) serve::claim_restic_repository(house);
   if (::isatty(STDERR_FILENO) != 0) std::cerr << "gavel: backing up to " << house.backups().string() << '\n';
-  const std::string backup = serve::take_backup(house);
+  std::string backup;
+  const auto take = [&] { backup = serve::take_backup(house); };
+  claims_repository ? serve::claim_restic_repository(house, take) : take();
   if (!backup.empty()) context.output().record({{"backup", backup}}, "backup written to " + backup);
 }
 
