@@ -32,9 +32,10 @@ void append_backup_reason(std::string& text, std::string_view line) {
 }
 
 /// Returns why the backup is partial, or an empty string. Fails if there is no verified backup.
-std::string back_up_cluster(const House& house, const fs::path& file, std::string& missing_parts) {
+std::string back_up_cluster(const House& house, FileCheck check, const fs::path& file, std::string& missing_parts) {
   Program command = operator_command(
       house, "backup", {"cluster", "backup", "--to", file, "--separate-files", "--leave-room", "--low-priority"});
+  if (check == FileCheck::all) command.add({"--verify-files"});
   // Any backup that is about to expire may have the last copy of a file.
   const StoredBackups previous = backups_in(house.backups());
   for (auto at = previous.rbegin(); at != previous.rend(); ++at)
@@ -75,11 +76,11 @@ void back_up_journals(const House& house, cli::Cluster& cluster, const fs::path&
 }
 
 /// Returns why the backup is partial, or an empty string.
-std::string fill_backup(const House& house, const fs::path& work) {
+std::string fill_backup(const House& house, FileCheck check, const fs::path& work) {
   cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
   cli::need(cluster.nodes());
   std::string missing_parts;
-  const std::string trouble = back_up_cluster(house, work / kClusterBackup, missing_parts);
+  const std::string trouble = back_up_cluster(house, check, work / kClusterBackup, missing_parts);
   // The journal is copied second, so it has every payment that the cluster's backup knows.
   const std::string journal_trouble = failure_of([&] {
     if (!fs::exists(live_journals(house))) return back_up_journals(house, cluster, work / "payment");
@@ -132,7 +133,7 @@ struct NewBackup {
   std::string failure;  ///< Why none was written.
 };
 
-NewBackup attempt_backup(const House& house) {
+NewBackup attempt_backup(const House& house, FileCheck check) {
   const fs::path work = house.backups() / ".work";
   NewBackup backup;
   backup.failure = failure_of([&] {
@@ -140,7 +141,7 @@ NewBackup attempt_backup(const House& house) {
     mark_backup_disk(house);
     fs::create_directory(work);
     const WallTime started = start_of_new_backup(house.backups());
-    backup.partial = fill_backup(house, work);
+    backup.partial = fill_backup(house, check, work);
     // Both make a backup due. If one stayed, backups would follow each other without end.
     if (backup.partial.empty()) fs::remove(failed_backup_finding(house));
     backup.path = publish_backup(work, backup.partial.empty() ? kCompletePrefix : kPartialPrefix, started);
@@ -165,11 +166,12 @@ void expire_and_report(const House& house, const fs::path& latest) {
   raise_finding(house, wire::finding::kBackupFailed, "cannot delete an expired backup: " + why, "expiry");
 }
 
-NewBackup add_backup(const House& house) {
+NewBackup add_backup(const House& house, FileCheck check) {
   // The operator may find that they have restored the wrong backup, so all others stay for now.
   const bool may_delete = !fs::exists(restored_house_marker(house));
-  NewBackup backup = attempt_backup(house);
-  if (may_delete && is_lack_of_space(backup.failure) && make_room_for_backup(house)) backup = attempt_backup(house);
+  NewBackup backup = attempt_backup(house, check);
+  if (may_delete && is_lack_of_space(backup.failure) && make_room_for_backup(house))
+    backup = attempt_backup(house, check);
   if (is_lack_of_space(backup.failure))
     backup.failure += may_delete ? ". To make room, lower backups.keep and restart, or delete old backups"
                                  : ". To make room, delete old backups";
@@ -179,14 +181,14 @@ NewBackup add_backup(const House& house) {
 }
 
 /// Returns the new backup, or an empty path if `only_if_due` and none is due.
-fs::path back_up_and_copy(const House& house, bool only_if_due) {
+fs::path back_up_and_copy(const House& house, FileCheck check, bool only_if_due) {
   Descriptor lock;
   NewBackup backup;
   std::string failure = failure_of([&] {
     lock = lock_backups(house);
     // Another machine or an operator may have taken a backup since the agent looked.
     if (!only_if_due || is_new_backup_due(house, bus::wall_now()))
-      backup = add_backup(house);
+      backup = add_backup(house, check);
     else if (!is_backup_disk_marked(house))
       mark_backup_disk(house);
   });
@@ -210,7 +212,9 @@ fs::path back_up_and_copy(const House& house, bool only_if_due) {
 
 }  // namespace
 
-fs::path take_backup(const House& house) { return back_up_and_copy(house, std::getenv(kScheduledBackup) != nullptr); }
+fs::path take_backup(const House& house, FileCheck check) {
+  return back_up_and_copy(house, check, std::getenv(kScheduledBackup) != nullptr);
+}
 
 bool is_backup_due(const House& house, WallTime now) {
   // The job reports a missing disk, and marks a new one before it can vanish unnoticed.

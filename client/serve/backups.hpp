@@ -13,10 +13,13 @@ inline constexpr const char* kBackupFilesSuffix = ".files";
 /// The agent sets this variable for `--back-up`, which then does only the work that is due.
 inline constexpr const char* kScheduledBackup = "GAVEL_SCHEDULED_BACKUP";
 
+/// Which of the unchanged files a backup verifies.
+enum class FileCheck { share, all };
+
 /// Backs up the running house, deletes the surplus, and returns the new backup. A partial backup is kept under another
 /// name, and is a failure. It then copies the backup off site, and updates the findings about backups. With
 /// kScheduledBackup, the result is empty if no new backup was due.
-fs::path take_backup(const House& house);
+fs::path take_backup(const House& house, FileCheck check);
 /// Whether a scheduled take_backup() has work to do, which may be only the off-site copy.
 bool is_backup_due(const House& house, WallTime now);
 /// Call it when the house starts. It clears the findings and delays that belong to the previous settings.

@@ -347,6 +347,8 @@ class Buckets(HouseBackupTest):
             old.downloads.clear()
             self.back_up()
             self.assertEqual(len(old.downloads), downloads)
+        house.ask(f"serve {house.folder} --back-up --verify-files")
+        self.assertEqual(len(old.downloads), SIZES)
         del old.objects[min(files)]
         old.objects[max(files)] = b"cut"
         self.back_up()

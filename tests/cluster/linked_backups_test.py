@@ -22,9 +22,9 @@ def decay(file: pathlib.Path) -> None:
 class LinkedBackups(FileStoreTest):
     NODES = 1
 
-    def back_up(self, number: int) -> str:
+    def back_up(self, number: int, options: str = "") -> str:
         previous = " ".join(f"--previous {self.directory}/{earlier}.gavel" for earlier in range(1, number))
-        return self.gavel(f"cluster backup --separate-files --to {self.directory}/{number}.gavel {previous}")
+        return self.gavel(f"cluster backup --separate-files --to {self.directory}/{number}.gavel {previous} {options}")
 
     def copy(self, number: int, name: str) -> pathlib.Path:
         return self.directory / f"{number}.gavel.files" / name
@@ -64,6 +64,12 @@ class LinkedBackups(FileStoreTest):
         self.assertIn(removed.name, self.back_up(6), "damage that remains is reported again")
         self.copy(1, removed.name).unlink()
         self.assertNotIn("corrupt", self.back_up(7))
+
+        for file in (in_store, self.copy(1, in_backups.name)):
+            decay(file)
+        self.back_up(8, "--verify-files")
+        self.gavel("files verify")
+        self.gavel(f"cluster verify --file {self.directory}/2.gavel")
 
     def test_paused_node(self) -> None:
         """a backup waits for a node that pauses during a copy, and starts a copy again that the node has dropped"""

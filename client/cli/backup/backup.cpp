@@ -25,6 +25,7 @@ struct BackupOptions {
   bool leave_room = false;
   bool low_priority = false;
   bool separate_files = false;
+  bool verify_files = false;
 };
 
 /// The standard output may carry the backup itself.
@@ -121,6 +122,7 @@ void record_backup(Cluster& cluster, const LiveBackup& backup) {
 void backup(Context& context, const BackupOptions& options) {
   const std::string file = place_for_archive(options.file);
   StoreReader reader(context.settings, options.previous);
+  if (options.verify_files) reader.previous().check_all();
   LiveBackup backup =
       copy_cluster(context.cluster(), options.groups, scratch_place_for(file), reader, options.leave_room);
   auto stored = files_of_cluster(context.settings, std::move(reader), backup.groups, !backup.archive.warnings.empty());
@@ -249,6 +251,8 @@ void add_backup_commands(args::Command& app, Context& context) {
           "With --separate-files, link unchanged files from this backup, and repair corrupt copies; repeatable")
       ->allow_extra_args(false)
       ->type_name("FILE");
+  make->add_flag("--verify-files", options->verify_files,
+                 "With --previous, also verify and repair all unchanged files");
   make->add_flag("--low-priority", options->low_priority,
                  "Let other programs go first while copying a large file store");
   make->add_flag("--leave-room", options->leave_room,

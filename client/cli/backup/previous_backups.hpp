@@ -21,6 +21,9 @@ class PreviousBackups {
  public:
   explicit PreviousBackups(std::vector<std::string> backups);
 
+  /// Makes every file due in this backup.
+  void check_all() { checked_ = {}; }
+
   /// Whether the latest backup's copy can stand in for the store's file without being read. That requires that both
   /// have this size, that neither was written since, and that the file's turn has not come.
   bool is_unchanged(const files::Hash& hash, std::uint64_t size, WallTime written) const;

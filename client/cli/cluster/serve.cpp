@@ -25,6 +25,7 @@ struct ServeOptions {
   serve::Opening opening;
   std::vector<std::string> assignments;
   bool back_up = false;
+  bool verifies_files = false;
   bool claims_repository = false;
   bool test_alert = false;
   bool agent = false;
@@ -82,7 +83,7 @@ void test_alerts(const Context& context, const serve::House& house) {
                                                               sent.destination + "; to send alerts, set mail.smtp");
 }
 
-void back_up_house(const Context& context, const serve::House& house, bool claims_repository) {
+void back_up_house(const Context& context, const serve::House& house, const ServeOptions& options) {
   house.config.validate("backups");
   bool is_edited = false;
   serve::failure_of([&] { is_edited = serve::read_file(house.settings_file()) != house.config.text(); });
@@ -91,8 +92,10 @@ void back_up_house(const Context& context, const serve::House& house, bool claim
   become_node_user(house);
   if (::isatty(STDERR_FILENO) != 0) std::cerr << "gavel: backing up to " << house.backups().string() << '\n';
   std::string backup;
-  const auto take = [&] { backup = serve::take_backup(house); };
-  claims_repository ? serve::claim_restic_repository(house, take) : take();
+  const auto take = [&] {
+    backup = serve::take_backup(house, options.verifies_files ? serve::FileCheck::all : serve::FileCheck::share);
+  };
+  options.claims_repository ? serve::claim_restic_repository(house, take) : take();
   if (!backup.empty()) context.output().record({{"backup", backup}}, "backup written to " + backup);
 }
 
@@ -142,7 +145,7 @@ void serve_house(const Context& context, ServeOptions options) {
   }
   if (options.test_alert) return test_alerts(context, serve::started_house(opening.folder));
   if (options.agent) return serve::run_agent(serve::started_house(opening.folder));
-  if (options.back_up) return back_up_house(context, serve::started_house(opening.folder), options.claims_repository);
+  if (options.back_up) return back_up_house(context, serve::started_house(opening.folder), options);
   if (opening.check) return report_valid_settings(context, serve::open_house(opening));
   start_house(context, opening);
 }
@@ -229,6 +232,10 @@ void add_serve_command(args::Command& app, Context& context) {
   command
       ->add_flag("--claim-repository", options->claims_repository,
                  "End an off-site conflict with a replaced server, and keep this house")
+      ->needs(back_up);
+  command
+      ->add_flag("--verify-files", options->verifies_files,
+                 "With --back-up, verify and repair every photograph and other file")
       ->needs(back_up);
   auto* agent = command->add_flag("--agent", options->agent, "Run only the agent (gavel serve starts it for you)")
                     ->excludes(back_up);

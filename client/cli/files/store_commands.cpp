@@ -311,6 +311,7 @@ void verify_store(Context& context) {
     fail_with(Exit::rejected,
               "restore the files from a backup, or remove those photographs from their lots and add them again. To "
               "render lost documents again, run: gavel ledger pdf --store-missing\n"
+              "To repair a house from its backups, run: gavel serve DIR --back-up --verify-files\n"
               "If no copy is left anywhere, run: gavel files give-up");
   if (!damage.lost_sales.empty()) fail_with(Exit::rejected, advice_on_lost_archive(damage.lost_sales.front().id));
   if (!damage.unchecked_sales.empty())
