@@ -48,6 +48,15 @@ exec "${programs}/gavel-pdf" "$@"
     await until(async () => (await waiting()).length === 0);
   });
 
+  await claim('a new duplicate is listed until it is merged', async () => {
+    const duplicates = async () => (await cashier.get('/api/people/duplicates')).duplicates.map(one => one.id);
+    assert.deepEqual(await duplicates(), []);
+    const { ids } = await admin.command('/api/people', { people: [{ details: { name: 'Müller' } }] });
+    assert.deepEqual(await duplicates(), ids);
+    await admin.command('/api/people/merge', { duplicate: ids[0], into: 1 });
+    assert.deepEqual(await duplicates(), []);
+  });
+
   await claim('after a restore, a running server shows neither a lost edit nor a lost payment', async () => {
     const [{ number }] = (await admin.get('/api/ledger/open-documents')).documents;
     const methods = async () => (await admin.get('/api/ledger/open-documents')).documents[0].payments.map(one => one.method);

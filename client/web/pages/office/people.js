@@ -4,15 +4,7 @@ import { gavel, isStaff, notice } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
 import { day, t } from '../all/words.js';
 import { balanceFigures, readBalance } from './balances.js';
-import {
-  currentPerson,
-  nameOf,
-  personFinder,
-  readPeople,
-  saleNameOf,
-  searchPeople,
-  shownName,
-} from './data.js';
+import { currentPerson, nameOf, personFinder, readPeople, saleNameOf, searchPeople, shownName } from './data.js';
 import { edit, editRecord, lines, rare, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { duplicates } from './parties.js';
