@@ -3,7 +3,7 @@ import { Card } from '../all/card.js';
 import { config, saleUrl, url } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
 import { offerClusterPage, startPage } from '../all/frame.js';
-import { account, complain, gavel } from '../all/site.js';
+import { account, clearOutageNotice, complain, gavel } from '../all/site.js';
 import { readWatchlist, watchlist } from '../all/watchlist.js';
 import { closesFrom, countdown, number, opensAt, t, weekday, zonedTime } from '../all/words.js';
 import { coverOf, hasPastSales, readPast, revealPast } from './past.js';
@@ -124,13 +124,17 @@ const upcomingEntry = sale =>
   );
 
 async function drawSales() {
-  const reading = ++readings;
+  const [reading, began] = [++readings, Date.now()];
   // The next attempt is scheduled first, in case this one gets no response.
   clearTimeout(nextRead);
   nextRead = setTimeout(refresh, 30000);
   /** @type {[import('../all/words.js').Api['SaleList'], void]} */
-  const [{ sales, outdated, now: clusterTime }] = await Promise.all([gavel.get('/api/sales', { state: 'current' }), readPast()]);
+  const [{ sales, outdated, now: clusterTime }] = await Promise.all([
+    gavel.get('/api/sales', { state: 'current' }),
+    readPast(),
+  ]);
   if (reading !== readings) return;
+  clearOutageNotice(began);
   clockOffset = clusterTime - performance.now();
   const nextDate = (/** @type {Sale} */ sale) =>
     (isRunning(sale) ? sale.closes || 1 : sale.start) || Number.MAX_SAFE_INTEGER;
