@@ -5,7 +5,7 @@ import { eur, inHouse, password, until } from './house.js';
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.saleWithoutGuests('winter', 50, '--premium', '25');
-  await house.gavel('lot add winter/B --title Clock --start 100 --buy-now 250');
+  await house.gavel('lot add winter/B --title Clock --category Clocks --start 100 --buy-now 250');
   await house.gavel('lot add winter/X --start 123456.50 --reserve 140000 --estimate 150000-180000 --title', 'Biedermeier writing cabinet in walnut, Vienna');
   await house.gavel('sale start winter --for 50m');
   const { url } = await house.web();
@@ -17,7 +17,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await bid(ben, 3, 175);
 
   const viewport = { width: 360, height: 640 };
-  const page = await (await browserFor(house))('about:blank', { viewport, hasTouch: true });
+  const open = await browserFor(house);
+  const page = await open('about:blank', { viewport, hasTouch: true });
   await page.request.post(`${url}/api/account/sign-in`, { data: { name: 'ann', password, remember: true } });
   const sale = `${url}/sales/winter`;
   const myBids = `${sale}?show=mine&view=list`;
@@ -61,6 +62,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(page, 'body > #announcer', /^Lot 1, Two-day marine chronometer, about 1780: Won\.$/);
     await shows(page, `${row(1)} a:focus`, 'Lot 1');
     await until(async () => Math.abs(await topOf(3) - before) < 2);
+    await shows(page, '#count', '51 lots');
+    await shows(page, '#categories [aria-pressed=true]', 'All 51');
     await page.selectOption('#show', 'unbid');
     await shows(page, '.card:first-child', 'Lot 6 ');
   });
@@ -114,7 +117,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.hover('#yes');
     await page.mouse.down();
     await bid(ben, 3, 200);
-    await read(page, '#confirm', /Bid €210 on lot 3 instead\?.*€185 is below.*€262.50.*Place bid €210/s);
+    await read(page, '#confirm', /Bid €210 on lot 3 instead\?.*€185 is below.*€262.50.*Current bid: €200.*Place bid €210/s);
     await page.mouse.up();
     await shows(page, '#wrong', 'nothing was sent');
     await page.route('**/lots/3/bids', route => bid(ben, 3, 220).then(() => route.continue()), { times: 1 });
@@ -164,6 +167,72 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(page, `${row('B')} a:focus`, 'Clock');
     await formCloses();
   });
+
+  const weak = await open('about:blank', { viewport, hasTouch: true, storageState: await page.context().storageState() });
+  /** While the feed lags, this holds the delivery of each message. @type {(() => void)[] | undefined} */
+  let delayed;
+  await weak.routeWebSocket(/./, socket => socket.connectToServer().onMessage(message => {
+    if (delayed) delayed.push(() => socket.send(message));
+    else socket.send(message);
+  }));
+
+  await claim('the form and the announcements load without a reload after a failed attempt', async () => {
+    const scripts = /sale\/(sheet|standings)\.js/;
+    await weak.route(scripts, route => route.abort());
+    await Promise.all([weak.waitForEvent('requestfailed', request => request.url().includes('standings')), weak.goto(myBids)]);
+    await shows(weak, '#notice', 'did not load');
+    await Promise.all([weak.waitForResponse(/sheet\.js/), weak.waitForResponse(/announcer\.js/), weak.unroute(scripts)]);
+    await until(async () => !await weak.textContent('#notice'));
+    await weak.tap(`${row(5)} .act`);
+    await read(weak, '.sheet #yes', 'Place bid €210');
+  });
+
+  await claim('while the feed lags, the form offers the minimum from a refusal, and the total is withheld', async () => {
+    await shows(weak, '#total-amount', '€');
+    delayed = [];
+    await weak.route('**/lots/5/bids', route => bid(ben, 5, 250).then(() => route.continue()), { times: 1 });
+    await weak.tap('#yes');
+    await shows(weak, '#wrong', 'The minimum bid is €260');
+    assert.equal(await weak.textContent('#yes'), 'Place bid €260');
+    await shows(weak, '#total-amount', '–');
+    for (const deliver of delayed) deliver();
+    delayed = undefined;
+    await shows(weak, '#total-amount', '€');
+  });
+
+  await claim('a large jump of the minimum closes the confirmation, and keeps her amount', async () => {
+    await weak.focus('#yes');
+    await bid(ben, 5, 940);
+    await shows(weak, '#choices:visible', 'Use €950');
+    assert.equal(await weak.isVisible('#yes'), false);
+    assert.equal(await weak.inputValue('#amount'), '210');
+    await shows(weak, '#sheet-name:focus', 'Lot 5');
+    assert.equal(await weak.textContent('#wrong'), '', 'the refusal names an old minimum');
+  });
+
+  await claim('the home page recovers from an outage, and says while its list may be outdated', async () => {
+    const list = '**/api/sales?state=current';
+    await weak.route(list, async route => {
+      // This skips the 15 seconds for which the client retries.
+      await weak.evaluate(() => {
+        const { now } = Date;
+        Date.now = () => now() + 16000;
+      });
+      await route.fulfill({ status: 503, json: { verdict: 'unavailable', message: '' } });
+    });
+    await weak.goto(url);
+    await shows(weak, '#notice', 'Error');
+    assert.equal(await weak.isVisible('#none'), false);
+    const json = { ...await ann.get('/api/sales', { state: 'current' }), outdated: true };
+    await weak.route(list, route => route.fulfill({ json }));
+    await shows(weak, '#outdated', 'may be outdated');
+    assert.equal(await weak.textContent('#notice'), '');
+    await weak.unroute(list);
+    await weak.locator('#outdated').waitFor({ state: 'hidden' });
+    await shows(weak, '#current', 'Winter sale');
+    assert.deepEqual(weak.errors, []);
+  });
+  await weak.close();
 
   /** Zooming to 200 % halves the screen in CSS pixels. @param {string} name */
   async function fitsWhenZoomed(name) {

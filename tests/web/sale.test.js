@@ -130,10 +130,8 @@ await inHouse({}, async (house, claim) => {
     await ben.click('#review');
     await shows(ben, '#yes', '400');
     const { ordinal } = await cy.command('/api/sales/winter/lots/1/bids', { amount: eur(2600), meant: true });
-    await shows(ben, '#warning', /400\s€ liegt unter dem Mindestgebot von 2.610/);
-    await shows(ben, '#binding', 'Aktuelles Gebot: 2.600');
-    await shows(ben, '#yes:enabled', '2.610');
-    await ben.click('#no');
+    await shows(ben, '#hint:visible', /400\s€ liegt unter dem Mindestgebot von 2.610/);
+    await shows(ben, '#choices:visible', '2.610');
     assert.equal(await ben.inputValue('#amount'), '400');
     await shows(ann, '#outbid', 'Outbid Lot 1');
     await ann.click('#outbid a');

@@ -17,6 +17,8 @@ import { fateAt, mine, offeredPrice, readMine, recordBid, register, showTerms, s
 
 /** The confirmation warns about a bid of this many times the minimum, unless the sale has a lower factor. */
 const highFactor = 3;
+/** The confirmation offers a new minimum of at most this many times the reviewed amount. */
+const jumpFactor = 2;
 /** When a lot closes while the visitor is bidding, the page stays on it for this many milliseconds to say so. */
 const readingTime = 5000;
 /** After a response, the form waits at most this many milliseconds for the visitor's bids to be read again. */
@@ -43,6 +45,8 @@ let submitted = false;
 let minimumWhenTyped = Infinity;
 /** The amount that waits for confirmation, or 0. */
 let reviewed = 0;
+/** The lot from a refusal, until the board has its bids. @type {Api['LotView'] | undefined} */
+let refused;
 let staysUntil = 0;
 /** The lot for which the page has looked for an amount from before the registration. */
 let resumed = '';
@@ -59,7 +63,10 @@ function say(words) {
 function situation() {
   const [terms, shared, own] = [board.lots[lot], board.views[lot], mine.lots.get(lot)];
   // The response to the visitor's own bid can arrive before the board has that bid.
-  const view = own && own.view.state === shared.state && own.view.bids > shared.bids ? own.view : shared;
+  let view = shared;
+  for (const other of [own?.view, refused]) if (other?.state === view.state && other.bids > view.bids) view = other;
+  // Voiding a bid must not bring the refusal back.
+  if (view !== refused) refused = undefined;
   const fate = fateAt(view);
   const isEnglish = terms.kind === 'english';
   const holds = fate === 'leads' || (fate === 'waits' && own?.highest !== 0);
@@ -111,7 +118,7 @@ function whyNot(error) {
 }
 
 function reset() {
-  [typed, submitted, reviewed, staysUntil] = [false, false, 0, 0];
+  [typed, submitted, reviewed, staysUntil, refused] = [false, false, 0, 0, undefined];
   say('');
 }
 
@@ -162,6 +169,7 @@ async function send(what, fields) {
     else if (at === lot && wasConfirmed) bidForm.ondone();
   } catch (error) {
     if (verdictOf(error) === 'limit_exceeded') await refresh(at);
+    if (at === lot && isTooLow(error)) refused = /** @type {any} */ (error).body.lot;
     // The confirmation stays if a rival was faster, because it offers the new minimum bid.
     if (at === lot && (!isTooLow(error) || situation().holds)) reviewed = 0;
     // Following the auctioneer to the next lot would erase the message.
@@ -233,9 +241,14 @@ function changeAmount() {
 }
 
 /** @param {number} minor */
-function useAmount(minor) {
+function enterAmount(minor) {
   field.value = bareAmount({ minor, currency });
   [typed, submitted, minimumWhenTyped] = [true, false, minor];
+}
+
+/** @param {number} minor */
+function useAmount(minor) {
+  enterAmount(minor);
   mine.onchange();
   $('review').focus();
 }
@@ -468,6 +481,11 @@ export function drawBid(shown) {
   if (phase !== $('bid').dataset.phase && (now.takesBids || isOffered)) say('');
   $('bid').dataset.phase = phase;
   if (account.hasEnded && !sending.has(lot)) reviewed = 0;
+  if (reviewed && now.minimum > jumpFactor * reviewed && !sending.has(lot)) {
+    say('');
+    enterAmount(reviewed);
+    reviewed = 0;
+  }
   const confirms = isOffered || (now.takesBids && reviewed > 0);
   $('confirm').hidden = !confirms;
   $('entry').hidden = confirms || !now.takesBids;

@@ -217,13 +217,13 @@ function drawHeading(all) {
     isStaff() && link('a', t('Clerk’s desk'), `${saleUrl(id)}/desk`),
   );
   $('total').hidden = chosen.show !== 'mine';
-  fill($('total-amount'), mine.paddle ? amount(ownTotal(all)) : '–');
+  fill($('total-amount'), mine.paddle && (isCurrent() || !count('leads')) ? amount(ownTotal(all)) : '–');
 }
 
 /** @type {Map<string, HTMLElement>} */
 const tabs = new Map();
 
-/** @param {string[]} lots those that pass the search and the filter */
+/** @param {string[]} lots those that pass the search and the filter, or have kept their rows */
 function drawCategories(lots) {
   const counts = new Map(board.order.map(lot => [board.lots[lot].category, 0]));
   for (const lot of lots) counts.set(board.lots[lot].category, (counts.get(board.lots[lot].category) ?? 0) + 1);
@@ -267,7 +267,7 @@ export function drawCatalogue(changed) {
     .sort(orders[''])
     .slice(0, 8)
     .map(view => view.number);
-  drawCategories(found);
+  drawCategories([...new Set([...found, ...lots])]);
   fill($('count'), lotCount(lots.length));
   fill(
     $('none'),

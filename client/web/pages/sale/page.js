@@ -23,8 +23,10 @@ let lotPage;
 let sheet;
 /** @type {Promise<unknown> | undefined} */
 let sheetLoading;
-/** Only a visitor with a paddle loads the announcements. @type {Promise<typeof import('./standings.js') | void> | undefined} */
+/** Only a visitor with a paddle loads the announcements. @type {typeof import('./standings.js') | undefined} */
 let standings;
+/** @type {Promise<unknown> | undefined} */
+let standingsLoading;
 /** The lots on which the visitor was outbid and has not looked since. @type {Set<string>} */
 const unseen = new Set();
 /** An error stays on the screen for at least this many milliseconds. */
@@ -36,7 +38,7 @@ let pendingDraw;
 /** The lot whose bid form is on the screen, on its own page or over the list. */
 const openLot = () => currentLot() || (sheet?.sheetLot ?? '');
 
-const loadSheet = () => (sheetLoading ??= import('./sheet.js').then(loaded => (sheet = loaded), tellNotLoaded));
+const loadSheet = () => (sheetLoading ??= keepLoading(async () => (sheet = await import('./sheet.js'))));
 
 /** In the list, the link opens the bid form. @param {string} lot */
 function outbidLink(lot) {
@@ -109,8 +111,8 @@ function drawPage(changed) {
   sheet?.drawSheet();
   if (exists) lotPage?.drawLot(lot);
   else if (!sheet?.sheetLot) lotPage?.leaveLot();
-  if (mine.paddle) standings ??= import('./standings.js').catch(tellNotLoaded);
-  void standings?.then(loaded => loaded?.announce(openLot()));
+  if (mine.paddle) standingsLoading ??= keepLoading(async () => (standings = await import('./standings.js')));
+  standings?.announce(openLot());
   followShownLots();
 }
 
@@ -128,13 +130,14 @@ const refreshWatchlist = () =>
     .finally(readWatchlist)
     .catch(() => {});
 
-/** The visitor cannot see a lot or bid without this code, so the page keeps trying. */
-async function loadLotPage(hasFailed = false) {
+/** Resolves after the first attempt, and retries a failed one in the background. @param {() => Promise<unknown>} load */
+async function keepLoading(load, hasFailed = false) {
   try {
-    lotPage = await import('./lot.js');
+    await load();
   } catch {
-    tellNotLoaded();
-    setTimeout(() => loadLotPage(true), 2000);
+    // Once the visitor can bid, the error must not keep replacing the notices about bids.
+    if (!hasFailed || !lotPage) tellNotLoaded();
+    setTimeout(() => keepLoading(load, true), 2000);
     return;
   }
   if (hasFailed) fill($('notice'));
@@ -200,6 +203,6 @@ follow(changes => {
   if (changes && !currentLot()) drawSoon();
   else draw(connectionChanged || !$('count').textContent);
 });
-void loadLotPage();
+void keepLoading(async () => (lotPage = await import('./lot.js')));
 // The form was open before a reload.
 if (history.state?.sheet) grid.onbid(history.state.sheet);
