@@ -85,6 +85,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await useLink(scanner);
     await shows(scanner, '#form button', 'Request a new link');
     await scanner.close();
+    await newPhone.goto(link);
+    await useLink(newPhone);
+    await shows(newPhone, 'h1', 'You are already logged in');
   });
 
   await claim('a guest under another name accepts with the login that she has, unless both names have paddles', async () => {
@@ -99,7 +102,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal((await admin.get('/api/accounts')).accounts.length, 2);
   });
 
-  await claim('on a shared tablet, a link does not return to another guest’s page', async () => {
+  await claim('on a shared tablet, no guest gets another guest’s page or login unawares', async () => {
     const tablet = await open(`${url}/sales/first`);
     await press(tablet, 'Log in');
     await fillIn(tablet, 'E-mail me a link', { 'E-mail address': 'bo@example.org' });
@@ -107,6 +110,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await tablet.goto(linkIn(await nextMail(ann, /^Log in/), '/account/reset'));
     await useLink(tablet);
     await shows(tablet, '#about', 'logged in as Annie Ash');
+    await prepare('fourth', 'Bo Berg,bo@example.org,4');
+    await invite('fourth');
+    await tablet.goto(linkIn(await nextMail('bo@example.org', /invitation/), '/account/invitation'));
+    await shows(tablet, '#form', 'Annie Ash. Accepting replaces that login');
     await tablet.close();
   });
 

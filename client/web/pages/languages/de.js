@@ -430,6 +430,7 @@ export default {
   'For your security, log in again to make this change.':
     'Melden Sie sich zu Ihrer Sicherheit für diese Änderung erneut an.',
   'Forgot your password?': 'Passwort vergessen?',
+  'Accepting replaces that login in this browser.': 'Die Annahme ersetzt diese Anmeldung in diesem Browser.',
   'E-mail me a link': 'Link per E-Mail senden',
   'No password?': 'Kein Passwort?',
   'No password? Choose one with a link.': 'Kein Passwort? Wählen Sie eines über einen Link.',

@@ -106,6 +106,8 @@ function offerNewPassword(about = '') {
   offer(t('Choose a new password'), about, [newPasswordField(t('New password'), 'password')], t('Save'), reset, remedy);
 }
 
+const whoIsLoggedIn = async () => t('You are logged in as {0}.', await readOwnName(account.me?.account ?? ''));
+
 /** With this key, the link still works for this page after a response was lost. */
 const retryKey = randomSecret();
 
@@ -113,6 +115,16 @@ async function logInHere() {
   try {
     await become(await gavel.signInByResetLink({ token, device: device(), retry_key: retryKey }));
   } catch (error) {
+    if (isDeadLink(error) && (await hasLogin()))
+      return show(
+        t('You are already logged in'),
+        await whoIsLoggedIn(),
+        el(
+          'p.line',
+          link('a.button.main', t('All sales'), url('/')),
+          button('button', t('Request a new link'), () => askForLoginLink()),
+        ),
+      );
     if (!(error instanceof Refusal) || error.code !== 'password_required') throw error;
     return offerNewPassword(
       t('Staff and accounts with two-step login cannot log in with a link. Use your password, or choose a new one.'),
@@ -195,6 +207,7 @@ async function loginFields(way, guest) {
   switch (way) {
     case 'new':
       return [
+        account.me && el('p', el('b', await whoIsLoggedIn()), ' ', t('Accepting replaces that login in this browser.')),
         el(
           'p.small',
           t(
@@ -206,7 +219,7 @@ async function loginFields(way, guest) {
       return [el('p.small', t('The account with this address gets the paddle.'))];
     case 'chosen':
       return [
-        el('p', t('You are logged in as {0}.', await readOwnName(account.me?.account ?? ''))),
+        el('p', await whoIsLoggedIn()),
         el('p.small', t('This account gets the paddle and the invoices of {0}. That cannot be undone.', guest)),
       ];
     case 'signed_up':
