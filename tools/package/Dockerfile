@@ -17,7 +17,7 @@ RUN --mount=type=cache,id=gavel-ccache,target=/var/cache/ccache \
 FROM $BASE
 # The user's ID is fixed, so that a newer image can use an existing volume.
 RUN groupadd --system --gid 999 gavel && useradd --system --uid 999 --gid gavel --create-home gavel && \
-    install -d -o gavel -g gavel -m 700 /var/lib/gavel-house /home/gavel/.ssh && \
+    install -d -o gavel -g gavel -m 700 /var/lib/gavel-house ~gavel/.ssh && \
     apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends \
       ca-certificates caddy curl fonts-noto-core fonts-symbola fonts-wqy-microhei libvips-tools nano openssh-client restic tini && \
     apt-get clean && rm -rf /var/lib/apt/lists/*

@@ -10,7 +10,7 @@ services:
     environment:  # These are for commands such as: docker compose exec house gavel health
       GAVEL_NODE: 127.0.0.1:7400
       GAVEL_KEY: /var/lib/gavel-house/keys/operator.key
-    volumes: ["data:/var/lib/gavel-house", "ssh:/home/gavel/.ssh"]
+    volumes: ["data:/var/lib/gavel-house", "home:/home/gavel"]
     ports: ["80:80", "443:443"]
     sysctls:
       net.ipv4.ip_unprivileged_port_start: 0  # Caddy binds its ports without root.
@@ -25,5 +25,5 @@ services:
 volumes:
   data:
     name: gavel-house  # The default includes this folder's name, so renaming the folder would start an empty house.
-  ssh:
-    name: gavel-ssh  # The key and known_hosts for sftp: copies. A restore needs them while the data volume is empty.
+  home:
+    name: gavel-home  # The key and known_hosts for sftp: copies. A restore needs them while the data volume is empty.
