@@ -129,8 +129,15 @@ void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolv
       if (const auto person = one.paddle == 0 ? 0 : resolve(one.key).person; person != 0)
         books.people[one.paddle] = person;
   for (LotResult& lot : books.results) identify(lot, roster, resolve);
-  for (Agreement& one : std::exchange(books.agreements, {}))
-    if (identify(one.party, one.paddle, roster, resolve)) books.agreements.push_back(std::move(one));
+  for (Agreement& one : std::exchange(books.agreements, {})) {
+    const Paddle entered = one.paddle;
+    if (!identify(one.party, one.paddle, roster, resolve)) continue;
+    // A merge can free the paddle. Its status then moves to the person's other one, but reissues no invoice.
+    if (has(books.level, Feature::open_bank_lines) && one.paddle != entered &&
+        was_billed_without(books, one.paddle, one.tax_status, true))
+      continue;
+    books.agreements.push_back(std::move(one));
+  }
   share_tax_statuses(books);
 }
 

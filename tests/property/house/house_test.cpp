@@ -181,6 +181,13 @@ TEST_CASE("the cashier checks out a buyer of two paddles after a restore has giv
       7);
 }
 
+TEST_CASE("the tax status of a paddle that a merge frees reissues no invoice") {
+  replay_case(with_all_actions(251),
+              {"\nstaff agree on export with the buyer Cleo (account Person:1) in winter",
+               "\nstaff merge Cleo (person:6) into person:3"},
+              8);
+}
+
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
   for (std::uint64_t seed = 1; seed <= random_cases(6); ++seed) {
     CAPTURE(seed);
