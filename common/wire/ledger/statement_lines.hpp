@@ -71,7 +71,8 @@ struct BankLinePart {
   GAVEL_FIELDS(document, amount, open);
 };
 
-/// Closes an open line that is not a buyer's payment. Set one of `parts`, `reverses` and `recorded`. The reply is Done.
+/// Closes an open line that is not a buyer's payment. Set `reverses`, or else `parts` and `recorded` transfers
+/// that add up to the line. The reply is Done.
 struct ReconcileBankLine {
   static constexpr std::uint64_t kKind = 7144;
   static constexpr Level kSince = kOpenLinesLevel;
