@@ -38,7 +38,11 @@ bool repeats_words_of(const Line& one, const Line& other) {
 class LineKeeper {
  public:
   LineKeeper(std::vector<Proposal>& proposals, const LedgerView& books)
-      : proposals_(proposals), books_(books), receivables_(books), index_(books), fits_(books, receivables_, index_) {
+      : proposals_(proposals),
+        books_(books),
+        receivables_(books),
+        index_(books),
+        fits_(books, receivables_, index_, proposals) {
     for (const StatementLine& line : books.lines) {
       by_key_[line.key] = &line;
       Original& original = originals_[line.duplicate_of != 0 ? line.duplicate_of : line.id];

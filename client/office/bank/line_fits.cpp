@@ -32,10 +32,12 @@ NameFit fit_of_party(const Words& text, const ledger::Party& party) {
 
 }  // namespace
 
-LineFits::LineFits(const LedgerView& books, const Receivables& receivables, const BookIndex& index)
+LineFits::LineFits(const LedgerView& books, const Receivables& receivables, const BookIndex& index,
+                   const std::vector<Proposal>& proposals)
     : books_(books), receivables_(receivables), index_(index) {
   index_documents();
   index_records();
+  index_credits(proposals);
   for (const payouts::PayoutRun& run : books.runs)
     for (std::size_t i = 0; i < run.transfers.size(); ++i) {
       const payouts::Payout& payout = run.transfers[i];
@@ -73,6 +75,57 @@ void LineFits::index_records() {
       payouts_.emplace(std::pair(-record.amount.minor, record.amount.currency),
                        Expected{.documents = index_.documents_of(id), .recorded = day_in_utc(record.time)});
   }
+}
+
+/// The books are from before the import, so they also lack the credits that it has booked.
+void LineFits::index_credits(const std::vector<Proposal>& proposals) {
+  std::set<std::string> keys;
+  for (const Proposal& one : proposals) {
+    keys.insert(one.line.key);
+    if (one.status != Status::imported && one.recorded.empty() && !one.was_reversed) add_credit(one.line, one.shares);
+  }
+  for (const ledger::StatementLine& one : books_.lines)
+    if (one.state == ledger::BankLineState::open && !keys.contains(one.key)) add_credit(line_from(one), {});
+}
+
+void LineFits::add_credit(const Line& line, const std::vector<Share>& shares) {
+  if (line.amount.minor <= 0) return;
+  const Clues clues(line, receivables_);
+  if (clues.names_payout) return;
+  DocumentNumbers invoices;
+  for (const Share& share : shares) add_numbers(invoices, {share.invoice});
+  if (invoices.empty())
+    for (const std::size_t i : clues.named.invoices) add_numbers(invoices, {receivables_.invoices[i].document->number});
+  if (invoices.empty())
+    for (const std::size_t i : invoices_of_payers(line, clues))
+      if (const Receivable& one = receivables_.invoices[i]; one.balance > 0) invoices.push_back(one.document->number);
+  if (invoices.empty()) return;
+  for (const std::string& number : invoices) credits_by_invoice_.emplace(number, credits_.size());
+  if (const Words name = word_set(line.name); !name.empty()) credits_by_name_.emplace(name, credits_.size());
+  credits_.push_back({line.amount, std::move(invoices)});
+}
+
+InvoiceList LineFits::invoices_of_payers(const Line& line, const Clues& clues) const {
+  InvoiceList invoices;
+  for (const std::size_t payer : clues.payers)
+    for (const std::size_t i : receivables_.buyers[payer].invoices)
+      if (receivables_.invoices[i].document->currency == line.amount.currency) invoices.push_back(i);
+  return invoices;
+}
+
+/// The payee is the buyer, or someone who has paid for the buyer.
+std::vector<LineFits::UnbookedCredit> LineFits::credits_of_payee(const Line& debit, const Clues& clues) const {
+  std::set<std::size_t> positions;
+  const auto add_all = [&positions](const auto& range) {
+    for (auto one = range.first; one != range.second; ++one) positions.insert(one->second);
+  };
+  add_all(credits_by_name_.equal_range(word_set(debit.name)));
+  for (const std::size_t i : invoices_of_payers(debit, clues))
+    add_all(credits_by_invoice_.equal_range(receivables_.invoices[i].document->number));
+  std::vector<UnbookedCredit> found;
+  for (const std::size_t i : positions)
+    if (credits_[i].amount.currency == debit.amount.currency) found.push_back(credits_[i]);
+  return found;
 }
 
 void LineFits::add_reference(const std::string& reference, const DocumentNumbers& documents) {
@@ -133,12 +186,39 @@ DocumentNumbers LineFits::by_typed_reference(const Line& line, const std::vector
 
 /// The bank's text for a bounce often has the payer's name and no number.
 DocumentNumbers LineFits::by_returned_amount(const Line& line, const Clues& clues) const {
+  const auto returns = [&line](ledger::Amount paid) {
+    return ledger::covers_with_usual_fee(line.amount, {-paid, line.amount.currency});
+  };
   DocumentNumbers numbers;
-  for (const std::size_t payer : clues.payers)
-    for (const std::size_t i : receivables_.buyers[payer].invoices)
-      for (const ledger::BankRecord& one : index_.records_on({receivables_.invoices[i].document->number}))
-        if (ledger::covers_with_usual_fee(line.amount, {-one.amount.minor, one.amount.currency}))
-          add_numbers(numbers, index_.documents_of(one.id));
+  DocumentNumbers unpaid;
+  for (const std::size_t i : invoices_of_payers(line, clues)) {
+    const Receivable& invoice = receivables_.invoices[i];
+    if (returns(invoice.balance)) unpaid.push_back(invoice.document->number);
+    for (const ledger::BankRecord& one : index_.records_on({invoice.document->number}))
+      if (returns(one.amount.minor)) add_numbers(numbers, index_.documents_of(one.id));
+  }
+  for (const UnbookedCredit& credit : credits_of_payee(line, clues))
+    if (returns(credit.amount.minor)) add_numbers(numbers, credit.invoices);
+  // Staff may import the payment's statement later.
+  return numbers.empty() ? unpaid : numbers;
+}
+
+/// A buyer can also be an employee, so only the exact amount counts.
+DocumentNumbers LineFits::by_overpayment(const Line& line, const Clues& clues) const {
+  DocumentNumbers numbers;
+  const auto add_if_overpaid = [&](const DocumentNumbers& invoices, ledger::Amount unbooked) {
+    ledger::Amount balance = -unbooked;
+    for (const std::string& number : invoices) balance += index_.share_of(number).open;
+    if (balance == line.amount.minor) add_numbers(numbers, invoices);
+  };
+  DocumentNumbers overpaid;
+  for (const std::size_t i : invoices_of_payers(line, clues))
+    if (const Receivable& one = receivables_.invoices[i]; one.balance < 0) overpaid.push_back(one.document->number);
+  for (const std::string& number : overpaid) add_if_overpaid({number}, 0);
+  add_if_overpaid(overpaid, 0);
+  std::map<DocumentNumbers, ledger::Amount> sums;
+  for (const UnbookedCredit& credit : credits_of_payee(line, clues))
+    add_if_overpaid(credit.invoices, sums[credit.invoices] += credit.amount.minor);
   return numbers;
 }
 
@@ -177,6 +257,7 @@ LineFit LineFits::fit_of(const Line& line) const {
   if (fit.documents.empty()) fit.documents = by_amount_and_consignor(line, {words.begin(), words.end()});
   if (fit.documents.empty()) fit.documents = by_typed_reference(line, words);
   if (fit.documents.empty() && line.is_return) fit.documents = by_returned_amount(line, clues);
+  if (fit.documents.empty() && !names_run) fit.documents = by_overpayment(line, clues);
   if (names_run && (fit.documents.empty() || named->total.minor == -line.amount.minor)) {
     fit.runs = {named->run};
   } else if (fit.documents.empty() || clues.names_payout) {

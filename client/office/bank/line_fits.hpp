@@ -13,8 +13,9 @@ struct LineFit {
 
 class LineFits {
  public:
-  /// The arguments must outlive this.
-  LineFits(const LedgerView& books, const Receivables& receivables, const BookIndex& index);
+  /// The first three arguments must outlive this. `proposals` are those of the whole file.
+  LineFits(const LedgerView& books, const Receivables& receivables, const BookIndex& index,
+           const std::vector<Proposal>& proposals);
 
   LineFit fit_of(const Line& line) const;
 
@@ -27,13 +28,24 @@ class LineFits {
     std::string holder = {};  ///< Of the bank account, if a run has it.
   };
 
+  /// A buyer's payment that the file or an open line shows, and the books lack.
+  struct UnbookedCredit {
+    Money amount = {};
+    DocumentNumbers invoices = {};
+  };
+
   void index_documents();
+  void index_credits(const std::vector<Proposal>& proposals);
+  void add_credit(const Line& line, const std::vector<Share>& shares);
+  std::vector<UnbookedCredit> credits_of_payee(const Line& debit, const Clues& clues) const;
+  InvoiceList invoices_of_payers(const Line& line, const Clues& clues) const;
   void index_records();
   void add_reference(const std::string& reference, const DocumentNumbers& documents);
   DocumentNumbers by_number(const Line& line, const Clues& clues, const std::string& text) const;
   DocumentNumbers by_amount_and_consignor(const Line& line, const Words& words) const;
   DocumentNumbers by_typed_reference(const Line& line, const std::vector<std::string>& words) const;
   DocumentNumbers by_returned_amount(const Line& line, const Clues& clues) const;
+  DocumentNumbers by_overpayment(const Line& line, const Clues& clues) const;
   std::vector<std::uint64_t> by_total(const Line& line) const;
   bool is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const;
 
@@ -43,6 +55,9 @@ class LineFits {
   InvoiceNumbers credit_notes_;
   std::map<std::string, DocumentNumbers> references_;
   std::multimap<std::pair<ledger::Amount, Currency>, Expected> payouts_;
+  std::vector<UnbookedCredit> credits_;
+  std::multimap<std::string, std::size_t> credits_by_invoice_;
+  std::multimap<Words, std::size_t> credits_by_name_;
 };
 
 }  // namespace gavel::bank

@@ -264,7 +264,8 @@ constexpr std::array<std::string_view, kLineActionNames.size()> kWhyNoPlan{
     "a payment needs a credit and its invoices. Choose them",
     "a payout needs a debit and its settlements. Choose them",
     "a refund needs a debit and its invoices, or a credit and its settlements. Choose them",
-    "it returns no single transfer by bank or cheque on these documents. Choose the document, or book a refund",
+    ("it returns no single recorded transfer by bank or cheque on these documents. "
+     "If that transfer's line is still open, book it first. Otherwise choose the document, or book a refund"),
     "it fits no single unconfirmed payout run. Confirm the right run, which links the line",
     "no unlinked transfer on these documents has its amount. Choose another document, or dismiss the line"};
 

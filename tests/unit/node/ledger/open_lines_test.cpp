@@ -193,6 +193,69 @@ TEST_CASE("a bounce with a fee holds the lots through reissued documents, and re
   CHECK(room.euros_open("winter-0004") == 100);
 }
 
+TEST_CASE("a bounce without a number is stored although its payment is not booked yet") {
+  BankRoom room;
+  const auto [credit, bounce] =
+      GENERATE(table<std::string, std::string>({{"100.00,Mei Abel,winter-0001", "-108.00,Mei Abel,Returned cheque"},
+                                                {"100.00,Mei Abel,winter-0001", "-100.00,Mei Abel,Returned cheque"},
+                                                {"40.00,Mei Abel,winter-0001", "-48.00,M ABEL,Returned cheque"},
+                                                {"100.00,Aunt May,winter-0001", "-108.00,Aunt May,Returned cheque"}}));
+  Texts rows{credit, bounce, "-100.00,Mei Abel,Wages", "-900.00,Mei Abel,Returned wages", "-101.00,Lee Lord,Returned"};
+  if (GENERATE(false, true)) {
+    room.import_csv(room.csv_of({credit}), {}, {.skip = {1}});
+    rows.erase(rows.begin());
+  }
+  room.import_rows(rows);
+  REQUIRE(room.books().lines.size() == 2);
+  CHECK(room.held() == Texts{"winter-S0001"});
+  if (room.euros_open("winter-0001") == 100) CHECK(room.book_line({1, "payment"}) == "");
+  CHECK(room.book_line({2}) == "");
+  CHECK(room.open_lines().empty());
+  CHECK(room.euros_open("winter-0001") == 100);
+}
+
+TEST_CASE("a bounce fits the buyer's unpaid invoices if its payment has no number or is not imported yet") {
+  BankRoom room;
+  room.import_rows(GENERATE(Texts{"200.00,Mei Abel,Cheque", "-200.00,Mei Abel,Returned cheque"},
+                            Texts{"-108.00,Mei Abel,Returned cheque"}));
+  CHECK(room.held() == Texts{"winter-S0001", "winter-S0002"});
+}
+
+TEST_CASE("a refund without a number is stored if it has the buyer's name and the exact overpayment") {
+  BankRoom room;
+  room.type("winter-0002");  // Otherwise the ledger would pay it with the excess.
+  const std::string credit = "180.00,Mei Abel,winter-0001";
+  Texts rows{"-80.00,Mei Abel,Overpayment", "-81.00,Mei Abel,Wages", "-80.00,Lee Lord,Wages"};
+  const int way = GENERATE(0, 1, 2);
+  if (way == 0) rows.insert(rows.begin(), credit);
+  if (way != 0) room.import_rows({credit});
+  if (way == 2) CHECK(room.book_line({1}) == "");
+  room.import_rows(rows);
+  REQUIRE(room.books().lines.size() == 2);
+  if (way != 2) CHECK(room.book_line({1}) == "");
+  CHECK(room.open_lines() == Texts{"2:refund"});
+  CHECK(room.book_line({2}) == "");
+  CHECK(room.euros_open("winter-0001") == 0);
+}
+
+TEST_CASE("the refund of a double payment is stored from the statement that has both payments") {
+  BankRoom room;
+  room.type("winter-0002");
+  const std::string credit = "100.00,Mei Abel,winter-0001";
+  room.pass(std::chrono::days(30));
+  CHECK(room.import_rows({credit, credit, "-100.00,Mei Abel,Paid twice"}).back() == "debit open");
+}
+
+TEST_CASE("a refused reversal advises booking the open line of its payment first") {
+  BankRoom room;
+  room.import_rows({"100.00,,winter-0001", "-100.00,,Returned winter-0001"});
+  const auto refused = bank::plan_open_line(room.books(), {2, "reversal"});
+  REQUIRE(!refused);
+  CHECK_THAT(refused.error().message, Catch::Contains("still open, book it first"));
+  CHECK(room.book_line({1, "payment"}) == "");
+  CHECK(room.book_line({2, "reversal"}) == "");
+}
+
 TEST_CASE("the bounce of a cheque holds the lots of all its invoices") {
   BankRoom room;
   room.submit<ledger::TransferCommand>(
