@@ -52,6 +52,20 @@ class ReductionPlanner {
   }
 
   /// The credit note that cancels a line also reverses its reductions, so the latest one lists what to grant again.
+  /// `notes` have cancelled the line, and the latest is first.
+  std::vector<Line> former_reductions(const Document& invoice, const Line& line,
+                                      std::vector<const Document*> notes) const {
+    std::erase_if(notes, [&](const Document* one) { return !is_billed_to(*one, invoice.paddle, invoice.party); });
+    if (notes.empty()) return {};
+    std::vector<Line> reductions = Reductions(*notes.front()).on(line);
+    if (!has(books_.level, Feature::open_bank_lines)) return reductions;
+    // The latest invoice lacks the allowance if its buyer was linked or merged with this one only afterwards.
+    const auto is_allowance = [](const Line& one) { return one.kind == LineKind::allowance; };
+    for (std::size_t i = 1; i < notes.size() && std::ranges::none_of(reductions, is_allowance); ++i)
+      std::ranges::copy_if(Reductions(*notes[i]).on(line), std::back_inserter(reductions), is_allowance);
+    return reductions;
+  }
+
   void carry_over() {
     std::map<Item, std::vector<const Document*>> cancelled_by;
     for (auto one = statements_.rbegin(); one != statements_.rend(); ++one)
@@ -60,10 +74,7 @@ class ReductionPlanner {
     for (Document& invoice : invoices_) {
       for (const Line& line : std::exchange(invoice.lines, {})) {
         Document reduced{.lines = {line}};
-        const auto& notes = cancelled_by[item_of(line)];
-        const auto note = std::ranges::find_if(
-            notes, [&](const Document* one) { return is_billed_to(*one, invoice.paddle, invoice.party); });
-        for (const Line& was : note == notes.end() ? std::vector<Line>() : Reductions(**note).on(line)) {
+        for (const Line& was : former_reductions(invoice, line, cancelled_by[item_of(line)])) {
           if (was.kind == LineKind::discount && !extras_.contains(was.extra)) continue;
           const Reductions granted(reduced);
           const Amount amount = std::min(size_for(was.kind, was), granted.room_for(was.kind, {&line}));

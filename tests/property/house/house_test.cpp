@@ -188,6 +188,13 @@ TEST_CASE("the tax status of a paddle that a merge frees reissues no invoice") {
               8);
 }
 
+TEST_CASE("a reduction returns with its lot after an invoice to the buyer's other paddle") {
+  replay_case(with_all_actions(264),
+              {"\nstaff take 6.31 EUR off vase 4 on spring-0005", "\nstaff void the high bid on vase 4",
+               "\nstaff link Ann (account Person:1) to person:1", "\nan operator restores spring"},
+              8);
+}
+
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
   for (std::uint64_t seed = 1; seed <= random_cases(6); ++seed) {
     CAPTURE(seed);
