@@ -51,6 +51,15 @@ bool was_billed_without(const Books& books, Paddle paddle, const std::string& st
   return without;
 }
 
+/// After a restore, the invoices of a paddle can be those of its former holder.
+bool has_own_invoice(const Books& books, const Agreement& buyer, const ResolveKey& resolve) {
+  return std::ranges::any_of(books.statements, [&](const Statement& one) {
+    const Document& invoice = one.document;
+    return invoice.kind == DocumentKind::invoice && share_invoices(books, invoice.paddle, buyer.paddle) &&
+           resolve(recipient_of(invoice)) == buyer.party.key;
+  });
+}
+
 /// After a merge, a person can have several paddles. Their tax status covers all, but reissues no earlier invoice.
 void share_tax_statuses(Books& books) {
   std::set<Paddle> seen;
@@ -133,7 +142,7 @@ void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolv
     const Paddle entered = one.paddle;
     if (!identify(one.party, one.paddle, roster, resolve)) continue;
     // A merge can free the paddle. Its status then moves to the person's other one, but reissues no invoice.
-    if (has(books.level, Feature::open_bank_lines) && one.paddle != entered &&
+    if (has(books.level, Feature::open_bank_lines) && one.paddle != entered && has_own_invoice(books, one, resolve) &&
         was_billed_without(books, one.paddle, one.tax_status, true))
       continue;
     books.agreements.push_back(std::move(one));

@@ -431,6 +431,18 @@ TEST_CASE("an extra line and an agreement without a key do not pass to a namesak
   CHECK(wire::decode_any<ledger::OfficeAnswer>(entries, 3).has_value());
 }
 
+TEST_CASE("a tax status follows its buyer to a paddle that was billed to someone else before a restore") {
+  TaxedRoom room;
+  for (const char* name : {"Dora", "Eve"}) room.add_person(name);
+  const Bytes backup = *room.sale.snapshot().joined();
+  const Paddle reused = room.trade("1", "", "person:1");
+  room.in_office(export_status(room.must(Register{.bidder = "person:2", .person = 2}), "person:2"));
+  REQUIRE(room.bill_and_settle() == Totals{120});
+  room.restore_sale(backup, 1);
+  REQUIRE(room.trade("2", "", "person:2") == reused);
+  CHECK_THAT(room.bill_and_settle(), Catch::VectorContains(Amount{100}));
+}
+
 TEST_CASE("an unlinked account's invoice stays with the person in a restored or archived sale") {
   PartyRoom room;
   room.add_person("Dora");
