@@ -132,7 +132,7 @@ class LinePlanner {
       return !one.is_reversible() || !covers(line_.amount, {-one.amount.minor, one.amount.currency});
     });
     if (fitting.empty()) return nothing();
-    std::ranges::reverse(fitting);
+    std::ranges::sort(fitting, std::greater(), &ledger::BankRecord::id);
     const ledger::BankRecord best = std::ranges::min(fitting, {}, fee_of);
     const DocumentNumbers& paid = index_.documents_of(best.id);
     if (line_.documents.size() > 1 && std::ranges::any_of(fitting, [&](const ledger::BankRecord& one) {

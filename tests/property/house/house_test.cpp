@@ -195,6 +195,10 @@ TEST_CASE("a reduction returns with its lot after an invoice to the buyer's othe
               8);
 }
 
+TEST_CASE("a bounce reverses the latest payment, and not the refunded one of the replaced invoice") {
+  replay_case(with_all_actions(1669), {"\nstaff credit all of spring-0001", "\nstaff book line 15 as a reversal"}, 8);
+}
+
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
   for (std::uint64_t seed = 1; seed <= random_cases(6); ++seed) {
     CAPTURE(seed);
