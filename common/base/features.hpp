@@ -60,6 +60,7 @@ enum class Feature : Level {
   open_bank_lines = 8,   ///< A statement's line stays open until it is booked, linked or dismissed.
   link_logins = 8,       ///< A bidder logs in with a mailed link.
   returning_guests = 8,  ///< A guest who has a login is invited to each sale.
+  merged_invoices = 8,   ///< A merge, a link or a restore keeps a buyer's invoices, reductions and tax status.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

@@ -142,7 +142,7 @@ void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolv
     const Paddle entered = one.paddle;
     if (!identify(one.party, one.paddle, roster, resolve)) continue;
     // A merge can free the paddle. Its status then moves to the person's other one, but reissues no invoice.
-    if (has(books.level, Feature::open_bank_lines) && one.paddle != entered && has_own_invoice(books, one, resolve) &&
+    if (has(books.level, Feature::merged_invoices) && one.paddle != entered && has_own_invoice(books, one, resolve) &&
         was_billed_without(books, one.paddle, one.tax_status, true))
       continue;
     books.agreements.push_back(std::move(one));

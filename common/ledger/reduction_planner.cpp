@@ -58,7 +58,7 @@ class ReductionPlanner {
     std::erase_if(notes, [&](const Document* one) { return !is_billed_to(*one, invoice.paddle, invoice.party); });
     if (notes.empty()) return {};
     std::vector<Line> reductions = Reductions(*notes.front()).on(line);
-    if (!has(books_.level, Feature::open_bank_lines)) return reductions;
+    if (!has(books_.level, Feature::merged_invoices)) return reductions;
     // The latest invoice lacks the allowance if its buyer was linked or merged with this one only afterwards.
     const auto is_allowance = [](const Line& one) { return one.kind == LineKind::allowance; };
     for (std::size_t i = 1; i < notes.size() && std::ranges::none_of(reductions, is_allowance); ++i)
