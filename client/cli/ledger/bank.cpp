@@ -140,7 +140,7 @@ Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
   SaleRow one(line.amount.currency);
   one.count("line", number)
       .text("date", bank::print_day(line.day))
-      .money("amount", line.amount.minor)
+      .money("amount", line.amount_with_fee().minor)
       .text("name", line.name)
       .text("text", line.text)
       .text("status", words_for(proposal.status))

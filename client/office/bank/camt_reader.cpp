@@ -36,12 +36,16 @@ class CamtElement {
   std::map<std::string, std::string, std::less<>> texts_;
 };
 
+std::string party_name(const CamtElement& details, const std::string& role) {
+  return details.get({"/RltdPties/" + role + "/Nm", "/RltdPties/" + role + "/Pty/Nm"});
+}
+
 /// Adds a transaction's details to the line of its entry.
 Line with_details(Line line, const CamtElement& details) {
   line.is_return = line.is_return || !details.get({"/RtrInf/Rsn/Cd", "/RtrInf/Rsn/Prtry", "/RtrInf/AddtlInf"}).empty();
   const std::string debtor = details.get(
       {"/RltdPties/Dbtr/Nm", "/RltdPties/Dbtr/Pty/Nm", "/RltdPties/UltmtDbtr/Nm", "/RltdPties/UltmtDbtr/Pty/Nm"});
-  const std::string creditor = details.get({"/RltdPties/Cdtr/Nm", "/RltdPties/Cdtr/Pty/Nm"});
+  const std::string creditor = party_name(details, "Cdtr");
   // Most banks give a return the parties of the original transfer.
   line.name = (line.amount.minor > 0) != line.is_return ? debtor : creditor;
   if (line.name.empty() && line.is_return) line.name = debtor + creditor;
@@ -56,7 +60,26 @@ Line with_details(Line line, const CamtElement& details) {
 bool describes_return(const CamtElement& element, const Line& line) {
   return sheet::is_among(element.get({"/BkTxCd/Domn/Fmly/SubFmlyCd"}),
                          "RRTN RPCR ARET AREV UPCQ CQRV UPDD PRDD RCDD") ||
-         (line.amount.minor < 0 && mentions_return(element.get({"/AddtlNtryInf", "/AddtlTxInf"})));
+         (line.amount.minor < 0 && (element.get({"/BkTxCd/Prtry/Cd"}).starts_with("NRTI") ||
+                                    mentions_return(element.get({"/AddtlNtryInf", "/AddtlTxInf"}))));
+}
+
+/// Banks differ in whether a bounce has the buyer as its debtor or as its creditor.
+void add_other_party(Line& bounce, const CamtElement& details) {
+  for (const char* role : {"Dbtr", "Cdtr"})
+    if (const std::string name = party_name(details, role); name != bounce.name) append_text(bounce.extra_text, name);
+}
+
+/// A charge may also be booked separately, or be borne by the payee. So it counts only if it explains the difference
+/// between the ordered amount and the debit.
+void separate_fee(Line& debit, const CamtElement& entry, const CamtElement& details) {
+  auto ordered = details.money("/AmtDtls/InstdAmt/Amt");
+  if (!ordered) ordered = details.money("/AmtDtls/TxAmt/Amt");
+  if (!ordered || ordered->minor == 0 || ordered->currency != debit.amount.currency) return;
+  const Money fee{-debit.amount.minor - ordered->minor, debit.amount.currency};
+  for (const char* path : {"/Chrgs/TtlChrgsAndTaxAmt", "/Chrgs/Rcrd/Amt", "/Chrgs/Amt"})
+    if (entry.money(path) == fee || details.money(path) == fee) debit.fee = fee.minor;
+  debit.amount.minor += debit.fee;
 }
 
 /// Returns nothing unless the parts add up to what has moved.
@@ -168,6 +191,11 @@ class CamtHandler final : public sheet::XmlHandler {
       if (is_reversal || describes_return(entry, lines[i]) ||
           (lines.size() == transactions.size() && describes_return(transactions[i], lines[i])))
         lines[i].is_return = true;
+      if (lines[i].amount.minor >= 0 || lines.size() != transactions.size()) continue;
+      if (lines[i].is_return)
+        add_other_party(lines[i], transactions[i]);
+      else
+        separate_fee(lines[i], entry, transactions[i]);
     }
     if (lines.size() > lines_left_) return too_many_lines();
     lines_left_ -= lines.size();

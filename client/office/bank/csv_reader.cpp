@@ -122,7 +122,7 @@ struct CsvAccount {
     std::vector<std::int64_t> openings;  // What each balance implies.
     for (std::size_t i = 0; i < balances.size(); ++i) {
       const std::size_t row = newest_first ? balances.size() - 1 - i : i;
-      sum += statement.lines[row].amount.minor;
+      sum += statement.lines[row].amount_with_fee().minor;
       if (const auto balance = balances[row]) openings.push_back(*balance - sum);
     }
     if (openings.size() < 2) return;
@@ -477,7 +477,10 @@ class CsvStatementReader {
   void finish_line() {
     if (!line_) return;
     append_text(line_->extra_text, unused_text_);
-    line_->is_return = line_->amount.minor < 0 && mentions_return(line_->text + ' ' + line_->extra_text);
+    line_->is_return =
+        line_->amount.minor < 0 && mentions_return(line_->text + ' ' + line_->extra_text + ' ' + line_->name);
+    if (line_->is_return) line_->fee = 0;
+    line_->amount.minor += line_->fee;
     unused_text_.clear();
     line_ = nullptr;
   }
@@ -504,6 +507,7 @@ class CsvStatementReader {
     std::string number;
     append_text(number, layout_.cell(row, Field::account));
     describe_line(line, row, number);
+    if (*amount < 0) line.fee = std::abs(fee);  // finish_line() separates it from the amount.
     CsvAccount& account = accounts_[{number, *currency}];
     account.statement.account = number;
     account.statement.currency = *currency;

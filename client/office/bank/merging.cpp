@@ -34,7 +34,7 @@ void count_identical_lines(std::vector<AccountStatement>& statements) {
     for (const Line& line : statement->lines) {
       if (previous == by_closing_balance.end() || !previous->second.contains(line.key)) continue;
       counts[line.key] = previous->second.at(line.key);
-      shared += line.amount.minor;
+      shared += line.amount_with_fee().minor;
     }
     // A statement that opens with another's closing balance continues it, so its identical lines are further transfers.
     // The balances prove nothing if those lines add up to zero.
@@ -90,7 +90,7 @@ void warn_of_gaps(StatementFile& file) {
     const std::int64_t opening = *one.opening;
     balances.openings.insert(opening);
     std::multimap<Day, std::int64_t> changes;
-    for (const Line& line : one.lines) changes.emplace(line.day, line.amount.minor);
+    for (const Line& line : one.lines) changes.emplace(line.day, line.amount_with_fee().minor);
     std::int64_t sum = 0;
     for (const auto& [day, change] : changes) {
       sum += change;

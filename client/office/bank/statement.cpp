@@ -97,7 +97,7 @@ Result<void> read_any_format(BytesView bytes, const ReadOptions& options, const 
 std::optional<std::int64_t> AccountStatement::difference() const {
   if (!opening || !closing) return {};
   std::int64_t sum = *opening - *closing;
-  for (const Line& line : lines) sum += line.amount.currency == currency ? line.amount.minor : 0;
+  for (const Line& line : lines) sum += line.amount.currency == currency ? line.amount_with_fee().minor : 0;
   return sum;
 }
 
@@ -107,7 +107,9 @@ bool mentions_return(std::string_view text) {
         word,
         "return returned reversal reversed recall unpaid ruckbuchung ruckuberweisung "
         "rucklastschrift ruckruf storno retoure retour terugboking rejet devolucion "
-        "ruckscheck ruckgabe ruckbelastung stornierung bounced chargeback dishonoured impaye estorno zwrot retur");
+        "ruckscheck ruckgabe ruckbelastung stornierung bounced chargeback dishonoured impaye estorno zwrot retur "
+        "dishonored dishonour nsf retn unpd retourenbelastung stornobuchung scheckruckgabe lastschriftruckgabe "
+        "ruckleitung stornering insoluto extourne");
   });
 }
 

@@ -34,7 +34,8 @@ struct Line {
   /// The same in every statement of one account and format. It includes a count of identical transfers.
   std::string key = {};
   std::string source = {};  ///< Identifies the account and the format.
-  /// From unused columns and continuation rows. It is searched like `text`, but is no part of the key.
+  /// From unused columns, continuation rows and a return's other party. It is searched like `text`, but is no part of
+  /// the key.
   std::string extra_text = {};
   std::vector<Day> other_days = {};  ///< The row's other dates. An earlier import may have used one of them.
   /// The cells that may mark this credit as a debit or as not booked, each as "HEADER: WORD".
@@ -45,6 +46,10 @@ struct Line {
   std::string date_order = "ymd";                ///< How the date was read.
   /// An open line that its import has found to differ from the booked lines of its source.
   bool is_distinct_in_source = false;
+  /// The bank's stated charge for a debit that is no return. `amount` omits it, because the books do too.
+  std::int64_t fee = 0;
+
+  Money amount_with_fee() const { return {amount.minor - fee, amount.currency}; }
 };
 
 /// One period of one account.

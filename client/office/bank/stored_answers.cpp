@@ -46,7 +46,7 @@ std::map<std::size_t, std::string> amounts_by_row(const StatementFile& file) {
   std::map<std::size_t, std::string> amounts;
   for (const AccountStatement& statement : file.statements)
     for (const Line& line : statement.lines)
-      amounts[line.row] = (line.amount.minor < 0 ? "" : "+") + format_amount(line.amount);
+      amounts[line.row] = (line.amount.minor < 0 ? "" : "+") + format_amount(line.amount_with_fee());
   return amounts;
 }
 

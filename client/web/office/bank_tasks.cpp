@@ -139,7 +139,7 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
   const bank::Line& line = proposal.line;
   BankPreviewLine shown{static_cast<std::uint32_t>(number),
                         bank::print_day(line.day),
-                        line.amount,
+                        line.amount_with_fee(),
                         line.name,
                         line.text,
                         std::string(words_for(proposal.status)),

@@ -25,7 +25,8 @@ std::string outline(BytesView bytes, const ReadOptions& options = {"EUR"}, const
   const StatementFile file = read_statement_file(bytes, options, house);
   std::string text = file.choices.empty() ? file.problem : "asks";
   for (const ReadingChoice& choice : file.choices) text += ' ' + choice.examples.at(0).second;
-  for (const Line& line : file.lines) text += print_day(line.day).substr(5) + ' ' + format_amount(line.amount) + ", ";
+  for (const Line& line : file.lines)
+    text += print_day(line.day).substr(5) + ' ' + format_amount(line.amount_with_fee()) + ", ";
   for (const AccountStatement& one : file.statements)
     text += one.difference() ? '=' + std::to_string(one.difference().value_or(0)) : "?";
   return text;
@@ -40,6 +41,13 @@ std::string camt(int opening, int closing, const std::string& details = {}) {
          "<Ntry><Amt Ccy='EUR'>5</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>"
          "<BookgDt><DtTm>2026-12-01T23:59:00-05:00</DtTm></BookgDt><NtryDtls>" +
          details + "</NtryDtls></Ntry></Stmt>";
+}
+
+/// One debit of 5.00.
+std::string camt_debit(const std::string& details) {
+  std::string xml = camt(5, 0, "<TxDtls>" + details + "</TxDtls>");
+  sheet::replace_all(xml, "CRDT", "DBIT");
+  return xml;
 }
 
 struct BankDesk {
@@ -361,6 +369,46 @@ TEST_CASE("bank: a CAMT return needs no flag, and the balances decide the sign o
   CHECK(line_with(flag, 7).amount.minor == -500);
   CHECK(line_with(flag, 10).amount.minor == 500);
   CHECK(line_with(flag, 10).key == line_with(flag, 0).key);
+}
+
+TEST_CASE("bank: a CAMT bounce names the buyer, whether as its debtor or as its creditor") {
+  const std::string buyer_first = "<RltdPties><Dbtr><Nm>Ann</Nm></Dbtr><Cdtr><Nm>House</Nm></Cdtr></RltdPties>";
+  const std::string house_first = "<RltdPties><Dbtr><Nm>House</Nm></Dbtr><Cdtr><Nm>Ann</Nm></Cdtr></RltdPties>";
+  for (const std::string& parties : {buyer_first, house_first})
+    for (const char* mark : {"<RtrInf><Rsn><Cd>AM04</Cd></Rsn></RtrInf>",
+                             "<BkTxCd><Domn><Fmly><SubFmlyCd>RRTN</SubFmlyCd></Fmly></Domn></BkTxCd>",
+                             "<BkTxCd><Prtry><Cd>NRTI+109</Cd></Prtry></BkTxCd>"}) {
+      const Line line = read_statement_file(camt_debit(parties + mark)).lines.at(0);
+      CHECK(line.is_return);
+      CHECK_THAT(line.name + line.extra_text, Catch::Contains("Ann"));
+    }
+  CHECK(read_statement_file(camt_debit(house_first)).lines.at(0).extra_text.empty());
+}
+
+TEST_CASE("bank: the wording of a bounce counts in the column of the name too") {
+  for (const char* row : {"-9,Returned cheque,Ann", "-9,Ann,NSF cheque", "-9,Ann,Retourenbelastung"})
+    CHECK(BankDesk::lines({row}).at(0).is_return);
+  CHECK_FALSE(BankDesk::lines({"-9,Ann,Transfer"}).at(0).is_return);
+}
+
+TEST_CASE("bank: a debit is compared without its stated fee, and the balances include that fee") {
+  const auto amount_in = [](const std::string& bytes) {
+    const StatementFile file = read_statement_file(bytes, {"EUR"});
+    CHECK(file.statements.at(0).difference() == 0);
+    return file.lines.back().amount.minor;
+  };
+  const std::string table = "Date,Name,Amount,Fee,Balance\n2026-12-01,Ann,10.00,0.00,10.00\n2026-12-02,";
+  CHECK(amount_in(table + "Bo,-4.80,-0.20,5.00\n") == -480);
+  CHECK(amount_in(table + "Bo,4.80,0.20,14.60\n") == 460);
+  CHECK(amount_in(table + "Returned item,-4.80,-0.20,5.00\n") == -500);
+
+  const auto ordered = [](const std::string& amount) {
+    return "<AmtDtls><InstdAmt><Amt Ccy='EUR'>" + amount + "</Amt></InstdAmt></AmtDtls>";
+  };
+  const std::string charge = "<Chrgs><Rcrd><Amt Ccy='EUR'>0.20</Amt></Rcrd></Chrgs>";
+  CHECK(amount_in(camt_debit(ordered("4.80") + charge)) == -480);
+  CHECK(amount_in(camt_debit(ordered("5.00") + charge)) == -500);
+  CHECK(amount_in(camt_debit(ordered("4.80"))) == -500);
 }
 
 TEST_CASE_METHOD(BankDesk, "bank: a credit with a future date is not a match") {
