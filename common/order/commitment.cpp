@@ -158,6 +158,18 @@ bool Commitment::copy_may_count() {
   return unanimous || agreeing >= 2;
 }
 
+// A voter that seems to be down may only be late, and its digest would show which replica is corrupt.
+bool Commitment::awaits_unreachable_voters(Slot digest_slot) {
+  constexpr int kSuspicionTimes = 10;
+  const auto has_reported = [&](Uid voter) {
+    const auto* peer = core_.peers.find(voter);
+    return voter == core_.self() || (peer != nullptr && peer->ack.digest_slot == digest_slot);
+  };
+  if (std::ranges::all_of(core_.config().voters, has_reported)) return false;
+  if (!undecided_since_) undecided_since_ = core_.now.at;
+  return core_.now.at - *undecided_since_ < kSuspicionTimes * core_.options.suspicion;
+}
+
 bool Commitment::compare(const wire::Ack& ack) {
   if (core_.copied_from && copy_may_count()) {
     core_.set_copied_from({});
@@ -167,7 +179,7 @@ bool Commitment::compare(const wire::Ack& ack) {
   const auto mine = core_.applier.marks().find(ack.digest_slot);
   if (mine == core_.applier.marks().end() || core_.diverged) return false;
   const bool same = mine->second == ack.digest;
-  if (same && !core_.disputed) return false;
+  if (same && !core_.disputed && !undecided_since_) return false;
 
   std::size_t agreeing = core_.is_voter() && !core_.copied_from ? 1 : 0;
   std::size_t against = 0;  // The voters that share the peer's digest.
@@ -185,14 +197,18 @@ bool Commitment::compare(const wire::Ack& ack) {
     else if (peer->ack.digest == ack.digest)
       ++against;
   }
-  if (is_majority(agreeing, core_.config())) core_.disputed = false;
+  if (is_majority(agreeing, core_.config())) {
+    core_.disputed = false;
+    undecided_since_.reset();
+  }
   if (same) return false;
   core_.digest_differed_at = core_.now.at;
   // While voters are down, two that agree outvote one that stands alone: two replicas do not fail in the same way.
   const bool alone = awaited == silent && agreeing <= 1 && against >= 2;
   if (!is_majority(against, core_.config()) && !alone) {
     if (core_.quiet()) return false;  // Its next report asks for the other voters' digests.
-    if (against == 0 || against < agreeing || awaited > 0 || std::exchange(core_.disputed, true)) return false;
+    if (against == 0 || against < agreeing || awaited > 0) return false;
+    if (awaits_unreachable_voters(ack.digest_slot) || std::exchange(core_.disputed, true)) return false;
     core_.say(NoteKind::diverged,
               core_.config().voters.size() == 2
                   ? "its state differs from the only other voter's at log index " + print(ack.digest_slot) +
@@ -204,6 +220,7 @@ bool Commitment::compare(const wire::Ack& ack) {
   if (broken(Mistake::serves_diverged)) return false;
   core_.diverged = true;
   core_.disputed = false;
+  undecided_since_.reset();
   if (auto* const file = core_.applier.file()) file->discard();
   core_.say(NoteKind::diverged, "its state differs from the majority's at log index " + print(ack.digest_slot) +
                                     "; it has stopped serving until it has fetched the state from another replica");

@@ -30,13 +30,15 @@ class Commitment {
   void apply(Slot slot);
   bool compares_by_time() const;
   bool copy_may_count();
+  bool awaits_unreachable_voters(Slot digest_slot);
 
   Core& core_;
   std::vector<Slot> acked_;  // scratch
   Slot idle_at_;
   TimePoint idle_since_ = kLongAgo;
   std::optional<TimePoint> copy_digested_at_;
-  std::optional<Slot> copy_doubted_at_;  ///< The latest digest at which another voter was unreachable or differed.
+  std::optional<Slot> copy_doubted_at_;       ///< The latest digest at which another voter was unreachable or differed.
+  std::optional<TimePoint> undecided_since_;  ///< Since then, only an unreachable voter can decide a difference.
 };
 
 }  // namespace gavel::order

@@ -138,8 +138,8 @@ class Replicas(NodeAdviceTest):
 
     def test_two_replicas_disagree(self) -> None:
         """the advice for replica_diverged repairs the replica whose memory is wrong"""
-        victim, _, absent = self.cluster.nodes
-        self.corruption.expect(victim.log)
+        victim, witness, absent = self.cluster.nodes
+        self.corruption.expect(victim.log, witness.log)  # Neither can tell which of the two is wrong.
         auction = self.auction()
         self.client.ask("bid", auction, "7654321.09", "--as", "ann")
         self.client.settled_replicas(auction, {"n1", "n2", "n3"})

@@ -10,7 +10,7 @@ import harness  # noqa: F401 (finds the tools)
 from account import Account
 from checks import compare, failover_milliseconds
 from closings import LastBid
-from corruption_reports import DISPUTE, CorruptionReports
+from corruption_reports import CorruptionReports
 from readers import ReadRecord
 
 
@@ -42,16 +42,15 @@ class Checks(unittest.TestCase):
         self.assertIn("did not close", dataclasses.replace(lost, price=None, extended=True).broken_promise())
 
     def test_corruption_reports(self) -> None:
-        """an intact node may dispute the state of a node that the test has corrupted, but must not take the blame"""
+        """a dispute in the log of an intact node fails a test, even if the test has corrupted another node"""
         log = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "intact.log")
         reports = CorruptionReports(log.parent)
-        dispute = f"n3: diverged: its state differs from another voter's at log index 8, and {DISPUTE}\n"
+        dispute = "n3: diverged: its state differs from another voter's at log index 8\n"
         log.write_text(dispute)
-        self.assertIn(dispute, reports.unexpected())
         reports.expect(log.with_name("corrupted.log"))
+        self.assertIn(dispute, reports.unexpected())
+        reports.expect(log)
         self.assertEqual(reports.unexpected(), "")
-        log.write_text(dispute + "n3: diverged: its state differs from the majority's at log index 14\n")
-        self.assertIn("the majority's", reports.unexpected())
 
     def test_no_failover(self) -> None:
         """chaos reports a failover time only if it has measured one"""

@@ -4,7 +4,6 @@ import secrets
 import sqlite3
 import threading
 
-from corruption_reports import DISPUTE
 from desk_test import ADD_TO_CART, DIRECTORY, ENROL, ENTER, OPEN_STANDING, Visitor
 from harness import ClusterTest
 from processes import wait_until
@@ -124,7 +123,7 @@ class ChangedByHand(ClusterTest):
             return "corruption_repaired" in changed.log.read_text()
         wait_until("the node has repaired its database", repaired, 60)
         self.assertIn("has found corruption", changed.log.read_text())
-        self.assertNotIn("corrupt", self.cluster.nodes[2].log.read_text().replace(DISPUTE, ""))
+        self.assertNotIn("corrupt", self.cluster.nodes[2].log.read_text())
         self.assertRaisesRegex(AssertionError, "n2.log: .* has found corruption", self.corruption.check)  # until it is declared
         self.corruption.expect(changed.log)
         with sqlite3.connect(f"file:{database_of(changed, products)}?mode=ro", uri=True) as database:

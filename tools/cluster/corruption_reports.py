@@ -7,8 +7,6 @@ import unittest
 
 # tests/web/house.js has the same pattern.
 REPORT = re.compile(r': diverged: |"kind":"diverged"|\[(replica_corrupt|corruption_repaired)\]|corrupt at offset|was corrupt and')
-# An intact replica logs this if it receives a corrupt replica's digest before that of any other.
-DISPUTE = "too few replicas agree to tell which is corrupt"
 
 
 class CorruptionReports:
@@ -27,12 +25,9 @@ class CorruptionReports:
         logs = {pathlib.Path(folder, name) for folder, _, names in os.walk(self.directory) for name in names if name.endswith(".log")}
         found = ""
         for log in sorted(logs - self.expected):
-            if line := next(filter(self._is_unexplained, log.read_text(errors="replace").splitlines()), None):
+            if line := next(filter(REPORT.search, log.read_text(errors="replace").splitlines()), None):
                 found += f"unexpected report of corruption in {log}: {line}\n"
         return found
-
-    def _is_unexplained(self, line: str) -> bool:
-        return bool(REPORT.search(line)) and not (self.expected and DISPUTE in line)
 
     def check(self) -> None:
         if found := self.unexpected():
