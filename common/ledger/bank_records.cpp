@@ -14,6 +14,8 @@ namespace {
 
 /// The date that staff have typed can be this much earlier than the bank's.
 constexpr std::chrono::days kBankDelay{4};
+/// A debit that is later than this may be a second transfer. The record's own line can be missing, as after an upgrade.
+constexpr std::chrono::days kLongestTransfer{14};
 /// A usual fee is at most 50 units of the currency, or 2% if that is more.
 constexpr Amount kUsualFeeUnits = 50;
 constexpr Amount kUsualFeeDivisor = 50;
@@ -32,6 +34,7 @@ bool can_explain(const BankRecord& record, const StatementLine& line, const Link
       (is_credit && record.is_buyers) || facts.is_linked(record.id))
     return false;
   if (record.is_reversal) return !is_earlier_bounce(record, line, facts);
+  if (!facts.allows_old_records && !record.is_cheque && record.time + kLongestTransfer < line.date) return false;
   if (record.reversed_by == 0) return true;
   // Staff also reverse typing errors, and pay a returned payout again. So a reversed record needs evidence that the
   // line is its own: the return on a statement, or its reference.
@@ -66,7 +69,8 @@ std::optional<BankRecord> bank_record_of(const Statement& statement, const Payme
                     .amount = {is_buyers ? payment.amount : -payment.amount, statement.document.currency},
                     .reference = payment.reference,
                     .is_reversal = is_reversal(payment),
-                    .is_buyers = is_buyers};
+                    .is_buyers = is_buyers,
+                    .is_cheque = payment.method == Method::cheque};
   for (const Payment& other : statement.payments) {
     if (other.amount != -payment.amount) continue;
     if (const PaymentFacts facts = classify(other); facts.reverses != payment.id && facts.refunds != payment.id)

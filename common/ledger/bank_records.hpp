@@ -19,6 +19,7 @@ struct BankRecord {
   bool is_buyers = false;  ///< It is on invoices.
   TransferId reversed_by = 0;
   WallTime reversed = {};
+  bool is_cheque = false;
 
   bool is_reversible() const { return !is_reversal && reversed_by == 0; }
 };
@@ -41,6 +42,8 @@ struct LinkFacts {
   std::function<bool(TransferId)> is_linked = {};
   /// A reversal with a higher ID may differ from the line by a usual fee.
   TransferId fees_after = UINT64_MAX;
+  /// Whether a transfer may be weeks older than the line.
+  bool allows_old_records = false;
 };
 
 /// Empty if the line stays open. A buyer's payment explains no line here, because staff confirm that link.

@@ -6,6 +6,7 @@
 
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
+#include "common/ledger/balances.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::bank {
@@ -63,6 +64,17 @@ std::vector<ledger::BankRecord> BookIndex::records_on(const DocumentNumbers& num
     for (auto [one, last] = records_by_document_.equal_range(number); one != last; ++one)
       if (seen.insert(one->second).second) found.push_back(records_.at(one->second));
   return found;
+}
+
+std::vector<ledger::TransferPart> BookIndex::moved_excess(const std::string& invoice) const {
+  const ledger::Statement* own = find(invoice);
+  if (own == nullptr || own->document.kind != ledger::DocumentKind::invoice) return {};
+  std::vector<ledger::TransferPart> parts;
+  for (const ledger::TransferPart& moved : ledger::offsets_by_counterpart(*own))
+    if (const ledger::Statement* other = moved.amount < 0 ? find(moved.document) : nullptr;
+        other != nullptr && other->document.kind == own->document.kind && !ledger::share_reissued_line(*own, *other))
+      parts.push_back({moved.document, -moved.amount});
+  return parts;
 }
 
 Share BookIndex::share_of(const std::string& number, ledger::Amount amount) const {

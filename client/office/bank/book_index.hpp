@@ -22,9 +22,12 @@ class BookIndex {
   std::vector<ledger::BankRecord> records_on(const DocumentNumbers& numbers) const;
   const DocumentNumbers& documents_of(ledger::TransferId record) const { return documents_of_.at(record); }
   const std::map<ledger::TransferId, ledger::BankRecord>& records() const { return records_; }
+  /// The other invoices that this one's excess has paid, with the amounts. Its own reissues do not count.
+  std::vector<ledger::TransferPart> moved_excess(const std::string& invoice) const;
   Share share_of(const std::string& number, ledger::Amount amount = 0) const;
 
   ledger::LinkFacts facts_for(const ledger::StatementLine& line) const;
+  bool is_linked(ledger::TransferId id) const { return linked_.contains(id); }
   void mark_linked(const std::vector<ledger::TransferId>& ids) { linked_.insert(ids.begin(), ids.end()); }
 
  private:

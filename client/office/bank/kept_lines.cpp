@@ -141,8 +141,13 @@ class LineKeeper {
     const StatementLine& line = proposal.kept;
     if (!line.runs.empty() && !stored.runs.empty())
       return std::ranges::find_first_of(line.runs, stored.runs) != line.runs.end();
-    if (!line.documents.empty() && !stored.documents.empty())
-      return std::ranges::find_first_of(line.documents, index_.with_reissues(stored.documents)) != line.documents.end();
+    if (!line.documents.empty() && !stored.documents.empty()) {
+      // Staff may have booked the line on other documents than those that it fitted.
+      DocumentNumbers known = stored.documents;
+      for (const ledger::TransferId id : stored.transfers)
+        if (index_.records().contains(id)) add_numbers(known, index_.documents_of(id));
+      return std::ranges::find_first_of(line.documents, index_.with_reissues(known)) != line.documents.end();
+    }
     const Line earlier = line_from(stored);
     if (line.amount.minor > 0 && !(earlier.name + earlier.text).empty() && !(line.name + line.text).empty())
       return repeats_words_of(earlier, proposal.line) || repeats_words_of(proposal.line, earlier);

@@ -4,6 +4,7 @@
 
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
+#include "client/sheet/text_file.hpp"
 #include "common/ledger/parties.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -12,6 +13,8 @@ namespace {
 
 /// Without a number, a recorded payout or a closed run must be this close to its debit.
 constexpr Day kDaysFromPayout = 14;
+/// Without a number, a refund must be this close to the payment that it returns.
+constexpr Day kDaysFromPayment = 180;
 
 Day day_in_utc(WallTime time) { return static_cast<Day>(time.micros / 86'400'000'000); }
 
@@ -28,6 +31,14 @@ NameFit fit_of_name(const Words& text, const std::string& name) {
 
 NameFit fit_of_party(const Words& text, const ledger::Party& party) {
   return std::min(fit_of_name(text, ledger::display_name(party)), fit_of_name(text, party.name));
+}
+
+bool names_refund(const Words& text) {
+  return std::ranges::any_of(text, [](const std::string& word) {
+    return sheet::is_among(word,
+                           "refund refunded overpayment overpaid erstattung ruckerstattung ruckzahlung uberzahlung "
+                           "remboursement terugbetaling reembolso rimborso");
+  });
 }
 
 }  // namespace
@@ -155,7 +166,8 @@ DocumentNumbers LineFits::by_number(const Line& line, const Clues& clues, const 
   return invoices.empty() ? settlements : invoices;
 }
 
-/// A consignor can get the same amount twice. So a recorded payout counts only if no due settlement fits.
+/// A consignor can get the same amount twice. So a recorded payout counts only if no settlement fits that was due on
+/// the debit's day.
 DocumentNumbers LineFits::by_amount_and_consignor(const Line& line, const Words& words) const {
   std::map<std::pair<NameFit, int>, DocumentNumbers> by_rank;
   for (auto [one, last] = payouts_.equal_range({-line.amount.minor, line.amount.currency}); one != last; ++one) {
@@ -164,7 +176,9 @@ DocumentNumbers LineFits::by_amount_and_consignor(const Line& line, const Words&
     if (first == nullptr) continue;
     const NameFit name = std::min(fit_of_party(words, first->document.party), fit_of_name(words, payout.holder));
     const bool is_recent = payout.recorded && std::abs(*payout.recorded - line.day) <= kDaysFromPayout;
-    if (name != NameFit::none) add_numbers(by_rank[{name, payout.is_due ? 0 : is_recent ? 1 : 2}], payout.documents);
+    const bool was_due = payout.is_due && day_in_utc(first->document.issued) <= line.day;
+    const int rank = was_due ? 0 : payout.is_due || is_recent ? 1 : 2;
+    if (name != NameFit::none) add_numbers(by_rank[{name, rank}], payout.documents);
   }
   return by_rank.empty() ? DocumentNumbers() : by_rank.begin()->second;
 }
@@ -222,6 +236,59 @@ DocumentNumbers LineFits::by_overpayment(const Line& line, const Clues& clues) c
   return numbers;
 }
 
+/// The ledger pays the buyer's other invoices with an excess, so no balance may show it any more.
+DocumentNumbers LineFits::by_moved_excess(const Line& line, const Clues& clues) const {
+  DocumentNumbers numbers;
+  for (const std::size_t i : invoices_of_payers(line, clues)) {
+    const std::string& invoice = receivables_.invoices[i].document->number;
+    if (index_.moved_excess(invoice).empty()) continue;
+    DocumentNumbers involved{invoice};
+    ledger::Amount excess = 0;
+    for (const std::string& number : index_.with_reissues({invoice})) {
+      excess += std::max<ledger::Amount>(-index_.share_of(number).open, 0);
+      for (const ledger::TransferPart& moved : index_.moved_excess(number)) {
+        excess += moved.amount;
+        involved.push_back(moved.document);
+      }
+    }
+    if (excess == -line.amount.minor) add_numbers(numbers, involved);
+  }
+  return numbers;
+}
+
+/// A second payment may be booked on another invoice, and a refund may precede its credit note. So the debit also fits
+/// the amount of a payment or of a recorded refund. A part of a payment needs a text that names a refund.
+DocumentNumbers LineFits::by_recent_payment(const Line& line, const Clues& clues) const {
+  const ledger::Amount size = -line.amount.minor;
+  const auto is_recent = [&line](WallTime time) { return day_in_utc(time) + kDaysFromPayment >= line.day; };
+  DocumentNumbers equal;
+  DocumentNumbers paid;
+  ledger::Amount sum = 0;
+  const auto add = [&](ledger::Amount amount, const DocumentNumbers& invoices) {
+    if (std::abs(amount) == size) add_numbers(equal, invoices);
+    if (amount <= 0) return;
+    add_numbers(paid, invoices);
+    sum += amount;
+  };
+  for (const UnbookedCredit& credit : credits_of_payee(line, clues)) add(credit.amount.minor, credit.invoices);
+  const InvoiceList invoices = invoices_of_payers(line, clues);
+  for (auto i = invoices.rbegin(); i != invoices.rend(); ++i) {
+    const std::string& number = receivables_.invoices[*i].document->number;
+    for (const ledger::Payment& row : index_.find(number)->payments)
+      if (row.state == ledger::PaymentState::made && is_recent(row.time)) add(row.amount, {number});
+    for (const ledger::BankRecord& whole : index_.records_on({number}))
+      if (std::abs(whole.amount.minor) == size && is_recent(whole.time)) add_numbers(equal, {number});
+  }
+  return equal.empty() && sum >= size && (line.is_return || names_refund(clues.words)) ? paid : equal;
+}
+
+DocumentNumbers LineFits::by_refund(const Line& line, const Clues& clues) const {
+  DocumentNumbers numbers = by_overpayment(line, clues);
+  if (numbers.empty()) numbers = by_moved_excess(line, clues);
+  if (numbers.empty()) numbers = by_recent_payment(line, clues);
+  return numbers;
+}
+
 std::vector<std::uint64_t> LineFits::by_total(const Line& line) const {
   std::vector<std::uint64_t> ids;
   for (const payouts::PayoutRun& run : books_.runs)
@@ -257,7 +324,7 @@ LineFit LineFits::fit_of(const Line& line) const {
   if (fit.documents.empty()) fit.documents = by_amount_and_consignor(line, {words.begin(), words.end()});
   if (fit.documents.empty()) fit.documents = by_typed_reference(line, words);
   if (fit.documents.empty() && line.is_return) fit.documents = by_returned_amount(line, clues);
-  if (fit.documents.empty() && !names_run) fit.documents = by_overpayment(line, clues);
+  if (fit.documents.empty() && !names_run) fit.documents = by_refund(line, clues);
   if (names_run && (fit.documents.empty() || named->total.minor == -line.amount.minor)) {
     fit.runs = {named->run};
   } else if (fit.documents.empty() || clues.names_payout) {

@@ -46,6 +46,9 @@ class LineFits {
   DocumentNumbers by_typed_reference(const Line& line, const std::vector<std::string>& words) const;
   DocumentNumbers by_returned_amount(const Line& line, const Clues& clues) const;
   DocumentNumbers by_overpayment(const Line& line, const Clues& clues) const;
+  DocumentNumbers by_moved_excess(const Line& line, const Clues& clues) const;
+  DocumentNumbers by_recent_payment(const Line& line, const Clues& clues) const;
+  DocumentNumbers by_refund(const Line& line, const Clues& clues) const;
   std::vector<std::uint64_t> by_total(const Line& line) const;
   bool is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const;
 

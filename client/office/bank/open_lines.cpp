@@ -1,6 +1,7 @@
 #include "client/office/bank/open_lines.hpp"
 
 #include <algorithm>
+#include <functional>
 
 #include "client/office/bank/book_index.hpp"
 #include "client/office/bank/values.hpp"
@@ -23,6 +24,8 @@ class LinePlanner {
       line_.runs.clear();
     }
     facts_ = index.facts_for(line_);
+    candidates_ = is_chosen_ ? line_.documents : index.with_reissues(line_.documents);
+    if (line_.amount.minor < 0) follow_moved_excess();
   }
 
   LinePlan plan(LineAction action) const {
@@ -42,17 +45,40 @@ class LinePlanner {
       case LineAction::none:
         break;
     }
-    for (const LinePlan& one : {link(false), run(false), payout(false)})
+    for (const LinePlan& one : {link(false), run(false)})
       if (one.action != LineAction::none) return one;
+    // An old record of this amount can be this line's, or that of an earlier instalment.
+    if (!explaining_records(true).empty()) return nothing();
+    if (LinePlan paid = payout(false); paid.action != LineAction::none) return paid;
     // A debit on a paid invoice can be a refund or a bounce, so only the balance and the bank's text decide.
     const LinePlan refunded = refund(false);
     const LinePlan returned = ledger::may_include_fee(line_) ? reversal(false) : nothing();
-    if (refunded.action == LineAction::none) return returned;
+    if (refunded.action == LineAction::none)
+      return returned.action == LineAction::none ? refund_of_moved_excess() : returned;
     return returned.action == LineAction::none ? refunded : nothing();
   }
 
  private:
-  using Limit = ledger::Amount (*)(const ledger::Statement&);
+  using Limit = std::function<ledger::Amount(const ledger::Statement&)>;
+
+  /// Finds the invoices that have the excess of the line's own. Staff may have recorded the refund there.
+  void follow_moved_excess() {
+    for (const std::string& number : index_.with_reissues(line_.documents))
+      for (const ledger::TransferPart& moved : index_.moved_excess(number))
+        for (const std::string& other : index_.with_reissues({moved.document})) moved_excess_[other] += moved.amount;
+    for (const auto& [number, amount] : moved_excess_)
+      for (const ledger::BankRecord& one : index_.records_on({number}))
+        if (one.amount.minor < 0 && !one.is_reversal &&
+            std::ranges::count(facts_.records, one.id, &ledger::BankRecord::id) == 0)
+          facts_.records.push_back(one);
+  }
+
+  std::vector<ledger::TransferId> explaining_records(bool allows_old_records) const {
+    ledger::LinkFacts facts = facts_;
+    facts.fees_after = 0;
+    facts.allows_old_records = allows_old_records;
+    return ledger::explaining_records(line_, facts);
+  }
 
   LinePlan listing(LineAction action, const DocumentNumbers& numbers) const {
     LinePlan made{line_, action};
@@ -62,9 +88,10 @@ class LinePlanner {
   LinePlan nothing() const { return listing(LineAction::none, line_.documents); }
 
   /// Gives each document up to its limit. With `allows_excess`, the last one gets the rest.
-  LinePlan spread(LineAction action, ledger::DocumentKind kind, Limit limit, bool allows_excess) const {
+  LinePlan spread(LineAction action, const DocumentNumbers& numbers, ledger::DocumentKind kind, const Limit& limit,
+                  bool allows_excess) const {
     std::vector<const ledger::Statement*> all;
-    for (const std::string& number : is_chosen_ ? line_.documents : index_.with_reissues(line_.documents))
+    for (const std::string& number : numbers)
       if (const ledger::Statement* one = index_.find(number);
           one != nullptr && one->document.kind == kind && one->document.currency == line_.amount.currency)
         all.push_back(one);
@@ -110,17 +137,33 @@ class LinePlanner {
     if (line_.amount.minor > 0) return nothing();
     if (LinePlan repeated = repeated_in_run(); is_wanted && repeated.action != LineAction::none) return repeated;
     return spread(
-        LineAction::payout, ledger::DocumentKind::settlement,
+        LineAction::payout, candidates_, ledger::DocumentKind::settlement,
         [](const ledger::Statement& one) { return ledger::balance_of(one); }, is_wanted);
   }
 
   LinePlan refund(bool is_wanted) const {
     const auto kind = line_.amount.minor < 0 ? ledger::DocumentKind::invoice : ledger::DocumentKind::settlement;
     LinePlan of_excess = spread(
-        LineAction::refund, kind, [](const ledger::Statement& one) { return -ledger::balance_of(one); }, false);
+        LineAction::refund, candidates_, kind, [](const ledger::Statement& one) { return -ledger::balance_of(one); },
+        false);
     if (of_excess.action != LineAction::none || !is_wanted) return of_excess;
+    if (LinePlan moved = refund_of_moved_excess(); moved.action != LineAction::none) return moved;
     return spread(
-        LineAction::refund, kind, [](const ledger::Statement& one) { return ledger::paid_of(one); }, true);
+        LineAction::refund, candidates_, kind, [](const ledger::Statement& one) { return ledger::paid_of(one); }, true);
+  }
+
+  /// The invoices that the excess has paid are due again, and the overpaid one stays paid.
+  LinePlan refund_of_moved_excess() const {
+    if (moved_excess_.empty()) return nothing();
+    DocumentNumbers numbers = candidates_;
+    if (!is_chosen_)
+      for (const auto& [number, amount] : moved_excess_) add_numbers(numbers, {number});
+    const auto excess_on = [this](const ledger::Statement& one) {
+      const auto moved = moved_excess_.find(one.document.number);
+      return std::max(-ledger::balance_of(one),
+                      moved == moved_excess_.end() ? 0 : std::min(moved->second, ledger::paid_of(one)));
+    };
+    return spread(LineAction::refund, numbers, ledger::DocumentKind::invoice, excess_on, false);
   }
 
   /// Chooses the transfer that leaves the smallest fee, and the latest of equal ones on the same documents.
@@ -146,11 +189,10 @@ class LinePlanner {
   }
 
   LinePlan link(bool is_wanted) const {
-    ledger::LinkFacts facts = facts_;
-    facts.fees_after = 0;
-    std::vector<ledger::TransferId> ids = ledger::explaining_records(line_, facts);
-    for (const ledger::BankRecord& one : facts.records)
-      if (is_wanted && ids.empty() && !facts.is_linked(one.id) &&
+    std::vector<ledger::TransferId> ids = explaining_records(false);
+    if (is_wanted && ids.empty()) ids = explaining_records(true);
+    for (const ledger::BankRecord& one : facts_.records)
+      if (is_wanted && ids.empty() && !facts_.is_linked(one.id) &&
           (one.is_reversal ? ledger::covers_with_fee(line_.amount, one.amount)
                            : one.amount == line_.amount && (!one.is_buyers || one.amount.minor < 0)))
         ids = {one.id};
@@ -207,6 +249,8 @@ class LinePlanner {
   bool is_chosen_;
   ledger::Amount size_;
   ledger::LinkFacts facts_;
+  DocumentNumbers candidates_;
+  std::map<std::string, ledger::Amount> moved_excess_;  ///< By the invoice that it has paid.
 };
 
 LinePlan plan_of_payment(const ledger::StatementLine& line, const Proposal& proposal) {
@@ -214,6 +258,28 @@ LinePlan plan_of_payment(const ledger::StatementLine& line, const Proposal& prop
   if (const auto batches = batches_for({proposal}, {.accept = {1}}); batches && !batches->empty()) {
     plan.action = proposal.recorded.empty() ? LineAction::payment : LineAction::link;
     plan.payment = batches->front().command;
+  }
+  return plan;
+}
+
+/// If a typed payment has bounced, its invoices are due again. Its own credit must not pay them a second time.
+LinePlan unless_bounced(LinePlan plan, const LedgerView& books, const BookIndex& index) {
+  if (plan.action != LineAction::payment) return plan;
+  DocumentNumbers invoices;
+  for (const Share& share : plan.shares) invoices.push_back(share.invoice);
+  for (const ledger::BankRecord& record : index.records_on(index.with_reissues(invoices))) {
+    const auto shows_bounce = [&](const ledger::StatementLine& one) {
+      return one.day >= plan.line.day && std::ranges::count(one.transfers, record.reversed_by) > 0;
+    };
+    if (record.amount != plan.line.amount || record.reversed_by == 0 || index.is_linked(record.id) ||
+        std::ranges::count(books.known, record.id, &ledger::KnownBankLine::transfer) > 0 ||
+        std::ranges::none_of(books.lines, shows_bounce))
+      continue;
+    return {.line = plan.line,
+            .action = LineAction::link,
+            .shares = plan.shares,
+            .reason = Reason::reversed,
+            .booking = ledger::ReconcileBankLine{.line = plan.line.id, .recorded = {record.id}}};
   }
   return plan;
 }
@@ -283,7 +349,7 @@ std::vector<LinePlan> suggest_for_open_lines(const LedgerView& books) {
   std::vector<LinePlan> plans;
   for (const ledger::StatementLine* line : open)
     plans.push_back(with_booking_day(is_buyers_credit(*line, line->documents, index)
-                                         ? plan_of_payment(*line, proposals[plans.size()])
+                                         ? unless_bounced(plan_of_payment(*line, proposals[plans.size()]), books, index)
                                          : LinePlanner(books, index, *line, {}).plan(LineAction::none),
                                      books));
   return plans;

@@ -200,7 +200,7 @@ TEST_CASE("a bounce without a number is stored although its payment is not booke
                                                 {"100.00,Mei Abel,winter-0001", "-100.00,Mei Abel,Returned cheque"},
                                                 {"40.00,Mei Abel,winter-0001", "-48.00,M ABEL,Returned cheque"},
                                                 {"100.00,Aunt May,winter-0001", "-108.00,Aunt May,Returned cheque"}}));
-  Texts rows{credit, bounce, "-100.00,Mei Abel,Wages", "-900.00,Mei Abel,Returned wages", "-101.00,Lee Lord,Returned"};
+  Texts rows{credit, bounce, "-101.00,Mei Abel,Wages", "-900.00,Mei Abel,Returned wages", "-101.00,Lee Lord,Returned"};
   if (GENERATE(false, true)) {
     room.import_csv(room.csv_of({credit}), {}, {.skip = {1}});
     rows.erase(rows.begin());
@@ -244,6 +244,87 @@ TEST_CASE("the refund of a double payment is stored from the statement that has 
   const std::string credit = "100.00,Mei Abel,winter-0001";
   room.pass(std::chrono::days(30));
   CHECK(room.import_rows({credit, credit, "-100.00,Mei Abel,Paid twice"}).back() == "debit open");
+}
+
+TEST_CASE("the refund of an excess that has paid another invoice reopens that invoice") {
+  BankRoom room;
+  const Amount prepaid = GENERATE(0, 70);  // With 70, only a part of the excess moves.
+  if (prepaid != 0) room.type("winter-0002", prepaid);
+  const std::string credit = "180.00,Mei Abel,winter-0001";
+  Texts rows{GENERATE("-80.00,Mei Abel,Thank you", "-80.00,,winter-0001"), "-81.00,Mei Abel,Wages"};
+  if (GENERATE(false, true)) {
+    room.import_csv(room.csv_of({credit}), {{1, {"winter-0001"}}});
+    room.import_rows(rows);
+  } else {
+    rows.insert(rows.begin(), credit);
+    room.import_csv(room.csv_of(rows), {{1, {"winter-0001"}}});
+  }
+  REQUIRE(room.open_lines() == Texts{"2:refund"});
+  CHECK(room.held() == Texts{"winter-S0001", "winter-S0002"});
+  CHECK(room.book_line({2}) == "");
+  room.import_rows(rows, true);
+  CHECK(room.open_lines().empty());
+  CHECK(room.euros_open("winter-0001") == 0);
+  CHECK(room.euros_open("winter-0002") == 100 - prepaid);
+}
+
+TEST_CASE("a refund that staff have recorded on the invoice that the excess paid is not booked again") {
+  BankRoom room;
+  room.import_csv(room.csv_of({"180.00,Mei Abel,winter-0001"}), {{1, {"winter-0001"}}});
+  room.type("winter-0002", 80, true);
+  room.type("winter-0002");
+  const bool has_number = GENERATE(false, true);
+  room.import_rows({has_number ? "-80.00,,winter-0001" : "-80.00,Mei Abel,Thank you"});
+  CHECK(room.books().lines.size() == 2);
+  CHECK(room.open_lines() == (has_number ? Texts{"2:link"} : Texts{}));
+}
+
+TEST_CASE("a refund without a number is stored although no invoice is overpaid") {
+  BankRoom room;
+  const std::string credit = "100.00,Mei Abel,winter-0002";
+  Texts rows{GENERATE("-100.00,Mei Abel,Paid twice", "-35.00,M ABEL,Refund for the damage"), "-35.00,Mei Abel,Wages",
+             "-900.00,Mei Abel,Refund of expenses"};
+  if (GENERATE(false, true))
+    room.import_rows({credit});
+  else
+    rows.insert(rows.begin(), credit);
+  room.import_rows(rows);
+  REQUIRE(room.open_lines() == Texts{"2:"});
+  CHECK(room.held() == Texts{"winter-S0002"});
+  CHECK(room.book_line({2, "refund"}) == "");
+  CHECK(room.euros_open("winter-0002") == -room.books().lines.at(1).amount.minor / 100);
+}
+
+TEST_CASE("last month's payout explains an equal debit only if it is a cheque or staff link it") {
+  BankRoom room;
+  const bool is_cheque = GENERATE(false, true);
+  room.submit<ledger::Command>(
+      ledger::RecordPayment{.document = "winter-S0001",
+                            .amount = 5'000,
+                            .method = is_cheque ? ledger::Method::cheque : ledger::Method::bank});
+  room.pass(std::chrono::days(28));
+  CHECK(room.import_rows({"-50.00,,winter-S0001"}) == Texts{is_cheque ? "debit reconciled" : "debit open"});
+  if (is_cheque) return;
+  CHECK(room.held() == Texts{"winter-S0001"});
+  CHECK(room.open_lines() == Texts{"1:"});
+  const std::string action = GENERATE("payout", "link");
+  CHECK(room.book_line({1, action}) == "");
+  CHECK(room.euros_open("winter-S0001") == (action == "link" ? 50 : 0));
+}
+
+TEST_CASE("the credit of a typed payment pays nothing after its bounce is booked, but a later credit does") {
+  BankRoom room;
+  room.type("winter-0001");
+  const Texts rows{"100.00,Mei Abel,winter-0001", "-108.00,Mei Abel,Returned cheque"};
+  room.import_rows(rows);
+  CHECK(room.book_line({2}) == "");
+  room.pass(std::chrono::days(2));
+  room.import_rows({"100.00,Mei Abel,winter-0001 again"});
+  CHECK(room.open_lines() == Texts{"1:link", "3:payment"});
+  CHECK(room.book_line({1}) == "");
+  CHECK(room.euros_open("winter-0001") == 100);
+  CHECK(room.book_line({3}) == "");
+  CHECK(room.euros_open("winter-0001") == 0);
 }
 
 TEST_CASE("a refused reversal advises booking the open line of its payment first") {
@@ -331,6 +412,18 @@ TEST_CASE("a debit without a number holds a due settlement, although an equal pa
   room.import_rows({"-100.00,Jan Roe,Proceeds"});
   CHECK(room.held() == Texts{"winter-S0003"});
   CHECK(room.book_line({1, "link", {"winter-S0001"}}) == "");
+}
+
+TEST_CASE("the debit of a recorded payout does not pay an equal settlement that was issued later") {
+  BankRoom room;
+  room.type("winter-S0001");
+  const std::string csv = room.csv_of({"-100.00,Jan Roe,Proceeds"});
+  room.trade("3", "person:1", "person:3");
+  room.pass(std::chrono::days(3));
+  room.bill_and_settle();
+  CHECK(room.import_csv(csv) == Texts{"debit reconciled"});
+  CHECK(room.held().empty());
+  CHECK(room.import_rows({"-100.00,Jan Roe,Second proceeds"}) == Texts{"debit open"});
 }
 
 TEST_CASE("one transfer without a reference does not suggest that the bank has paid its whole run") {
