@@ -269,6 +269,7 @@ bool has_backups(const House& house) { return !backups_in(house.backups()).empty
 
 fs::path stage_backup(const House& house, const fs::path& backup) {
   write_file(restored_house_marker(house), backup.string() + '\n');
+  write_file(restored_cluster_marker(house), "");
   copy_journals(backup / "payment", live_journals(house));
   fs::path file = fs::is_directory(backup) ? backup / kClusterBackup : backup;
   const auto user = house.user("node");

@@ -36,6 +36,8 @@ std::string cluster_backup_in(const std::string& place);
 bool has_backups(const House& house);
 /// Fills the empty data folder from a backup, and returns the file that the node must restore.
 fs::path stage_backup(const House& house, const fs::path& backup);
+/// Exists for as long as the cluster that stage_backup() has prepared.
+inline fs::path restored_cluster_marker(const House& house) { return house.data() / "restored-cluster"; }
 /// The copy that stage_backup() makes if the node runs as another user.
 inline fs::path staged_backup(const House& house) { return house.run() / kClusterBackup; }
 inline fs::path staged_files(const House& house) { return staged_backup(house) += kBackupFilesSuffix; }

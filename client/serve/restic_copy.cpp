@@ -6,6 +6,7 @@
 #include "client/files/file_client.hpp"
 #include "client/print/output.hpp"
 #include "client/serve/backup_folder.hpp"
+#include "client/serve/backups.hpp"
 #include "client/serve/findings.hpp"
 #include "client/serve/restic.hpp"
 #include "client/serve/supervisor.hpp"
@@ -78,8 +79,7 @@ void report_restic_conflict(const House& house, bool has_conflict) {
   const std::string text =
       "a replaced server and its replacement have both written to the restic repository, so no snapshot expires, and a "
       "restore asks which one you mean. Stop and disable gavel serve on the server that you no longer use. Then run "
-      "this on "
-      "the one that you keep, with its folder: gavel serve DIR --back-up --claim-repository";
+      "this on the one that you keep, with its folder: gavel serve DIR --back-up --claim-repository";
   log_warning("backup", text);
   raise_finding(house, wire::finding::kOffSiteConflict, text);
 }
@@ -120,13 +120,16 @@ void upload_backup(const House& house, const Restic& restic, const ResticSnapsho
 
 void upload_latest_backup(const House& house, const Restic& restic, ResticSnapshots snapshots,
                           const std::string& latest, bool has_copied) {
-  SnapshotOrigin origin{.house = restic_house_id(house), .cluster = restic_cluster_id(house)};
+  SnapshotOrigin origin{.house = restic_house_id(house),
+                        .cluster = restic_cluster_id(house),
+                        .is_restored = fs::exists(restored_cluster_marker(house))};
   const bool is_claimed = fs::exists(restic_claim_marker(house));
   origin.has_conflict = !is_claimed && is_in_conflict(snapshots, origin.cluster, has_copied);
-  // If the latest backup is partial, the copy also needs the last complete one.
+  // If the latest backup is partial, the copy also needs the last complete one. A claim copies that again, or a
+  // restore would offer a later one of the replaced server.
   const StoredBackups complete = backups_in(house.backups(), kCompletePrefix);
   if (!complete.empty() && complete.back().name != latest &&
-      std::ranges::count(snapshots.complete, complete.back().date, &StoredBackup::date) == 0) {
+      (is_claimed || std::ranges::count(snapshots.complete, complete.back().date, &StoredBackup::date) == 0)) {
     upload_backup(house, restic, snapshots, origin, complete.back().name);
     snapshots = restic.snapshots();
   }

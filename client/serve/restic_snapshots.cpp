@@ -13,6 +13,7 @@ namespace {
 constexpr const char* kSnapshotHouseTag = "gavel-house=";
 constexpr const char* kSnapshotOrderTag = "gavel-order=";
 constexpr const char* kSnapshotClusterTag = "gavel-cluster=";
+constexpr const char* kSnapshotRestoredTag = "gavel-restored=";
 constexpr const char* kSnapshotConflictTag = "gavel-conflict=";
 
 std::string snapshot_tag(const cli::Row& snapshot, std::string_view prefix) {
@@ -22,12 +23,22 @@ std::string snapshot_tag(const cli::Row& snapshot, std::string_view prefix) {
 }
 
 void add_restic_writer(std::vector<ResticWriter>& writers, ResticWriter writer) {
-  if (writer.cluster.empty()) return;
   const auto known = std::ranges::find(writers, writer.cluster, &ResticWriter::cluster);
   if (known == writers.end()) return writers.push_back(std::move(writer));
   writer.snapshots = ++known->snapshots;
   writer.first = known->first = std::min(known->first, writer.first);
+  writer.is_restored = known->is_restored = known->is_restored || writer.is_restored;
   if (known->latest.order <= writer.latest.order) *known = std::move(writer);
+}
+
+/// A snapshot without a cluster can come from a cluster that is being upgraded. A restored cluster never admits version
+/// 1.5.0, though, so after a restore it comes from the replaced server.
+void judge_unnamed_writer(std::vector<ResticWriter>& writers) {
+  const auto unnamed = std::ranges::find(writers, std::string(), &ResticWriter::cluster);
+  if (unnamed == writers.end()) return;
+  unnamed->has_conflict = std::ranges::any_of(
+      writers, [&unnamed](const ResticWriter& one) { return one.is_restored && one.first < unnamed->latest.order; });
+  if (!unnamed->has_conflict) writers.erase(unnamed);
 }
 
 void add_restic_snapshot(ResticSnapshots& snapshots, const cli::Row& snapshot) {
@@ -41,6 +52,7 @@ void add_restic_snapshot(ResticSnapshots& snapshots, const cli::Row& snapshot) {
   std::from_chars(order.data(), order.data() + order.size(), backup.order.micros);
   const bool is_partial = !name.starts_with(kCompletePrefix);
   add_restic_writer(snapshots.writers, {.cluster = snapshot_tag(snapshot, kSnapshotClusterTag),
+                                        .is_restored = !snapshot_tag(snapshot, kSnapshotRestoredTag).empty(),
                                         .first = backup.date,
                                         .latest = backup,
                                         .host = snapshot.value("hostname", std::string()),
@@ -62,6 +74,7 @@ ResticSnapshots read_restic_snapshots(const std::string& json) {
   } catch (const cli::Row::exception&) {
     fail_with(Exit::internal, "cannot read the output of restic snapshots; use restic 0.14 or later");
   }
+  judge_unnamed_writer(snapshots.writers);
   std::ranges::stable_sort(snapshots.complete, {}, &StoredBackup::order);
   std::ranges::stable_sort(snapshots.partial, {}, &StoredBackup::order);
   std::ranges::stable_sort(snapshots.writers, std::greater(), [](const ResticWriter& one) { return one.latest.order; });
@@ -72,6 +85,7 @@ std::string next_snapshot_tags(const ResticSnapshots& snapshots, const SnapshotO
   const WallTime order = order_after(snapshots.partial, order_after(snapshots.complete, date));
   Words tags{kSnapshotHouseTag + origin.house, kSnapshotOrderTag + std::to_string(order.micros)};
   if (!origin.cluster.empty()) tags.push_back(kSnapshotClusterTag + origin.cluster);
+  if (origin.is_restored) tags.push_back(kSnapshotRestoredTag + std::string("yes"));
   if (origin.has_conflict) tags.push_back(kSnapshotConflictTag + std::string("yes"));
   return cli::joined(tags, ",");
 }

@@ -10,7 +10,8 @@ namespace gavel::serve {
 
 /// A cluster that has written to the repository. A restore keeps the house's key, but creates another cluster.
 struct ResticWriter {
-  std::string cluster;
+  std::string cluster;  ///< Empty for version 1.5.0, whose snapshots name no cluster.
+  bool is_restored = false;
   std::size_t snapshots = 1;
   WallTime first;  ///< The date of its oldest snapshot. It tells two machines of one name apart.
   // These describe its latest snapshot.
@@ -25,7 +26,7 @@ struct ResticSnapshots {
   StoredBackups complete;
   StoredBackups partial;
   std::set<std::string> houses;  ///< The houses that wrote them.
-  /// The one that wrote last is first. Snapshots from version 1.5.0 name no cluster.
+  /// The one that wrote last is first. Version 1.5.0 is listed only if it wrote after a restore.
   std::vector<ResticWriter> writers;
 
   /// Each snapshot inherits a conflict from the previous one, until an operator claims the repository.
@@ -35,6 +36,7 @@ struct ResticSnapshots {
 struct SnapshotOrigin {
   std::string house;
   std::string cluster = {};
+  bool is_restored = false;  ///< Whether a version after 1.5.0 created the cluster from a backup.
   bool has_conflict = false;
 };
 

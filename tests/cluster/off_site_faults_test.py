@@ -1,5 +1,6 @@
 """The off-site copy with a wrong key, an append-only repository, and a replaced server that returns."""
 
+import json
 import os
 import re
 import shutil
@@ -61,6 +62,7 @@ class OffSiteFaults(OffSiteTest):
     def test_returning_server(self) -> None:
         """a replaced server that copies again stops the expiry and makes a restore ask, until the repository is claimed"""
         self.house = old = Served(self, "north").start(f"{self.settings} --set backups.every=0 --set backups.keep=1")
+        old.open_sale()
         self.back_up()
         self.enterContext(mock.patch.dict(os.environ, self.variables))
         new, spare = Served(self, "south"), Served(self, "west")
@@ -68,6 +70,7 @@ class OffSiteFaults(OffSiteTest):
         self.house = new.start(f"--restore restic:latest {self.settings}")
         wanted = self.back_up().name
         self.assertEqual(list(new.folder.glob("findings/off_site_*")), [])
+        self.assertEqual(len(json.loads(self.restic("snapshots", "--json", "--tag", "gavel-restored=yes"))), 1)
 
         self.house = old
         self.back_up()
@@ -83,3 +86,13 @@ class OffSiteFaults(OffSiteTest):
         new.ask(advice.replace("DIR", str(new.folder)))
         until("the alert ends", lambda: "off_site_conflict" not in new.gaps())
         spare.ask(restore)
+
+        # The replaced server writes the last complete snapshot, and the next claim has only a partial backup.
+        old.start()
+        self.back_up()
+        old.stop()
+        self.house = new
+        complete = self.backups("backup")[-1].name
+        self.store().rename(self.directory / "unmounted")
+        new.refuses(advice.replace("DIR", str(new.folder)), UNAVAILABLE, "claimed the restic repository")
+        spare.refuses(restore, REJECTED, f"complete restic:{self.snapshots()[complete]}")

@@ -188,9 +188,16 @@ TEST_CASE("a snapshot from the future does not push out the one that was written
 
 TEST_CASE("only a cluster that writes again after its replacement causes a conflict, which lasts until a claim") {
   // Each letter is a copy by that cluster. "-" is one by version 1.5.0, and "!" is a claim by the previous writer.
+  // Cluster "a" was upgraded from 1.5.0, and the others were restored.
   const auto [history, has_conflict] = GENERATE(table<std::string, bool>({{"aaa", false},
                                                                           {"aabbcc", false},
                                                                           {"-a-a", false},
+                                                                          {"-a-", false},
+                                                                          {"--bb", false},
+                                                                          {"-b-", true},
+                                                                          {"-b-bb", true},
+                                                                          {"-b-b!bc", false},
+                                                                          {"-b-b!-", true},
                                                                           {"aba", true},
                                                                           {"ababbb", true},
                                                                           {"abac", true},
@@ -202,7 +209,8 @@ TEST_CASE("only a cluster that writes again after its replacement causes a confl
   SnapshotOrigin& origin = repository.origin;
   for (const char writer : history) {
     if (writer != '!') origin.cluster = writer == '-' ? "" : std::string(1, writer);
-    origin.has_conflict = writer != '!' && is_in_conflict(repository.read(), origin.cluster, false);
+    origin.is_restored = origin.cluster > "a";
+    origin.has_conflict = writer != '!' && writer != '-' && is_in_conflict(repository.read(), origin.cluster, false);
     repository.copy_after(step);
   }
   INFO(history);
