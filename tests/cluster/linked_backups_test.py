@@ -63,6 +63,7 @@ class LinkedBackups(FileStoreTest):
                 self.assertEqual((copy.read_bytes(), copy.stat().st_nlink), (file.read_bytes(), 5))
         self.assertIn(removed.name, self.back_up(6), "damage that remains is reported again")
         self.copy(1, removed.name).unlink()
+        self.assertIn("Copy it from", self.gavel(f"cluster verify --file {self.directory}/1.gavel", CORRUPT))
         self.assertNotIn("corrupt", self.back_up(7))
 
         for file in (in_store, self.copy(1, in_backups.name)):

@@ -193,8 +193,9 @@ Result<void> BackupFileCheck::operator()(BytesView hash, BytesView contents) {
   if (hash_of_file(contents) != hash)
     return fail(ErrorCode::corrupt,
                 "is corrupt: file " + files::to_hex(Bytes(hash)) +
-                    (contents.empty() ? " is missing" : " does not match its hash") +
-                    ". Backups share files, so take one with --verify-files while the cluster still runs");
+                    (contents.empty() ? " is missing. Copy it from the .files folder of another backup"
+                                      : " does not match its hash. Backups share files, so take one with "
+                                        "--verify-files while the cluster still runs"));
   seen_.emplace(hash);
   if (may_be_file_list(contents)) lists_.emplace(hash, contents);
   return {};
