@@ -1,6 +1,6 @@
 """A house of three machines is upgraded as upgrade.md describes. `make serve-trials` runs these tests.
 
-For the upgrade from 1.4.0, set GAVEL_RELEASED_BIN to a folder with all programs of that release. The repository has only
+For the upgrade from 1.5.0, set GAVEL_RELEASED_BIN to a folder with all programs of that release. The repository has only
 `gavel` and `gavel-node` of 1.2.0, which run with today's other programs.
 """
 
@@ -174,6 +174,22 @@ class UpgradeTest(ServeTest):
     def use_upgraded_site(self, machine: Machine) -> None:
         """Runs after the last machine's upgrade, before any change to the books."""
 
+    def restart(self, *machines: Machine) -> None:
+        """Restarts the upgraded machines one at a time while bids arrive, and then all together."""
+        machines[0].wait_for_new_level()
+        for machine, site in zip(machines, (*machines[1:], machines[0])):
+            self.install(machine.programs, machine, site)
+        for machine in machines:
+            machine.stop()
+        for machine in machines:
+            machine.launch()
+        for machine in machines:
+            machine.wait_until_ready()
+        machines[0].ask("health --wait 100s --expect 3")
+        for number, machine in enumerate(machines, len(self.amounts)):
+            self.amounts.append(self.amounts[-1] + 100)
+            machine.bid(self.bidders[number % 2], self.amounts[-1])
+
     def upgrade_and_restore(self, old: pathlib.Path, old_level: int) -> None:
         new = self.programs
         north, south, west = (Machine(self, name, old) for name in ("north", "south", "west"))
@@ -191,6 +207,7 @@ class UpgradeTest(ServeTest):
         self.assertEqual(north.levels(), {old_level})
         self.install(new, west, site=north)
         self.use_upgraded_site(west)
+        self.restart(north, south, west)
         self.check_upgraded(west, books, self.amounts)
         west.ask("health --wait 60s --expect 3")
         north.ask(f"serve {north.folder} --back-up")
@@ -207,14 +224,14 @@ class UpgradeTest(ServeTest):
 
 class FromLevel4(UpgradeTest):
     def test_three_machines(self) -> None:
-        """an upgrade, a downgrade and a restore of a backup of 1.2.0 keep all bids, documents and settings"""
+        """an upgrade, a downgrade, a restart and a restore of a backup of 1.2.0 keep all bids, documents and settings"""
         programs = released.programs(self.directory / "released", released.FORMAT_4)
         for name in ("gavel-web", "gavel-mail", "gavel-payment", "gavel-pdf"):
             shutil.copy(self.programs / name, programs)
         self.upgrade_and_restore(programs, 4)
 
 
-class FromLevel6(UpgradeTest):
+class FromLevel7(UpgradeTest):
     domain = "127.0.0.1"  # The browser resolves no names.
 
     def open_house(self, first: Machine, *others: Machine) -> None:
@@ -253,6 +270,10 @@ class FromLevel6(UpgradeTest):
         for link in ("Books", "Payout runs"):
             self.pages.do("follow", "office", link)
         self.pages.do("shows", "office", "#screen", "€900")
+
+    def restart(self, *machines: Machine) -> None:
+        super().restart(*machines)
+        self.check_prices()
         self.pages.close()
 
     def check_upgraded(self, machine: Machine, books: dict[str, Any], amounts: list[int]) -> None:
@@ -268,8 +289,8 @@ class FromLevel6(UpgradeTest):
         machine.ask("cluster verify house/ledger")
 
     def test_three_machines(self) -> None:
-        """from 1.4.0, an open payout run, an imported statement and open pages also survive"""
+        """from 1.5.0, an open payout run, an imported statement and open pages also survive"""
         folder = os.environ.get("GAVEL_RELEASED_BIN")
         if not folder:
-            self.skipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.4.0")
-        self.upgrade_and_restore(pathlib.Path(folder).resolve(), 6)
+            self.skipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.5.0")
+        self.upgrade_and_restore(pathlib.Path(folder).resolve(), 7)
