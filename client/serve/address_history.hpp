@@ -11,7 +11,7 @@ namespace gavel::serve {
 
 enum class AddressState : std::uint8_t {
   works,
-  silent,
+  silent,   ///< It does not respond, or its web server is cut off from the cluster.
   unclear,  ///< A bot filter, a proxy or this machine's resolver has failed the request. Bidders may still get through.
 };
 

@@ -66,6 +66,9 @@ void AddressWatch::visit() {
     log_warning("serve", "cannot watch the public address: " + failure);
   if (latest_visit_.state == AddressState::works && !std::exchange(has_worked_, true))
     log("serve", "watching the public address " + house_.config.site_url());
+  // The address leads to a machine that is cut off. If no machine has a metadata quorum, bids may still work.
+  if (latest_visit_.lacks_cluster && history_.is_at_risk() && site_reaches_cluster(house_.config))
+    latest_visit_.state = AddressState::silent;
   history_.note_address(bus::steady_now(), latest_visit_.state);
   visit_at_ = bus::steady_now() + kAddressVisitInterval;
 }

@@ -144,6 +144,10 @@ bool site_responds(const House& house) {
          (!config.has("site.domain") || http_status(config.caddy_address("site.http-port"), kTarget, "", false) != 0);
 }
 
+bool site_reaches_cluster(const Config& config) {
+  return http_status(config.web_address(), "/api/health", "", web_server_has_tls(config)) == 200;
+}
+
 bool serves_expired_certificate(const Config& config) {
   const bool has_domain = config.has("site.domain");
   if (!has_domain && !web_server_has_tls(config)) return false;

@@ -21,6 +21,9 @@ SiteCertificates check_certificates(const House& house, CertificateState elsewhe
 /// Whether this machine's web server and Caddy send any response. It needs no cluster.
 bool site_responds(const House& house);
 
+/// Whether this machine's web server can reach a quorum.
+bool site_reaches_cluster(const Config& config);
+
 /// Whether this machine serves an expired certificate for the site. One that was never issued has not expired.
 bool serves_expired_certificate(const Config& config);
 

@@ -13,6 +13,7 @@ namespace gavel::serve {
 namespace {
 
 constexpr const char* kHealthyResponse = R"({"house":)";
+constexpr const char* kResponseWithoutCluster = R"({"verdict":"unavailable",)";
 constexpr const char* kProxyAdvice = R"(set site.options = ["--proxy", "ADDRESS"] with the address of your proxy)";
 
 bool has_web_option(const Config& config, std::string_view name) {
@@ -98,7 +99,8 @@ AddressVisit visit_public_address(const Config& config) {
       request_public_health(config, {"--insecure", "--max-time", "4", "--write-out", R"(\n%{certs}\n%{http_code}\n)"});
   // The connection failed, timed out, had no TLS handshake, or closed early. See EXIT CODES in curl(1).
   constexpr std::array kNoResponse{7, 28, 35, 52, 55, 56};
-  AddressVisit visit{.certificate_until = response.certificate_until};
+  AddressVisit visit{.lacks_cluster = response.status == "503" && response.contains(kResponseWithoutCluster),
+                     .certificate_until = response.certificate_until};
   if (response.status == "200" && response.contains(kHealthyResponse))
     visit.state = AddressState::works;
   else if (std::ranges::count(kNoResponse, response.exit_code) > 0 && !response.contains("Resolving timed out"))
@@ -140,9 +142,9 @@ std::string probe_public_address(const House& house) {
   const std::string url = house.config.site_url();
   if (names_public_address(house, lost_address_record(house)))
     return url +
-           " does not respond, and a machine is unreachable. Start that machine, or point the address at another one. "
-           "Lots are extended while no machine gets a response. If the address works in a browser, end that with: "
-           "gavel cluster remove NAME";
+           " does not work, and a machine is unreachable. Start or reconnect that machine, or point the address at "
+           "another one. Lots are extended while the address works for no machine. If it works in a browser, end that "
+           "with: gavel cluster remove NAME";
   if (!house.config.has("site.url")) return {};
   PublicResponse response;
   if (auto error = failure_of([&] { response = request_public_health(house.config); }); !error.empty())

@@ -11,6 +11,7 @@ bool has_own_proxy(const Config& config);
 
 struct AddressVisit {
   AddressState state = AddressState::unclear;
+  bool lacks_cluster = false;  ///< Gavel's own web server has responded that it cannot reach a quorum.
   std::optional<WallTime> certificate_until = {};
 };
 /// Requests site.url or site.domain, and waits only a few seconds. It accepts any certificate.

@@ -56,7 +56,7 @@ std::string SiteWatch::fault() const {
   if (waiting_since_.load() <= bus::steady_now() - kSiteSilence) return "this machine's site does not respond";
   const AddressFault found = address_fault_;
   if (found == AddressFault::certificate_expired) return "the site's certificate has expired";
-  if (found == AddressFault::lost_with_machine) return "a machine is unreachable, and the public address is silent";
+  if (found == AddressFault::lost_with_machine) return "a machine is unreachable, and the public address is down";
   return {};
 }
 

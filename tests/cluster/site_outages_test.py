@@ -11,8 +11,9 @@ import time
 from typing import Any
 
 from alerted import AlertTest, wait_for_finding
+from processes import Process
 from serve_settings_test import paused
-from served import DOMAIN, Served, ServeTest, until
+from served import DOMAIN, PATIENCE, Served, ServeTest, until
 
 
 def lot_view(house: Served, lot: str) -> dict[str, Any]:
@@ -122,7 +123,7 @@ class AddressFaults(AlertTest):
         self.assertNotIn("certificate has expired; lots", house.log.read_text())
 
     def test_lost_front_machine(self) -> None:
-        """lots are extended while the domain's machine is lost, also after a restart of another machine"""
+        """lots are extended while the domain's machine is lost or cut off, also after a restart of another machine"""
         north, south, west = Served(self, "north"), BehindFront(self, "south"), BehindFront(self, "west")
         open_dutch_lot(north.start("--domain localhost --address 127.0.0.1 --set alerts.after=3s --set backups.every=0"))
         north.ask(f"cluster invite {north.folder}")
@@ -132,13 +133,13 @@ class AddressFaults(AlertTest):
         north.ask("health --wait 100s --expect 3")
         north.stop()
         for machine in (south, west):
-            wait_for_log(machine, "the public address is silent")
+            wait_for_log(machine, "the public address is down")
         wait_for_extensions(south)
         until("health names the cause", lambda: "a machine is unreachable" in south.run("health").stdout)
         west.stop()
         (west.folder / "data/site-lost").unlink(missing_ok=True)  # It may have lost power together with the first machine.
         west.launch()
-        wait_for_log(west, "the public address is silent")
+        wait_for_log(west, "the public address is down")
         wait_for_extensions(south)
 
         # The address now responds, but with a certificate that only that server has.
@@ -151,6 +152,17 @@ class AddressFaults(AlertTest):
         wait_for_log(south, "certificate has expired")
         tls.load_cert_chain(self.certificate(-1, 89))
         until("an error page is no outage", lambda: "site responds" in south.log.read_text().rpartition("has expired")[2])
+
+        # Only the first machine's link to the others is down, so its web server responds, but refuses every bid.
+        front.shutdown()
+        front.server_close()
+        command = [str(self.programs / "gavel-web"), "--listen", f"127.0.0.1:{north.https_port}", "--node", f"127.0.0.1:{north.port}",
+                   "--certificate", str(self.certificate(-1, 89))]
+        cut_off = Process.start(command, self.directory / "cut-off.log", tied=True)
+        self.addCleanup(cut_off.end, PATIENCE)
+        until("it refuses visitors", lambda: "any node" in north.curl("--insecure", f"https://localhost:{north.https_port}/api/health"))
+        time.sleep(3)  # The other machines still report the time in which the port was closed.
+        wait_for_extensions(south)
 
 
 class PublicAddress(ServeTest):
