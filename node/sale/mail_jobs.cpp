@@ -272,10 +272,11 @@ class NoticeMail final : public outbox::Source {
 };
 
 /// Adds the request for each bidder from paddle `next` on, until the batch is full. Returns the paddle with which to
-/// continue, or 0 after the last one.
-Paddle add_for_bidders(const SaleBook& book, Paddle next, mail::Request request, mail::QueueMail& queue) {
+/// continue, or 0 after the last one. It skips those who accepted the terms after `registered_by`.
+Paddle add_for_bidders(const SaleBook& book, Paddle next, mail::Request request, mail::QueueMail& queue,
+                       std::optional<WallTime> registered_by = {}) {
   for (; next <= book.bidders() && queue.requests.size() < mail::kMaxBatch; ++next) {
-    if (!book.has_paddle(next)) continue;
+    if (!book.has_paddle(next) || (registered_by && book.bidder(next).accepted > *registered_by)) continue;
     const PartyKey party = holder_of(book, next).key;
     if (party.kind == PartyKind::name) continue;
     request.person = party.person;
@@ -392,7 +393,8 @@ class RestoreMail final : public outbox::Source {
 };
 
 /// Warns each registered bidder of a restored sale that bids may be missing. The sale does not record this. A new
-/// leader starts again, and the mail queue ignores the keys that it already has.
+/// leader starts again, and the mail queue ignores the keys that it already has. Bidders who have signed up for the
+/// sale since the restore are left out, because the warning could make them doubt their valid bids.
 class LostBidsMail final : public outbox::Source {
  public:
   explicit LostBidsMail(const SaleService& sale) : Source({.interval = 250ms}), sale_(sale) {}
@@ -420,7 +422,7 @@ class LostBidsMail final : public outbox::Source {
                                 .document = std::string(mail::kRestored) + id,
                                 .time = restored};
     mail::QueueMail queue = empty_mail_batch(book);
-    next_ = add_for_bidders(book, next_, warning, queue);
+    next_ = add_for_bidders(book, next_, warning, queue, restored);
     const auto then = [this](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& /*next*/) {
       if (has_queued_mail(reply)) job_.reset();
     };

@@ -664,6 +664,18 @@ TEST_CASE("a restore warns each bidder once, although the sale's mail is held an
   }
 }
 
+TEST_CASE("a new leader does not warn a bidder who has registered since the restore") {
+  MailingSale room;
+  room.put_up(sale::lot_from("1", 100));
+  room.sale.hold_overdue(room.slot, room.now);
+  room.office.now = room.now = room.now + 1s;
+  room.office.add_person("late");
+  room.done(sale::Enrol{.bidder = "late", .revision = room.sale.book().record().revision});
+  room.lead_again();
+  room.run_all_outboxes();
+  CHECK(room.office.send_all_after(0s) == "restored, restored");
+}
+
 TEST_CASE("a newer message waits for an adapter that states its level, and blocks no other message") {
   PostOffice office;
   office.adapter = 0;
