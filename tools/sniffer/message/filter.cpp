@@ -329,9 +329,13 @@ bool Filter::matches(const Term& term, const RequestRow& row, const Names& names
   return false;
 }
 
+bool Filter::names_type_of(const RequestRow& row) const {
+  return std::ranges::any_of(terms_,
+                             [&row](const Term& term) { return !term.negated && term.kinds.contains(row.type); });
+}
+
 bool Filter::lists(const RequestRow& row, const Names& names, bool with_routine) {
-  const auto names_type = [&row](const Term& term) { return !term.negated && term.kinds.contains(row.type); };
-  if (!with_routine && is_routine(row) && std::ranges::none_of(terms_, names_type)) return false;
+  if (!with_routine && is_routine(row) && !names_type_of(row)) return false;
   if (terms_.empty()) return true;
   resolve(names);
   return expression_.evaluate(

@@ -27,6 +27,7 @@ class Filter final : public Selection {
   bool passes(const Seen& seen, const Names& names) override;
   /// Whether a list of requests includes this row. A routine row needs `with_routine`, or a term that names its type.
   bool lists(const RequestRow& row, const Names& names, bool with_routine);
+  bool names_type_of(const RequestRow& row) const;
   /// Whether a term is about something that only a single message has, such as a channel or the type of a frame.
   bool is_for_messages() const;
   /// Whether a term examines the commands and queries that frames carry.

@@ -9,6 +9,19 @@ constexpr std::size_t kMostChangedRows = 512;
 
 bool row_precedes(const SharedRow& a, const SharedRow& b) { return a->place < b->place; }
 
+bool is_read_or_session(const SharedRow& row) {
+  return row->kind == RequestRow::Kind::read || row->kind == RequestRow::Kind::session;
+}
+
+/// Searches the reads at the start of the range for one that repeats `row`. Returns `end` if there is none.
+template <class Iterator>
+Iterator find_repeated_read(Iterator next, Iterator end, const RequestRow& row) {
+  constexpr int kMostCompared = 64;
+  for (int compared = 0; next != end && is_read_or_session(*next) && compared < kMostCompared; ++next, ++compared)
+    if ((*next)->group == row.group && (*next)->type == row.type) return next;
+  return end;
+}
+
 }  // namespace
 
 void RowList::update(const SharedRow& row, const Names& names) {
@@ -39,9 +52,19 @@ void RowList::examine(const SharedRow& row, const Names& names) {
   if (is_listed == filter_.lists(*row, names, with_routine_)) return;
   if (is_listed)
     matches_.erase(place);
+  else if (is_read_or_session(row) && !with_routine_ && !filter_.names_type_of(*row))
+    insert_stalled_read(place, row);
   else
     matches_.insert(place, row);
   if (matches_.size() > kMostRows) matches_.pop_front();
+}
+
+/// Clients poll throughout an outage. A read replaces the one that it repeats, so the last bids stay in view.
+void RowList::insert_stalled_read(std::deque<SharedRow>::iterator place, const SharedRow& row) {
+  if (find_repeated_read(place, matches_.end(), *row) != matches_.end()) return;
+  const auto inserted = matches_.insert(place, row);
+  const auto earlier = find_repeated_read(std::make_reverse_iterator(inserted), matches_.rend(), *row);
+  if (earlier != matches_.rend()) matches_.erase(std::prev(earlier.base()));
 }
 
 void RowList::select(const Filter& filter, bool with_routine) {

@@ -27,6 +27,7 @@ class RowList {
  private:
   void examine_changed(const Names& names);
   void examine(const SharedRow& row, const Names& names);
+  void insert_stalled_read(std::deque<SharedRow>::iterator place, const SharedRow& row);
 
   // These are kept apart, so that reads do not displace the last bid, and bids do not displace the last election.
   std::deque<SharedRow> routine_;

@@ -194,6 +194,33 @@ TEST_CASE_METHOD(Screen, "in a batch of several bids, f traces the one that matc
   CHECK_THAT(type("m/bidder=ann\nf"), Contains("TRACE of request 21/2"));
 }
 
+TEST_CASE_METHOD(Screen, "the stalled reads of a long outage do not push the last bid off the screen") {
+  std::uint64_t id = 0;
+  const auto stall_reads = [&] {
+    for (int i = 0; i < 3; ++i) {
+      for (const GroupId group : {kLot, kDirectoryGroup})
+        listener.take(named_call(call(1, id += 0x100, 0, 0), auction::AskShow::kKind, group));
+      now = now + 6s;
+      listener.tick(now);
+      draw();
+    }
+  };
+  bid(1, "ann", 25);
+  stall_reads();
+  CHECK(listener.rows().size() == 3);
+  CHECK(listener.rows().back()->state == RequestRow::State::waiting);
+  bid(2, "ben", 30);
+  stall_reads();
+  const auto listed = listener.rows();
+  CHECK(listed.size() == 6);
+  type("h");
+  CHECK(listener.rows().size() == 14);
+  type("h");
+  CHECK(listener.rows() == listed);
+  type("/type=AskShow\n");
+  CHECK(listener.rows().size() == 12);
+}
+
 TEST_CASE_METHOD(Screen, "a row that has outlived its messages says that its trace is gone") {
   bid(1, "ann", 25);
   for (int i = 0; i < 50; ++i) {
