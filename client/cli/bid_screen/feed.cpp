@@ -18,11 +18,11 @@ class FailoverNotice {
   void observe(Cluster& cluster, const std::string& gateway, const std::string& selected, Uid leader) {
     if (std::exchange(selected_, selected) != selected) leader_ = {};
     // If the gateway was also the leader, the change of leader is the better description.
-    if (!gateway.empty() && !gateway_.empty() && gateway != gateway_ && !text().starts_with("Failover"))
+    if (!gateway.empty() && !gateway_.empty() && gateway != gateway_ && !text().starts_with(kNewLeader))
       show("Reconnected from " + gateway_ + " to " + gateway + ".");
     if (leader && leader_ && leader != leader_) {
       const Names names = cluster.names().value_or(Names());
-      show("Failover: " + names.of(leader) + " replaced " + names.of(leader_) + " as the leader.");
+      show(kNewLeader + names.of(leader) + " replaced " + names.of(leader_) + ".");
     }
     if (!gateway.empty()) gateway_ = gateway;
     if (leader) leader_ = leader;
@@ -31,6 +31,9 @@ class FailoverNotice {
   std::string text() const { return bus::steady_now() < until_ ? text_ : ""; }
 
  private:
+  /// A client cannot tell a failover from a planned leadership transfer, so the notice claims neither.
+  static constexpr const char* kNewLeader = "Leader ";
+
   void show(const std::string& change) {
     text_ = change + " Bidding continues.";
     until_ = bus::steady_now() + 30s;
