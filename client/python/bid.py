@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """Bid exactly once in an auction, and watch it, even if a node fails.
 
-GAVEL_CLUSTER and GAVEL_BEACON_PORT name a cluster on this machine, which must not require a key or accounts.
+GAVEL_CLUSTER and GAVEL_BEACON_PORT name a cluster with a node on this machine. For any other, add --node.
+The cluster must not require a key or accounts.
 The numbers in the comments are the steps of tools/docs/how-to/write-a-client.md.
 """
 
@@ -35,7 +36,8 @@ VERDICTS = ("accepted", "too low", "below increment", "not open", "closed", "own
             "limit exceeded", "busy", "bad name")
 DECIMALS = {0: b"BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF", 3: b"BHD IQD JOD KWD LYD OMR TND", 4: b"CLF UYW"}
 EXIT_USAGE, EXIT_REJECTED, EXIT_NOT_FOUND, EXIT_NO_QUORUM, EXIT_UNKNOWN, EXIT_INTERRUPTED = 2, 3, 4, 5, 6, 130
-RESPONSE_SECONDS, DISCOVERY_SECONDS, RETRY_SECONDS = 2, 5, 60
+RESPONSE_SECONDS, PROBE_SECONDS, RETRY_SECONDS = 2, 1, 60
+LOOPBACK, LOOPBACK_BROADCAST, MACHINE_GROUP = "127.0.0.1", "127.255.255.255", "239.255.74.20"
 
 
 class Failure(Exception):
@@ -57,13 +59,13 @@ class Answer(NamedTuple):
 class Client:
     """All text is `bytes`, because Gavel does not accept MessagePack's `str`."""
 
-    def __init__(self, cluster: str, beacon_port: int) -> None:
+    def __init__(self, cluster: str, beacon_port: int, node: str | None) -> None:
         self.cluster = cluster.encode()
         self.id = secrets.randbits(64) | 1
         self.secret = secrets.token_bytes(16)
         self.cluster_id = 0
         self.last_call = 0
-        self.gateways = [self.discover(beacon_port)]
+        self.gateways = [f"tcp://{node}".encode() if node else self.discover(beacon_port)]
         self.context = zmq.Context()
         self.dealer: Any = None
         self.connected = False
@@ -72,14 +74,25 @@ class Client:
         return msgpack.packb([1, self.cluster, 0, self.id, FEATURE_LEVEL, kind, fields])
 
     def discover(self, port: int) -> bytes:
-        """1. Returns the endpoint of the first member that responds."""
-        address = ("127.255.255.255", port)
+        """1. Prefers nodes that listen on loopback to those that listen on a network."""
+        for host in (LOOPBACK_BROADCAST, MACHINE_GROUP) * 3:
+            if endpoint := self.probe(host, port):
+                return endpoint
+        raise Failure(EXIT_NO_QUORUM, f"found no node of cluster '{self.cluster.decode()}' on this machine (UDP port {port}). "
+                                      "Add --node HOST:PORT, or set GAVEL_CLUSTER. "
+                                      'For the cluster of make up or make bid, first run: eval "$(tools/cluster/cluster env)"')
+
+    def probe(self, host: str, port: int) -> bytes | None:
+        """Returns the endpoint of the first member that responds. No packet leaves this machine."""
         with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as udp:
             udp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             udp.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
-            udp.bind(address)
-            udp.sendto(self.frame(PROBE, []), address)
-            deadline = time.monotonic() + DISCOVERY_SECONDS
+            udp.bind((host, port))
+            if host == MACHINE_GROUP:
+                udp.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, socket.inet_aton(host) + socket.inet_aton(LOOPBACK))
+                udp.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_IF, socket.inet_aton(LOOPBACK))
+            udp.sendto(self.frame(PROBE, []), (host, port))
+            deadline = time.monotonic() + PROBE_SECONDS
             while (left := deadline - time.monotonic()) > 0 and select.select([udp], [], [], left)[0]:
                 try:
                     _, cluster, _, _, _, kind, fields = msgpack.unpackb(udp.recv(1024))
@@ -87,8 +100,7 @@ class Client:
                     continue  # Another program uses this port too.
                 if cluster == self.cluster and kind == BEACON and fields[6]:
                     return fields[5]
-        raise Failure(EXIT_NO_QUORUM, f"found no node of cluster '{self.cluster.decode()}' on UDP port {port}. "
-                                      'For the cluster of make up or make bid, first run: eval "$(tools/cluster/cluster env)"')
+        return None
 
     def send(self, kind: int, fields: Fields) -> None:
         self.dealer.send(self.frame(kind, fields))
@@ -254,8 +266,11 @@ def main() -> int:
     parser.add_argument("amount", help="the bid, such as 25.50")
     parser.add_argument("--as", dest="name", default="python", help="bid under this name (default: python)")
     parser.add_argument("--watch", action="store_true", help="then print the bids until the auction closes")
+    parser.add_argument("--node", metavar="HOST:PORT", help="connect to this node instead of discovering one")
     options = parser.parse_args()
-    client = Client(os.environ.get("GAVEL_CLUSTER") or "gavel", int(os.environ.get("GAVEL_BEACON_PORT") or 7420))
+    if options.node and not re.fullmatch(r"\w[\w.-]*:\d{1,5}", options.node):
+        parser.error(f"'{options.node}' is not a valid node. Use a host and a port, such as 192.168.1.21:7400")
+    client = Client(os.environ.get("GAVEL_CLUSTER") or "gavel", int(os.environ.get("GAVEL_BEACON_PORT") or 7420), options.node)
     try:
         group, currency = find_auction(client, options.auction)
         accepted = bid(client, group, options.name, parse_money(options.amount, currency))

@@ -11,7 +11,7 @@ import subprocess
 from harness import ROOT
 from machines import CLIENT, ip
 from machines_test import MachinesTest
-from processes import Process, plain_environment, wait_until
+from processes import Process, plain_environment, stat_of, wait_until
 from tmux import Tmux
 
 LAPTOPS = {"ann": 1, "ben": 2, "cat": 3, "dan": CLIENT}
@@ -43,10 +43,10 @@ class LaptopsTest(MachinesTest):
         self.assertEqual(done.returncode, code, line)
         return done.stderr + done.stdout
 
-    def terminal(self, laptop: int, line: str) -> Tmux:
+    def terminal(self, laptop: int, line: str, columns: int = 160) -> Tmux:
         command = self.command(laptop, line)
         return self.enterContext(Tmux(["env", *(f"--unset={name}" for name in os.environ if name.startswith("GAVEL_")), *command],
-                                      columns=160))
+                                      columns=columns))
 
     def start(self, laptop: int, line: str) -> Process:
         """Starts a node, and waits until it is ready. make passes SIGTERM on to it."""
@@ -109,6 +109,8 @@ class Tutorial(LaptopsTest):
         self.assertIn(f"using the saved cluster 'gavel' (ID {self.cluster_id(1)})", self.run_on(*self.step("bid lamp-1 25")))
         screen.wait_for(r"dan +25.00 EUR", PATIENCE)
         screen.press("q")
+        self.assertIn("too low", self.run_on(2, f"{ROOT}/client/python/bid.py lamp-1 2", code=3))
+        self.assertIn("too low", self.run_on(CLIENT, f"{ROOT}/client/python/bid.py lamp-1 2 --node {self.at(1)}", code=3))
         self.lose_the_leader()
         sniffer = self.terminal(CLIENT, "make sniff")
         sniffer.wait_for("lamp-1", PATIENCE)
@@ -129,8 +131,9 @@ class Tutorial(LaptopsTest):
         self.assertIn("gavel cluster use", self.run_on(CLIENT, "make sniff", code=2))
         for line in ("gavel status --timeout 1.2", "gavel-sniff --timeout 1.2", "gavel cluster find"):
             self.assertRegex(self.run_on(CLIENT, line, code=5), "on this machine .*not chosen.*`gavel cluster use`")
-        choosing = self.terminal(*self.step("cluster use"))
-        choosing.wait_for(rf"(?s)1 +gavel +{self.cluster_id(1)} +no .*{self.at(2)}.*Use which cluster\? \[1\]", PATIENCE)
+        choosing = self.terminal(*self.step("cluster use"), columns=80)
+        nodes = "".join(rf" +\S+ at {self.at(laptop)}\n" for laptop in (1, 2, 3))
+        choosing.wait_for(rf"1 +gavel +{self.cluster_id(1)} +no{nodes}Use which cluster\? \[1\]", PATIENCE)
         self.assertEqual(self.packets_of_bidder(), 0)
         choosing.press("Enter")
         self.assertEqual(choosing.wait_for_exit(), 0)
@@ -202,6 +205,15 @@ class OneLaptop(LaptopsTest):
         node.end(30)
         self.start(1, "gavel-node --data-dir .node/data --cluster blue")
         self.assertRegex(self.machines.log(1), "restart it with --listen eth0:7400\n.*Restart it with --key FILE")
+
+    def test_closed_terminal(self) -> None:
+        """closing the terminal stops the node of make node"""
+        with Tmux(self.command(1, "make node FIRST=1")) as terminal:
+            terminal.wait_for("ready: uid", PATIENCE)
+            pid = json.loads((self.home(1) / ".node/data/node.json").read_text())["pid"]
+            node = Process(pid, stat_of(pid)[1])
+            self.addCleanup(node.kill)
+        wait_until("the node has stopped", lambda: not node.alive(), PATIENCE)
 
     def test_new_address(self) -> None:
         """a node follows a new address only within its subnet, and never away from a typed one"""

@@ -87,6 +87,14 @@ def describe_start(settings: dict[str, str], interface: network_interfaces.Inter
     return "\n".join(lines)
 
 
+def stop_with_terminal() -> None:
+    """The node ignores SIGHUP, so a shell passes it on as SIGTERM, except under nohup. The pipe closes when the node exits."""
+    reader, writer = os.pipe()
+    os.set_inheritable(writer, True)
+    subprocess.Popen(["sh", "-c", "trap 'kill $PPID' HUP; read -r line"], stdin=reader,
+                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+
 def run(first: bool, changes: dict[str, str], arguments: str) -> None:
     """Replaces this process with the node. An empty value in `changes` restores that setting's default."""
     if is_running():
@@ -115,4 +123,5 @@ def run(first: bool, changes: dict[str, str], arguments: str) -> None:
     remember(settings)
     bootstraps = first and cluster_id() is None
     print(describe_start(settings, interface, bootstraps), file=sys.stderr, flush=True)
+    stop_with_terminal()
     os.execve(command[0], command + ["--bootstrap"] * bootstraps, plain_environment())

@@ -1,7 +1,9 @@
 #include "client/cli/cluster/cluster_list.hpp"
 
 #include <iostream>
+#include <utility>
 
+#include "client/cli/cluster/narrow_output.hpp"
 #include "client/print/failure.hpp"
 #include "client/print/times.hpp"
 #include "client/remote/beacon_search.hpp"
@@ -38,6 +40,17 @@ std::string listed_nodes_cell(const Row& nodes) {
   return joined(words);
 }
 
+/// In a terminal, three nodes in one cell would wrap.
+std::vector<Row> one_row_for_each_node(const std::vector<Row>& clusters) {
+  std::vector<Row> rows;
+  for (const Row& cluster : clusters)
+    for (Row row = cluster; const Row& node : cluster.at("nodes")) {
+      row["nodes"] = Row::array({node});
+      rows.push_back(std::exchange(row, Row::object()));
+    }
+  return rows;
+}
+
 }  // namespace
 
 std::vector<ListedCluster> listen_for_clusters(const Settings& settings, Duration duration) {
@@ -60,7 +73,7 @@ std::vector<ListedCluster> listen_for_clusters(const Settings& settings, Duratio
   return clusters;
 }
 
-Section cluster_list_section(const std::vector<ListedCluster>& clusters) {
+void print_cluster_list(Output output, const std::vector<ListedCluster>& clusters) {
   Section section{"clusters",
                   {{"number", "#"},
                    {"cluster", "CLUSTER"},
@@ -78,7 +91,8 @@ Section cluster_list_section(const std::vector<ListedCluster>& clusters) {
                             {"requires_key", listed.requires_key},
                             {"nodes", nodes}});
   }
-  return section;
+  if (output.for_people() && output_width() != 0) section.rows = one_row_for_each_node(section.rows);
+  output.list(section);
 }
 
 }  // namespace gavel::cli

@@ -18,7 +18,7 @@ struct ListedCluster {
 
 /// Sorted by name and ID. Throws Failure if there is none.
 std::vector<ListedCluster> listen_for_clusters(const Settings& settings, Duration duration);
-/// The rows are numbered from 1.
-Section cluster_list_section(const std::vector<ListedCluster>& clusters);
+/// The clusters are numbered from 1.
+void print_cluster_list(Output output, const std::vector<ListedCluster>& clusters);
 
 }  // namespace gavel::cli

@@ -55,7 +55,7 @@ ListedCluster prompt_for_cluster(Context& context, const std::vector<ListedClust
 ListedCluster pick_cluster(Context& context, const std::vector<ListedCluster>& clusters, const std::string& wanted) {
   const auto matching = wanted.empty() ? clusters : clusters_matching(clusters, wanted);
   if (!wanted.empty() && matching.size() == 1) return matching.front();
-  context.output().list(cluster_list_section(matching.empty() ? clusters : matching));
+  print_cluster_list(context.output(), matching.empty() ? clusters : matching);
   if (matching.empty())
     fail_with(Exit::not_found, "no cluster has the name or ID '" + wanted + "'; choose a name or an ID from the list");
   if (somebody_is_there(context)) return prompt_for_cluster(context, matching);
