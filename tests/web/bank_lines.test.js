@@ -33,9 +33,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'office-bank-lines');
   });
 
-  await claim('payout runs, the cashier and the closing date show the open work', async () => {
+  await claim('payout runs, a single payout, the cashier and the closing date show the open work', async () => {
     await page.goto(`${url}/office#/books/payouts`);
     await shows(page, 'tr', 'bank line 1');
+    await page.goto(`${url}/office#/sales/may/settlements`);
+    await press(page, 'Record payout: may-S0001');
+    await shows(page, 'dialog', /bank line 1.*may have paid it already/);
+    await press(page, 'Cancel');
     await page.goto(`${url}/office#/sales/may/cashier`);
     await page.locator('#paddle').fill('1');
     await page.keyboard.press('Enter');

@@ -2030,6 +2030,7 @@ export interface components {
         };
         SettlementWarnings: {
             warnings: components["schemas"]["LotWarning"][];
+            hold: string;
         };
         SettlementsIssued: {
             issued: boolean;

@@ -44,11 +44,13 @@ OutdatedPayouts list_outdated_payouts(TaskCall& call, const PayoutRunCheck& requ
 
 struct SettlementWarnings {
   std::vector<payouts::LotWarning> warnings = {};
-  GAVEL_FIELDS(warnings);
+  std::string hold = {};  ///< Why payout runs omit it. An open debit stops no single payout, so staff need to see it.
+  GAVEL_FIELDS(warnings, hold);
 };
 
 SettlementWarnings list_settlement_warnings(TaskCall& call, const NoFields& /*none*/) {
-  return {must(staff::check_settlements(call.cluster, {call.named.at("number")})).front().warnings};
+  const payouts::PayoutCheck check = must(staff::check_settlements(call.cluster, {call.named.at("number")})).front();
+  return {.warnings = check.warnings, .hold = check.settlement.hold};
 }
 
 struct PayoutFileRequest {

@@ -1,7 +1,7 @@
 // Why a payout, a refund or an invoice needs a second look, in the user's language.
 import { el } from '../all/dom.js';
 import { gavel } from '../all/site.js';
-import { t } from '../all/words.js';
+import { t, wordsFor } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -37,8 +37,9 @@ export function describeFinding({ problem, transfer, message, warning }) {
 
 /** The paragraphs for a dialog that pays out this settlement. @param {string} number @returns {Promise<HTMLElement[]>} */
 export async function payoutNotes(number) {
-  const { warnings } = await gavel.get(`/api/ledger/settlements/${encodeURIComponent(number)}/warnings`);
-  return warnings.map(one => el('p.wrong', describeLots(one)));
+  const { warnings, hold } = await gavel.get(`/api/ledger/settlements/${encodeURIComponent(number)}/warnings`);
+  const notes = [...warnings.map(describeLots), ...(hold ? [wordsFor({ message: hold })] : [])];
+  return notes.map(note => el('p.wrong', note));
 }
 
 /** The same for a refund. A cluster that is not upgraded yet cannot tell. @param {string} invoice @returns {Promise<HTMLElement[]>} */
