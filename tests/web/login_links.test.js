@@ -1,7 +1,7 @@
 // A guest bids in two sales and on two phones, and never types a password.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { browserFor, fillIn, look, loseResponse, placeBid, press, shows } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, loseResponse, placeBid, press, shows } from './browser.js';
 import { inHouse, password, until } from './house.js';
 import { linkIn, mailboxFor } from './mailbox.js';
 
@@ -55,7 +55,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(newPhone, '#form button', 'E-mail me a link');
   });
 
-  await claim('in the next sale, a link logs in another phone once, and returns to the lot', async () => {
+  await claim('in the next sale, a link logs in another phone once, and returns to the lot and the typed amount', async () => {
     await prepare('second', `Ann Ash,${ann},207`);
     await house.gavel('sale block second 207');
     assert.deepEqual(await invite('second'), ['has login: blocked']);
@@ -68,6 +68,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.doesNotMatch(notice.text, /token/);
     await newPhone.goto(linkIn(notice, '/sales/second'));
     await newPhone.getByRole('link', { name: /compass/ }).first().click();
+    await newPhone.fill('#amount', '175');
     await newPhone.click('#review');
     await shows(newPhone, 'dialog', 'E-mail me a link');
     await look(newPhone, 'link-offer');
@@ -79,6 +80,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await loseResponse(newPhone, '/sign-in/reset-link');
     await useLink(newPhone);
     await newPhone.waitForURL('**/sales/second/lots/2');
+    await shows(newPhone, '#review', '€175');
     assert.equal(await bid(newPhone, 'second'), 207);
     const [{ expires }] = await newPhone.context().cookies();
     assert.equal(Math.round((expires - Date.now() / 1000) / 86400), 30);
@@ -135,6 +137,23 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(newPhone, '#notice', 'You are logged in again');
     await press(newPhone, 'Save details');
     await shows(newPhone, '#verified', 'changes to ann@example.net');
+  });
+
+  await claim('staff see that an address which they have edited gets no links, and the remedy works', async () => {
+    const office = await open(`${url}/office#/sales/second/invitations`);
+    await press(office, 'Log in');
+    await logIn(office, 'office');
+    await shows(office, 'tbody', 'Has a login');
+    assert.doesNotMatch(await office.textContent('tbody'), /not verified/);
+    await follow(office, 'Annie Ash');
+    await fillIn(office, 'Edit', { 'E-mail address': 'annie@example.com' });
+    await office.goBack();
+    await shows(office, 'tbody', 'Address not verified');
+    await follow(office, 'Annie Ash');
+    await shows(office, 'p', 'It gets no login links');
+    await fillIn(office, 'Link an account', { 'User name': '' });
+    await office.close();
+    assert.deepEqual(await invite('second'), ['invited']);
   });
 
   await claim('300 guests at one address request and try links together, and a password still works', async () => {

@@ -222,10 +222,12 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     });
     await weak.goto(url);
     await shows(weak, '#notice', 'Error');
+    await shows(weak, '#waiting', 'keeps trying');
     assert.equal(await weak.isVisible('#none'), false);
     const json = { ...await ann.get('/api/sales', { state: 'current' }), outdated: true };
     await weak.route(list, route => route.fulfill({ json }));
     await shows(weak, '#outdated', 'may be outdated');
+    assert.equal(await weak.isVisible('#waiting'), false);
     assert.equal(await weak.textContent('#notice'), '');
     await weak.unroute(list);
     await weak.locator('#outdated').waitFor({ state: 'hidden' });

@@ -3,7 +3,7 @@ import { config } from './config.js';
 import { button, el, fill } from './dom.js';
 import { emailField } from './login.js';
 import { ifThere, readPerson } from './person.js';
-import { swapPage } from './resume.js';
+import { keepBid, swapPage, typedBid } from './resume.js';
 import { account, ask, gavel, inform, verdictOf } from './site.js';
 import { t } from './words.js';
 
@@ -68,19 +68,20 @@ export const askForLoginLink = (address = '') =>
   );
 
 /**
- * Remembers this page for the link. The bid form over a list stands for its lot.
+ * Remembers this page and a typed amount for the link. The bid form over a list stands for its lot.
  * @param {string} email where the link went, or '' if none was sent
  */
 export function keepThisPage(email) {
   const lot = /** @type {HTMLAnchorElement | null} */ (document.querySelector('dialog.sheet h2 a'));
-  if (email && config.page !== 'reset') swapPage({ href: (lot ?? location).href, email });
+  if (email && config.page !== 'reset') swapPage({ href: (lot ?? location).href, email, bid: typedBid.read?.() });
 }
 
 /** Goes to the page on which this browser requested a link. Returns false if there is none. */
 export async function returnToKeptPage() {
-  const { href, email = '' } = swapPage() ?? {};
+  const { href, email = '', bid } = swapPage() ?? {};
   // On a shared device, the page may be another guest's invitation.
   if (!href || !(await ownsAddress(email))) return false;
+  if (bid) keepBid(bid);
   sessionStorage.setItem(returnKey, JSON.stringify([href, account.me?.account]));
   location.replace(href);
   return true;

@@ -3,12 +3,15 @@ import { config } from './config.js';
 import { account } from './site.js';
 
 /** @typedef {{sale: string, lot: string, minor: number}} UnplacedBid */
-/** @typedef {{href: string, email: string}} KeptPage */
+/** @typedef {{href: string, email: string, bid?: UnplacedBid}} KeptPage */
 
 const [bidKey, linkKey, pageKey] = ['unplaced bid', 'payment link', 'page before login'].map(
   name => `${name} ${config.base}`,
 );
 const week = 7 * 24 * 3600000;
+
+/** The bid form sets this. @type {{read?: () => UnplacedBid | undefined}} */
+export const typedBid = {};
 
 /** Without an argument, forgets the bid. @param {UnplacedBid} [bid] */
 export function keepBid(bid) {

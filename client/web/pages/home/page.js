@@ -135,6 +135,8 @@ async function drawSales() {
   ]);
   if (reading !== readings) return;
   clearOutageNotice(began);
+  clearTimeout(waiting);
+  $('waiting').hidden = true;
   clockOffset = clusterTime - performance.now();
   const nextDate = (/** @type {Sale} */ sale) =>
     (isRunning(sale) ? sale.closes || 1 : sale.start) || Number.MAX_SAFE_INTEGER;
@@ -178,6 +180,8 @@ startPage(() => {
   offerClusterPage().catch(complain);
   readWatchlist().catch(() => {}); // The page works without the watchlist.
 }, '/');
+// The client retries for 15 seconds before it reports an outage, and the page is empty until then.
+const waiting = setTimeout(() => ($('waiting').hidden = false), 2000);
 drawSales().then(() => location.hash === '#past' && $('past').scrollIntoView(), retrySoon);
 addEventListener('hashchange', () => {
   revealPast();

@@ -755,6 +755,9 @@ export default {
   'Not settled': 'Nicht abgerechnet',
   'Not sold': 'Unverkauft',
   'Not the account last paid': 'Anderes Konto als zuletzt',
+  'Address not verified': 'Adresse nicht bestätigt',
+  'It gets no login links. If this person has no password, clear the user name under “Link an account”, and invite them again.':
+    'Sie erhält keine Anmeldelinks. Hat diese Person kein Passwort, leeren Sie den Benutzernamen unter „Konto verknüpfen“ und laden Sie sie erneut ein.',
   'Not verified': 'Nicht bestätigt',
   'Not won': 'Nicht ersteigert',
   'Not yet open': 'Demnächst',
@@ -1502,6 +1505,8 @@ export default {
   'The single rate below': 'Der folgende Steuersatz',
   'The winner pays the second-highest bid.': 'Der Höchstbietende zahlt das zweithöchste Gebot.',
   'There are no sales at the moment.': 'Zurzeit gibt es keine Auktionen.',
+  'The sales have not loaded yet. This page keeps trying.':
+    'Die Auktionen sind noch nicht geladen. Die Seite versucht es weiter.',
   'This list may be outdated. It updates automatically.':
     'Diese Liste ist möglicherweise veraltet. Sie wird automatisch aktualisiert.',
   'There are no sales yet. Enter your details under Settings, then create a sale.':

@@ -78,6 +78,19 @@ function editPerson(title, person) {
     : edit(title, personFields(), save);
 }
 
+/** An address that staff have edited is not verified, which locks out a guest. @param {Api['Person']} person */
+const loginWarning = ({ account, details, email_verified }) =>
+  Boolean(account && details.email && !email_verified) &&
+  h(
+    'p',
+    null,
+    status('watch', t('Address not verified')),
+    ' ',
+    t(
+      'It gets no login links. If this person has no password, clear the user name under “Link an account”, and invite them again.',
+    ),
+  );
+
 /** An account that has entered no details has no record yet. @param {string} name @param {boolean} approved */
 export const approve = (name, approved = true) => gavel.command('/api/people/approve', { person: { name }, approved });
 
@@ -199,6 +212,7 @@ export async function personScreen(id) {
     ),
     actions && actions(),
     taxWarning(),
+    loginWarning(person),
     h(
       'div.columns',
       null,

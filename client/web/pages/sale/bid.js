@@ -4,7 +4,7 @@
 import { Display } from '../all/display.js';
 import { $, button, el, fill, input, set } from '../all/dom.js';
 import { acceptsBids, isPaused, isSealed, priceLabel } from '../all/lots.js';
-import { keepBid, keptBid } from '../all/resume.js';
+import { keepBid, keptBid, typedBid } from '../all/resume.js';
 import { amount, api, board, currency, id, lotOf, priceOf } from '../all/sale.js';
 import { logIn } from '../all/login.js';
 import { account, explain, gavel, notice, verdictOf } from '../all/site.js';
@@ -437,7 +437,12 @@ export function leaveBid() {
   display.show();
 }
 
-/** Puts back the amount that the visitor typed before leaving to verify their address. */
+typedBid.read = () => {
+  const minor = readAmount(field.value, currency);
+  return typed && minor > 0 ? { sale: id, lot, minor } : undefined;
+};
+
+/** Puts back the amount that the visitor typed before leaving for a link in an e-mail. */
 function resumeBid() {
   resumed = lot;
   const kept = keptBid();
