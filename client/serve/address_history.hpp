@@ -31,6 +31,14 @@ class AddressHistory {
     if (machine_lost_at_ && now >= *machine_lost_at_ + kIndependentAfter) machine_lost_at_.reset();
   }
 
+  /// Only a quorum can mark a machine as unreachable, so the trust does not lapse while this machine has none.
+  void note_no_quorum(TimePoint now) {
+    if (is_trust_lapsing(now)) trust(now);
+  }
+  bool is_trust_lapsing(TimePoint now) const {
+    return is_trusted(now) && state_ != AddressState::works && !is_at_risk();
+  }
+
   /// The address is trusted while it works or is lost with a machine, and just afterwards.
   void trust(TimePoint now) { trusted_until_ = now + kJustBefore; }
   bool is_trusted(TimePoint now) const { return now <= trusted_until_; }

@@ -33,6 +33,8 @@ AddressFault AddressWatch::check() {
   if (!config.has("site.url") && !config.has("site.domain")) return AddressFault::none;
   if (resumes_trust_) history_.trust(bus::steady_now());
   failure_of([this] { check_machines(); });  // Without a response from the node, its last one still applies.
+  if (cluster_ && has_other_machines_ && history_.is_trust_lapsing(bus::steady_now()) && !cluster_->nodes_now())
+    history_.note_no_quorum(bus::steady_now());
   const bool has_expired = !has_own_proxy(config) && serves_expired_certificate(config);
   if (std::exchange(own_certificate_expired_, has_expired) != has_expired) visit_at_ = kLongAgo;
   const bool needs_visits = has_other_machines_ || has_expired;
