@@ -10,6 +10,9 @@
 namespace gavel::bank {
 namespace {
 
+constexpr std::string_view kFeeWords =
+    "fee fees gebuhr gebuhren frais costo comision commissione kosten avgift gebyr poplatek";
+
 /// These rank below the headers of csv_layout.cpp. Add new headers here, where they change no line's key.
 constexpr std::array<std::pair<Field, std::string_view>, 10> kFurtherHeaders{
     {{Field::date, "tarih islemtarihi paivamaara kuupaev datums tanggal trandate transdate datamovimento дата"},
@@ -21,7 +24,7 @@ constexpr std::array<std::pair<Field, std::string_view>, 10> kFurtherHeaders{
       "расход"},
      {Field::credit,
       "innpakonto inflow fundsin uznania jovairas abonos accredito eingehenderbetrag amountcredited приход"},
-     {Field::fee, "fees gebuhr gebuhren frais costo comision commissione kosten avgift gebyr poplatek"},
+     {Field::fee, kFeeWords},
      {Field::sign, "debetcredit debetkredit deebetkreedit dk inout"},
      {Field::currency, "buchungswahrung kontowahrung bookingcurrency billingcurrency monn monnaie moda penznem"},
      {Field::name,
@@ -155,6 +158,8 @@ std::optional<Currency> currency_of_header(std::string header) {
   std::ranges::replace(header, '$', ' ');
   return currency_in(header);
 }
+
+bool names_fee(std::string_view header) { return has_any_word(header, kFeeWords); }
 
 BookingStatus booking_status(std::string_view text) {
   if (text.empty() || text == "-") return BookingStatus::booked;

@@ -64,6 +64,9 @@ struct TableEvidence {
 /// Also reads "CAD$".
 std::optional<Currency> currency_of_header(std::string header);
 
+/// Also true for a header such as "Total fees".
+bool names_fee(std::string_view header);
+
 enum class BookingStatus : std::uint8_t { booked, not_booked, unknown };
 /// An empty status means booked.
 BookingStatus booking_status(std::string_view text);

@@ -147,6 +147,8 @@ class CsvStatementReader {
     for (std::size_t i = 0; i < layout.columns.size(); ++i)
       if (std::ranges::count(kAmountFields, layout.columns[i].field) > 0)
         money_columns_.emplace(i, currency_of_header(layout.columns[i].header));
+      else if (layout.columns[i].field == Field::none && names_fee(layout.columns[i].header))
+        unused_fee_columns_.push_back(i);
   }
 
   /// Notes the accounts and the likely currency, so that even an unreadable file finds its stored layout.
@@ -479,7 +481,7 @@ class CsvStatementReader {
     append_text(line_->extra_text, unused_text_);
     line_->is_return =
         line_->amount.minor < 0 && mentions_return(line_->text + ' ' + line_->extra_text + ' ' + line_->name);
-    if (line_->is_return) line_->fee = 0;
+    if (line_->is_return) line_->fee = line_->possible_fee = 0;
     line_->amount.minor += line_->fee;
     unused_text_.clear();
     line_ = nullptr;
@@ -508,6 +510,9 @@ class CsvStatementReader {
     append_text(number, layout_.cell(row, Field::account));
     describe_line(line, row, number);
     if (*amount < 0) line.fee = std::abs(fee);  // finish_line() separates it from the amount.
+    for (const std::size_t column : unused_fee_columns_)
+      if (*amount < 0 && line.possible_fee == 0)
+        line.possible_fee = std::abs(minor_units(row.cells.text(column), *currency).value_or(0));
     CsvAccount& account = accounts_[{number, *currency}];
     account.statement.account = number;
     account.statement.currency = *currency;
@@ -528,6 +533,7 @@ class CsvStatementReader {
   std::map<std::size_t, std::optional<Currency>> money_columns_;  ///< With the currencies of their headers.
   Line* line_ = nullptr;                                          ///< The transfer that the next row may continue.
   std::string unused_text_;
+  std::vector<std::size_t> unused_fee_columns_;
   std::size_t continued_ = 0;
   bool is_in_cents_ = false;
   std::optional<Currency> currency_;

@@ -110,6 +110,7 @@ class LineKeeper {
   }
 
   void describe_new(Proposal& proposal) const {
+    fits_.separate_included_fee(proposal.line);
     const Line& line = proposal.line;
     if (line.amount.minor == 0 || std::abs(line.amount.minor) > sale::kMaxAmount) return;
     if (proposal.status != Status::booked && proposal.status != Status::linked &&

@@ -15,6 +15,8 @@ namespace {
 constexpr Day kDaysFromPayout = 14;
 /// Without a number, a refund must be this close to the payment that it returns.
 constexpr Day kDaysFromPayment = 180;
+/// Without a name or a number, a bounce must be this close to its payment. A SEPA direct debit can take eight weeks.
+constexpr Day kDaysToBounce = 60;
 
 Day day_in_utc(WallTime time) { return static_cast<Day>(time.micros / 86'400'000'000); }
 
@@ -110,10 +112,10 @@ void LineFits::add_credit(const Line& line, const std::vector<Share>& shares) {
   if (invoices.empty())
     for (const std::size_t i : invoices_of_payers(line, clues))
       if (const Receivable& one = receivables_.invoices[i]; one.balance > 0) invoices.push_back(one.document->number);
-  if (invoices.empty()) return;
   for (const std::string& number : invoices) credits_by_invoice_.emplace(number, credits_.size());
-  if (const Words name = word_set(line.name); !name.empty()) credits_by_name_.emplace(name, credits_.size());
-  credits_.push_back({line.amount, std::move(invoices)});
+  if (const Words name = word_set(line.name); !name.empty() && !invoices.empty())
+    credits_by_name_.emplace(name, credits_.size());
+  credits_.push_back({line.amount, std::move(invoices), line.day});
 }
 
 InvoiceList LineFits::invoices_of_payers(const Line& line, const Clues& clues) const {
@@ -215,6 +217,32 @@ DocumentNumbers LineFits::by_returned_amount(const Line& line, const Clues& clue
     if (returns(credit.amount.minor)) add_numbers(numbers, credit.invoices);
   // Staff may import the payment's statement later.
   return numbers.empty() ? unpaid : numbers;
+}
+
+/// Some banks write only "DEPOSITED ITEM RETURNED". The latest payments come first, because a line's list is limited.
+DocumentNumbers LineFits::by_amount_alone(const Line& line) const {
+  const Money paid{-line.amount.minor, line.amount.currency};
+  const auto fits = [&](Money amount, Day day) {
+    return amount == paid && day + kDaysToBounce >= line.day && day <= line.day + kDaysApart;
+  };
+  DocumentNumbers numbers;
+  bool has_unknown_payer = false;
+  for (const UnbookedCredit& credit : credits_) {
+    if (!fits(credit.amount, credit.day)) continue;
+    add_numbers(numbers, credit.invoices);
+    has_unknown_payer = has_unknown_payer || credit.invoices.empty();
+  }
+  for (auto one = receivables_.transfers.rbegin(); one != receivables_.transfers.rend(); ++one) {
+    const ReceivedTransfer& transfer = one->second;
+    if (!fits(transfer.amount, transfer.day)) continue;
+    // A reversal from about the same day can be this line's own.
+    if (transfer.is_reversed && day_in_utc(index_.records().at(transfer.id).reversed) + kDaysApart < line.day) continue;
+    add_numbers(numbers, index_.documents_of(transfer.id));
+  }
+  if (has_unknown_payer)
+    for (const Receivable& invoice : receivables_.invoices)
+      if (Money{invoice.balance, invoice.document->currency} == paid) add_numbers(numbers, {invoice.document->number});
+  return numbers;
 }
 
 /// A buyer can also be an employee, so only the exact amount counts.
@@ -333,7 +361,34 @@ LineFit LineFits::fit_of(const Line& line) const {
     if (!fit.documents.empty())
       std::erase_if(fit.runs, [&](std::uint64_t id) { return !is_sum_with(id, fit.documents); });
   }
+  if (fit.documents.empty() && fit.runs.empty() && line.is_return && !clues.has_full_name)
+    fit.documents = by_amount_alone(line);
   return fit;
+}
+
+LineFits::Closeness LineFits::closeness_of(const Line& debit) const {
+  const LineFit fit = fit_of(debit);
+  if (fit.documents.empty() && fit.runs.empty()) return Closeness::none;
+  const ledger::Amount size = -debit.amount.minor;
+  std::set<ledger::Amount> amounts;
+  ledger::Amount sum = 0;
+  for (const std::string& number : fit.documents) {
+    const ledger::Amount open = std::abs(index_.share_of(number).open);
+    amounts.insert(open);
+    sum += open;
+  }
+  for (const ledger::BankRecord& one : index_.records_on(fit.documents)) amounts.insert(std::abs(one.amount.minor));
+  for (const std::uint64_t id : fit.runs) amounts.insert(index_.run(id)->total.minor);
+  return sum == size || amounts.contains(size) ? Closeness::same_amount : Closeness::other_amount;
+}
+
+void LineFits::separate_included_fee(Line& line) const {
+  if (line.possible_fee == 0 || line.possible_fee >= -line.amount.minor) return;
+  Line rest = line;
+  rest.amount.minor += line.possible_fee;
+  rest.fee += line.possible_fee;
+  rest.possible_fee = 0;
+  if (closeness_of(rest) > closeness_of(line)) line = std::move(rest);
 }
 
 bool LineFits::is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const {

@@ -18,6 +18,8 @@ class LineFits {
            const std::vector<Proposal>& proposals);
 
   LineFit fit_of(const Line& line) const;
+  /// Separates a debit's possible fee if the rest fits the books better than the whole.
+  void separate_included_fee(Line& line) const;
 
  private:
   /// A transfer that the house has made or may make to a consignor.
@@ -31,8 +33,11 @@ class LineFits {
   /// A buyer's payment that the file or an open line shows, and the books lack.
   struct UnbookedCredit {
     Money amount = {};
-    DocumentNumbers invoices = {};
+    DocumentNumbers invoices = {};  ///< Empty if it names no invoice or buyer.
+    Day day = 0;
   };
+
+  enum class Closeness : std::uint8_t { none, other_amount, same_amount };
 
   void index_documents();
   void index_credits(const std::vector<Proposal>& proposals);
@@ -45,11 +50,13 @@ class LineFits {
   DocumentNumbers by_amount_and_consignor(const Line& line, const Words& words) const;
   DocumentNumbers by_typed_reference(const Line& line, const std::vector<std::string>& words) const;
   DocumentNumbers by_returned_amount(const Line& line, const Clues& clues) const;
+  DocumentNumbers by_amount_alone(const Line& line) const;
   DocumentNumbers by_overpayment(const Line& line, const Clues& clues) const;
   DocumentNumbers by_moved_excess(const Line& line, const Clues& clues) const;
   DocumentNumbers by_recent_payment(const Line& line, const Clues& clues) const;
   DocumentNumbers by_refund(const Line& line, const Clues& clues) const;
   std::vector<std::uint64_t> by_total(const Line& line) const;
+  Closeness closeness_of(const Line& debit) const;
   bool is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const;
 
   const LedgerView& books_;

@@ -166,6 +166,17 @@ class LinePlanner {
     return spread(LineAction::refund, numbers, ledger::DocumentKind::invoice, excess_on, false);
   }
 
+  /// Whether the debit also fits other invoices than those of `payment`, and an equal credit may be theirs.
+  bool may_return_open_credit(const ledger::BankRecord& payment) const {
+    const DocumentNumbers own = index_.with_reissues(index_.documents_of(payment.id));
+    const auto is_other = [&own](const std::string& number) { return std::ranges::count(own, number) == 0; };
+    return payment.amount.minor > 0 && std::ranges::any_of(line_.documents, is_other) &&
+           std::ranges::any_of(books_.lines, [&](const ledger::StatementLine& one) {
+             return one.state == ledger::BankLineState::open && one.amount == payment.amount && one.day <= line_.day &&
+                    (one.documents.empty() || std::ranges::any_of(one.documents, is_other));
+           });
+  }
+
   /// Chooses the transfer that leaves the smallest fee, and the latest of equal ones on the same documents.
   LinePlan reversal(bool is_wanted) const {
     const auto covers = is_wanted ? ledger::covers_with_fee : ledger::covers_with_usual_fee;
@@ -182,6 +193,7 @@ class LinePlanner {
           return one.amount == best.amount && index_.documents_of(one.id) != paid;
         }))
       return nothing();
+    if (!is_chosen_ && may_return_open_credit(best)) return nothing();
     LinePlan made = listing(LineAction::reversal, paid);
     made.fee = fee_of(best);
     made.booking = ledger::ReconcileBankLine{.line = line_.id, .reverses = best.id};

@@ -48,6 +48,8 @@ struct Line {
   bool is_distinct_in_source = false;
   /// The bank's stated charge for a debit that is no return. `amount` omits it, because the books do too.
   std::int64_t fee = 0;
+  /// A stated charge that `amount` may include, or that the bank may bill separately. Only the books can decide.
+  std::int64_t possible_fee = 0;
 
   Money amount_with_fee() const { return {amount.minor - fee, amount.currency}; }
 };

@@ -221,6 +221,55 @@ TEST_CASE("a bounce fits the buyer's unpaid invoices if its payment has no numbe
   CHECK(room.held() == Texts{"winter-S0001", "winter-S0002"});
 }
 
+TEST_CASE("a bounce without a name or a number fits a recent payment of exactly its amount") {
+  BankRoom room;
+  room.type("winter-0002");
+  room.pass(std::chrono::days(70));
+  const std::string credit = GENERATE("100.00,Mei Abel,winter-0001", "100.00,,DEPOSIT");
+  Texts rows{"-100.00,,DEPOSITED ITEM RETURNED", "-101.00,,Tax return", "-100.00,Lee Lord,Wages"};
+  const int way = GENERATE(0, 1, 2);
+  if (way == 0) room.import_csv(room.csv_of({credit}), {{1, {"winter-0001"}}});
+  if (way == 1) room.import_csv(room.csv_of({credit}), {}, {.skip = {1}});
+  if (way == 2) rows.insert(rows.begin(), credit);
+  room.import_rows(rows);
+  REQUIRE(room.books().lines.size() == 2);
+  if (way != 0) CHECK(room.book_line({1, "payment", {"winter-0001"}}) == "");
+  CHECK(room.held() == Texts{"winter-S0001"});
+  CHECK(room.book_line({2}) == "");
+  CHECK(room.euros_open("winter-0001") == 100);
+  CHECK(room.euros_open("winter-0002") == 0);
+}
+
+TEST_CASE("staff choose among the payments that a bounce without a name fits") {
+  BankRoom room;
+  room.type("winter-0001");
+  const bool is_open = GENERATE(false, true);
+  room.import_csv(room.csv_of({"100.00,Mei Abel,winter-0002"}), {},
+                  is_open ? bank::Choices{.skip = {1}} : bank::Choices{});
+  const Texts rows{"-100.00,,DEPOSITED ITEM RETURNED"};
+  room.import_rows(rows);
+  REQUIRE(room.held() == Texts{"winter-S0001", "winter-S0002"});
+  CHECK(room.open_lines().back() == "2:");
+  CHECK(room.book_line({2, "reversal", {"winter-0001"}}) == "");
+  room.import_rows(rows, true);
+  CHECK(room.held().empty());
+  CHECK(room.euros_open("winter-0001") == 100);
+}
+
+TEST_CASE("a stated fee is a part of a debit only if the rest is the amount in the books") {
+  BankRoom room;
+  const std::string amount = GENERATE("-104.50", "-100.00");
+  const std::string text = GENERATE("Sent money", "winter-S0001");
+  const std::string csv = "Date,Amount,Description,Payer Name,Payee Name,Total fees\n" + room.today() + ',' + amount +
+                          ',' + text + ",,Jan Roe,4.50\n" + room.today() + ",-104.50,Wages,,Lee Lord,4.50\n";
+  const bool is_recorded = GENERATE(false, true);
+  if (is_recorded) room.type("winter-S0001");
+  REQUIRE(room.import_csv(csv) == Texts{is_recorded ? "debit reconciled" : "debit open", "debit"});
+  if (!is_recorded) CHECK(room.book_line({1}) == "");
+  CHECK(room.import_csv(csv) == Texts{"debit reconciled", "debit"});
+  CHECK(room.euros_open("winter-S0001") == 0);
+}
+
 TEST_CASE("a refund without a number is stored if it has the buyer's name and the exact overpayment") {
   BankRoom room;
   room.type("winter-0002");  // Otherwise the ledger would pay it with the excess.
