@@ -66,7 +66,7 @@ std::string OpenDebits::hold_on(const std::string& settlement) const {
   const auto statement = by_document_.empty() ? std::nullopt : store_.find(settlement);
   const Debit* debit = statement ? debit_behind(statement->document) : nullptr;
   if (debit == nullptr) return {};
-  return "cannot pay out " + statement->document.number + ": bank line " + std::to_string(debit->line) +
+  return "payout runs omit " + statement->document.number + ": bank line " + std::to_string(debit->line) +
          ", a debit of " + format(debit->amount) + " on " + debit->day +
          (debit->is_payout ? ", may have paid it already" : ", may take back a buyer's payment") +
          ". Book or dismiss that line, or record a single payout";

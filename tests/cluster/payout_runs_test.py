@@ -99,6 +99,7 @@ class OpenBankLines(PayoutTest):
             warning = self.typed(line)
             self.assertIn("take back the payment for lot 2", warning)
             self.assertNotIn("Secret", warning)
+        self.assertRegex(self.typed("ledger payout may-S0002 10 --by cash"), "warning: .*may-S0002: bank line 2")
         self.assertIn("2 open bank lines", self.run_line(f"ledger close {day}").stderr)
 
         before = self.data("ledger bank lines")
@@ -117,7 +118,7 @@ class OpenBankLines(PayoutTest):
             self.assertEqual(self.data(f"ledger bank dismiss --before {limit}"), {"dismissed": dismissed})
         self.assertNotIn("ledger reverse", self.typed(statement))
         self.assertEqual(self.data("ledger bank lines"), [])
-        self.assertEqual(self.balances(), {"may-0002": 20000, "may-S0002": 18000, "may-S0003": 27000})
+        self.assertEqual(self.balances(), {"may-0002": 20000, "may-S0002": 17000, "may-S0003": 27000})
 
 
 class PayoutRuns(PayoutTest):

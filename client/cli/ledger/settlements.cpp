@@ -11,6 +11,7 @@
 #include "client/remote/remote_sale.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/lot_owners.hpp"
+#include "client/staff/payout_checks.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "common/ledger/lot_funds.hpp"
 #include "common/ledger/totals.hpp"
@@ -113,19 +114,27 @@ void settle_sale(Context& context, const TypedWords& typed) {
     }
 }
 
+/// An open debit stops no single payout. A payout that explains the debit has closed its line, and gets no warning.
+void warn_of_open_debit(Context& context, const std::string& settlement) {
+  const auto checks = staff::check_settlements(context.cluster(), {settlement});
+  const std::string hold = checks && !checks->empty() ? checks->front().settlement.hold : "";
+  if (!hold.empty()) std::cerr << "gavel: warning: " << harmless(hold.substr(0, hold.rfind(", or "))) << '\n';
+}
+
 void record_payout(Context& context, const TypedWords& typed) {
   warn_of_lost_payouts(context);
   const ledger::Statement before = need(find_statement(context.cluster(), typed["SETTLEMENT"]));
   const ledger::Document& document = before.document;
   if (!is_for_consignor(document.kind))
     fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
-  if (!typed.has("--refund") && ledger::balance_of(before) > 0)
-    check_before_payout(context, document.number, document.sale, typed.has("--force"));
+  const bool pays_out = !typed.has("--refund") && ledger::balance_of(before) > 0;
+  if (pays_out) check_before_payout(context, document.number, document.sale, typed.has("--force"));
   check_for_early_date(context, typed, document);
   std::optional<ledger::Statement> now;
   if (offer_deduction(context, typed, before)) now = need(find_statement(context.cluster(), document.number));
   if (!now || ledger::balance_of(*now) > 0) now = record_typed_payment(context, typed, document, false);
   if (!now) return;
+  if (pays_out) warn_of_open_debit(context, document.number);
   const Row row = office::settlement_row(*now);
   const sale::Amount open = ledger::balance_of(*now);
   context.output().record(row, "settlement " + document.number + ": " + cell(row["name"]) + " has received " +
