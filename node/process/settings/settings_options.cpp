@@ -224,10 +224,11 @@ void declare_node(Declaration& on, Typed& typed) {
       ->check(check_told)
       ->type_name("ADDRESS");
   on.unset("same as --listen");
-  on.option("--failure-domain", s.failure_domain,
-            "Label the node with the site, zone or rack that it runs in. With three or more domains, every group "
-            "survives the loss of any one",
-            text, "GAVEL_FAILURE_DOMAIN")
+  on.option(
+        "--failure-domain", s.failure_domain,
+        "Label the node with the data centre, zone or rack that it runs in. With three or more domains, every group "
+        "survives the loss of any one",
+        text, "GAVEL_FAILURE_DOMAIN")
       ->check(check_domain)
       ->type_name("NAME");
   on.unset("none");
