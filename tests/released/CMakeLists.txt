@@ -34,4 +34,8 @@ add_test(NAME "released: the data of version 1.5.0 opens unchanged"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_7_test.py)
 set_tests_properties("released: the data of version 1.5.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
                      RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_test(NAME "released: the data of version 1.6.0 opens unchanged"
+         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_8_test.py)
+set_tests_properties("released: the data of version 1.6.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
+                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 gavel_allow_for_slow_programs()

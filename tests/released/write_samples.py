@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes the fixtures of a release with that release's programs. README.md describes the files.
 
-    write_samples.py build/release/bin tests/released/format-7
+    write_samples.py build/release/bin tests/released/format-8
 """
 
 import argparse
@@ -21,11 +21,13 @@ import subprocess
 import sys
 import tempfile
 import time
+import urllib.request
 from typing import Any
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "tools/cluster"), str(ROOT / "tests/cluster")]
 
+import web_server  # noqa: E402
 from local_cluster import LocalCluster  # noqa: E402
 from processes import Failure, Process, wait_until  # noqa: E402
 
@@ -34,6 +36,7 @@ ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier",
 DATA = ["n1", "n2", "n3", "payment", "house.key", "house.pub", "ops.key", "pay.key", "web.key"]
 TWO_HOURS_AGO = ["env", "LD_PRELOAD=/usr/$LIB/faketime/libfaketime.so.1", "FAKETIME=-2h", "FAKETIME_DONT_FAKE_MONOTONIC=1"]
 CLOSING_DATE = datetime.date.today() - datetime.timedelta(days=4)  # The next day has also ended in every time zone.
+DAWN = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(minutes=90)  # This is during the long outage.
 
 SHEETS = {
     "guests.csv": "Name,Email,Paddle\nGina Ash,gina@example.org,101\nBo Berg,bo@example.org,102\nCy Cole,cy@example.org,103\n",
@@ -41,15 +44,21 @@ SHEETS = {
     "statement.csv": f"Date,Amount,Currency,Name,Text\n{datetime.date.today()},148.75,EUR,Bo Berg,summer-0001\n",
     "savings.csv": f"Date,Amount,Name,Info 2,Status\n{CLOSING_DATE:%m/%d/%Y},15125,Bo Berg,estate-0001,Zugeteilt\n",
     "old-bank.csv": f"Date,Amount,Name,Info 3\n{CLOSING_DATE},20.00,Cy Cole,estate-0002\n",
+    "both-ways.csv": "Date,Amount,Currency,Name,Text\n" + "".join(f"{datetime.date.today()},{line}\n" for line in (
+        "148.75,EUR,Bo Berg,harvest-0001", "297.50,EUR,Cy Cole,harvest-0002", "-82.15,EUR,Jon Pike,harvest-S0001",
+        "-164.30,EUR,Kim Rose,harvest-S0002", "12.00,EUR,Lea Stein,Catalogue", "7.00,EUR,Bank,Interest", "-900.00,EUR,Landlord,Rent")),
 }
 
 # Each line is a command of the admin, unless it has --as. The e-mail of SETUP is sent, and later e-mail stays queued.
-BEFORE_LONG_OUTAGE = """
+BEFORE_LONG_OUTAGE = f"""
 cluster settings --accounts required --zone Europe/Berlin
 sale add storm "Postponed sale"
 lot add storm/1 --title Barometer --start 100 --ownership own
 lot add storm/2 --title Roses --kind dutch --start 90 --floor 10 --fall 5 --every 5m --ownership own
 sale start storm --duration 1h
+sale add dawn "Late opening"
+lot add dawn/1 --title Lantern --start 10 --ownership own
+sale start dawn --at {DAWN:%FT%TZ} --duration 6h
 """
 
 SETUP = """
@@ -233,11 +242,33 @@ ledger settle estate --paid-only
 ledger payout estate-S0001 --by bank --deduct --date {CLOSING_DATE + datetime.timedelta(days=2)}
 """
 
-# The pause keeps the postponed lots open on any later date.
+HARVEST = """
+person add --name "Jon Pike"
+person add --name "Kim Rose"
+person bank 12 --holder "Jon Pike" --number NL91ABNA0417164300
+person bank 13 --holder "Kim Rose" --number BE68539007547034
+ledger tax treatment standard --hammer 19 --premium 19
+sale add harvest "Harvest sale"
+lot add harvest/1 --title Scythe --start 100 --seller person:12
+lot add harvest/2 --title Plough --start 200 --seller person:13
+sale register harvest --person 6 --paddle 1
+sale register harvest --person 7 --paddle 2
+lot sell harvest/1 --paddle 1 --price 100 --reason Sheet
+lot sell harvest/2 --paddle 2 --price 200 --reason Sheet
+sale bill harvest
+ledger settle harvest
+ledger tax treatment standard --hammer 21 --premium 21
+ledger bank import both-ways.csv --yes
+sale register dawn --person 5 --paddle 1
+sale invite dawn 1 --yes
+"""
+
+# The pauses keep the lots open on any later date.
 LAST_BIDS = """
 sale register storm --bidder person:9 --limit 500
 bid storm/1 --max 300 --bidder person:9
 sale pause storm --reason Repairs
+sale pause dawn --reason Repairs
 """
 
 # The output of these commands must not depend on the date.
@@ -249,6 +280,7 @@ QUERIES = [
     "sale bidders ball", "sale pledges ball", "sale audit ball", "sale show ball", "lot show ball/3",
     "sale bidders storm", "lot bids storm/1", "lot show storm/1", "lot show storm/2", "sale show fair", "sale audit fair",
     "lot show fair/1", "ledger close", "ledger bank layouts", "person terms 11", "sale export estate payments",
+    "ledger bank lines", "sale export harvest payments", "sale bidders dawn", "sale show dawn", "lot show dawn/1",
     *(f"ledger payouts {what}" for what in ("address", "list", "show 1", "show 2", "show 3")),
     *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
                                     "pickup winter --all", "shop", "summary", "tax show")),
@@ -301,10 +333,10 @@ class House:
         for line in filter(None, lines.splitlines()):
             self.gavel(line)
 
-    def send_invitations(self) -> str:
-        """Sends the queued e-mail to a folder, and returns Gina's link."""
-        folder = self.directory / "mail"
-        _, *options = self.cluster.client().command("--site", "https://bid.example", "--folder", folder)
+    def send_mail(self) -> str:
+        """Sends the queued e-mail to a folder, and returns the link in Gina's message."""
+        folder = pathlib.Path(tempfile.mkdtemp(dir=self.directory))
+        _, *options = self.cluster.client().command("--site", "http://localhost", "--folder", folder)
         sender = Process.start([str(self.cluster.programs / "gavel-mail"), *options], self.directory / "mail.log", tied=True)
         try:
             wait_until("the e-mail is sent", lambda: not self.gavel("mail list"), 60, interval=0.3)
@@ -313,7 +345,28 @@ class House:
         messages = (email.message_from_bytes(file.read_bytes(), policy=email.policy.default) for file in folder.glob("*.eml"))
         text = next(part.get_payload(decode=True) for message in messages if "gina@" in message["To"]
                     for part in message.walk() if part.get_content_type() == "text/plain")
-        return str(re.findall(r"https://\S+", text.decode())[0])
+        return str(re.findall(r"http://\S+token=\S+", text.decode())[0])
+
+    def log_in_by_link(self) -> None:
+        log = self.directory / "web.log"
+        options = ["--key", str(self.directory / "web.key"), "--listen", "127.0.0.1:0"]
+        server = Process.start([*web_server.command(self.cluster, picture=False), *options], log, tied=True)
+
+        def post(path: str, **fields: str) -> None:
+            request = urllib.request.Request(f"{site.rstrip('/')}/api/{path}", json.dumps(fields).encode(), {"Content-Type": "application/json"})
+            urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60).close()
+        try:
+            site = wait_until("gavel-web listens", lambda: web_server.address_of(self.cluster), 30)
+            post("person/reset", email="gina@example.org")
+            post("account/sign-in/reset-link", token=self.send_mail().partition("token=")[2])
+        finally:
+            server.end(30)
+
+    def reconcile(self) -> None:
+        """Books one debit and dismisses one credit. One of each stays open."""
+        lines = {line["text"]: line["id"] for line in self.gavel("ledger bank lines")}
+        self.gavel(f"ledger bank book {lines['harvest-S0001']} --yes")
+        self.gavel(f"ledger bank dismiss {lines['Interest']} --yes")
 
     def cause_long_outage(self) -> None:
         """Restarts the nodes on the real clock. They have then missed two hours, which postpones the sale storm."""
@@ -352,7 +405,8 @@ class House:
         for name in reversed(ROLES):
             self.gavel(f"login {name} --remember")
         self.run_lines(SETUP)
-        self.gavel(f"account accept {self.send_invitations()} --same-person --as gina")
+        self.gavel(f"account accept {self.send_mail()} --same-person --as gina")
+        self.log_in_by_link()
         self.run_lines(HOUSE)
         self.cause_outage()
         self.run_lines(AFTER_OUTAGE)
@@ -362,6 +416,8 @@ class House:
         self.run_lines(ESTATE)
         (old_bank,) = (layout for layout in self.gavel("ledger bank layouts") if "Info 3" in layout["headers"])
         self.gavel(f"ledger bank forget {old_bank['id']} --yes")
+        self.run_lines(HARVEST)
+        self.reconcile()
         self.run_lines(LAST_BIDS)
         wait_until("the purchase is invoiced", lambda: self.gavel("ledger list --shop"), 60, interval=0.3)
         self.gavel("ledger settle --shop")
@@ -407,7 +463,8 @@ def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
         house.fill()
         (samples / "recovery-code.txt").write_text(house.enable_second_factor() + "\n")
         (samples / "receipt.json").write_text(json.dumps(house.gavel("lot receipt get winter/1 --as ann")) + "\n")
-        shutil.copy(directory / "statement.csv", samples)
+        for statement in ("statement.csv", "both-ways.csv"):
+            shutil.copy(directory / statement, samples)
         house.gavel(f"ledger payouts export 3 --to {samples}/payouts.xml")
         queries = [*QUERIES, *(f"ledger show {row['document']}" for row in house.gavel("ledger list"))]
         answers = {query: house.gavel(query) for query in queries}
@@ -422,7 +479,7 @@ def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("programs", type=pathlib.Path, help="the directory with gavel, gavel-node, gavel-mail, gavel-payment and gavel-pdf")
+    parser.add_argument("programs", type=pathlib.Path, help="the directory with all programs of the release")
     parser.add_argument("samples", type=pathlib.Path, help="the directory to create")
     arguments = parser.parse_args()
     if arguments.samples.exists():
