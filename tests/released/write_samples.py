@@ -353,7 +353,8 @@ class House:
         server = Process.start([*web_server.command(self.cluster, picture=False), *options], log, tied=True)
 
         def post(path: str, **fields: str) -> None:
-            request = urllib.request.Request(f"{site.rstrip('/')}/api/{path}", json.dumps(fields).encode(), {"Content-Type": "application/json"})
+            request = urllib.request.Request(f"{site.rstrip('/')}/api/{path}", json.dumps(fields).encode(),
+                                             {"Content-Type": "application/json"})
             urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60).close()
         try:
             site = wait_until("gavel-web listens", lambda: web_server.address_of(self.cluster), 30)
