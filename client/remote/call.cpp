@@ -142,7 +142,8 @@ ClusterResult<void> read_reply(const requests::Row& row, const client::Outcome& 
     refusal->code = wire::refusal_code_in(outcome.body);
     if (refusal->code == "sale_archived"_code && row.permission.role == requests::Role::house)
       refusal->message +=
-          ". To restore the sale, an operator runs gavel cluster backup SALE --to FILE, then gavel cluster restore FILE "
+          ". To restore the sale, an operator runs gavel cluster backup SALE --to FILE, then gavel cluster restore "
+          "FILE "
           "SALE";
     return fail(*refusal);
   }
