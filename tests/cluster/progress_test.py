@@ -28,7 +28,7 @@ class SlowQuorum(harness.ClusterTest):
         load = self.load(auction, count=1)
         for node in followers:
             faults.inject(node, sync_delay=300)
-        self.bids(load, 3)
+        self.bids(load, 6)  # The leader's time limit for a transfer depends on the syncs that it has measured.
         self.client.ask("cluster", "transfer-leader", auction, followers[0].name, "--timeout", "25s")
         self.bids(load, 2)
         self.assertIs(self.leader(auction), followers[0])
