@@ -143,8 +143,7 @@ ClusterResult<void> read_reply(const requests::Row& row, const client::Outcome& 
     if (refusal->code == "sale_archived"_code && row.permission.role == requests::Role::house)
       refusal->message +=
           ". To restore the sale, an operator runs gavel cluster backup SALE --to FILE, then gavel cluster restore "
-          "FILE "
-          "SALE";
+          "FILE SALE";
     return fail(*refusal);
   }
   if (const auto kind = wire::claimed_kind(outcome.body); kind && *kind != row.reply_kind)
