@@ -201,10 +201,13 @@ class BigDirectory(ClusterTest):
         return (set(rows[0]["voters"]), set(rows[0]["learners"])) if rows else (set(), set())
 
     def settles(self, what, dead=()):
+        # The status shows a member by its uid until the member has registered its name, so counting members is not enough.
+        names = {node.name for node in self.cluster.nodes}
+
         def settled():
             voters, learners = self.parts()
             settled.problem = f"voters {sorted(voters)}, learners {sorted(learners)}"
-            return len(voters) == 7 and not voters & set(dead) and len(voters | learners | set(dead)) == self.NODES and (voters, learners)
+            return len(voters) == 7 and not voters & set(dead) and voters | learners | set(dead) == names and (voters, learners)
         start = time.monotonic()
         voters, learners = wait_until(what, settled, 30, 0.1)
         self.say(f"after {time.monotonic() - start:.1f} s: voters {' '.join(sorted(voters))}, "
