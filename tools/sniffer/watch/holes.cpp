@@ -133,8 +133,9 @@ void HoleWatch::tick(const LogWatch::Context& context, const LogWatch& log, Wall
     }
     if (now - stream.since < waits_for) continue;
     // Where nothing is committed any more, what waits gathers: that is a standstill.
-    const bool orders_others =
-        reign->batches_at > stream.since && now - reign->batches_at < waits_for && now - committed_at_ < kCommits;
+    // Batches also wait behind membership changes, so only an order after the time limit shows that one is skipped.
+    const bool orders_others = reign->batches_at - stream.since >= waits_for && now - reign->batches_at < waits_for &&
+                               now - committed_at_ < kCommits;
     if (!orders_others) continue;
     const auto& names = context.names;
     const wire::BatchRef next{publisher, stream.incarnation, mark->number.next()};

@@ -148,6 +148,32 @@ TEST_CASE("P9 a hole is excused when its publisher died, came back, is cut off, 
   CHECK(bus.found.empty());
 }
 
+TEST_CASE("P9 a batch that waits behind slow membership changes is a hole only once the leader skips it") {
+  Watched bus;
+  bus.begin(kTerm);
+  bus.hear(1, MadeBus::batch(MadeBus::ref(1, 1)));
+  bus.hear(3, MadeBus::order(kTerm, 1, kTerm, {MadeBus::entry(kTerm, {MadeBus::ref(1, 1)})}));
+  ++bus.last;
+  bus.hear(1, MadeBus::batch(MadeBus::ref(1, 2)));
+  bus.live(500ms, kTerm, {1, 2});  // The leader has not received the batch yet.
+  auto change = MadeBus::entry(kTerm, {});
+  change.kind = wire::EntryKind::config;
+  change.config = wire::Config{{Uid{1}, Uid{2}, Uid{3}}, {}};
+  for (int i = 0; i < 10; ++i) {
+    bus.hear(3, MadeBus::order(kTerm, bus.last, kTerm, {change}, bus.last));
+    ++bus.last;
+    for (int beat = 0; beat < 6; ++beat) {
+      bus.hear(3, MadeBus::leader_beat(kTerm, bus.last, bus.last - 1));
+      bus.hear(1, MadeBus::follower_beat(kTerm));
+      bus.hear(2, MadeBus::follower_beat(kTerm));
+      bus.pass(bus.heartbeat);
+    }
+  }
+  REQUIRE(bus.found.empty());
+  bus.live(200ms, kTerm, {1, 2});
+  CHECK(bus.only(Rule::hole, "batch n1:2 has not been ordered for"));
+}
+
 TEST_CASE("P9 what an observer offers is held against the leader only if it hears somebody who has it") {
   const auto told = [](std::uint64_t holder) {
     Watched bus;
