@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """One node: its console, at its terminal, at a pipe, and not at all, and where it runs.   console_test.py GAVEL_NODE"""
 
+import contextlib
 import json
 import os
 import re
@@ -94,10 +95,12 @@ class Console(unittest.TestCase):
     def test_it_keeps_to_its_processors(self):
         last = max(os.sched_getaffinity(0))
         node = self.started("--cpus", str(last))
-        threads = os.listdir(f"/proc/{node.pid}/task")
-        self.assertGreater(len(threads), 2)
-        for thread in threads:
-            self.assertEqual(os.sched_getaffinity(int(thread)), {last})
+        affinities = []
+        for thread in os.listdir(f"/proc/{node.pid}/task"):
+            with contextlib.suppress(ProcessLookupError):  # A short-lived thread can end after it is listed.
+                affinities.append(os.sched_getaffinity(int(thread)))
+        self.assertGreater(len(affinities), 2)
+        self.assertEqual(affinities, [{last}] * len(affinities))
 
     def test_a_terminal_is_answered_and_its_end_is_not_the_nodes(self):
         t = Terminal(self.command)
