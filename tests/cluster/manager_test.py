@@ -8,16 +8,18 @@ from trade import Sale, Trade
 
 ROUNDS = 6
 LANES = 4
+KEEP_AUCTIONS = ("--hold-down", "60000", "--retain-closed", "600")
 
 
 class ManagerDeath(ClusterTest):
     LANE = "patient"
-    OPTIONS = ("--hold-down", "60000", "--retain-closed", "600")
+    # Each failover wakes up to 32 groups. At the default interval, their heartbeats overload unoptimized nodes.
+    OPTIONS = (*KEEP_AUCTIONS, "--heartbeat", "200", "--suspect", "1500")
 
     def refuse_sold(self, sales):
         """A sold item cannot be sold again. An auction that closes before its first bid sells nothing."""
         for sale in filter(Sale.accepted, sales):
-            code, _, message = self.client.run("start", sale.item, "--for", "2s")
+            code, _, message = self.client.run("--timeout", "20s", "start", sale.item, "--for", "2s")
             self.assertEqual(code, EXIT_REJECTED, f"{sale.item}: {message}")
 
     def test_while_auctions_start(self):
@@ -63,7 +65,7 @@ class ManagerDeath(ClusterTest):
 class AbsentVoter(ClusterTest):
     NODES = 3
     LANE = "patient"
-    OPTIONS = ManagerDeath.OPTIONS
+    OPTIONS = KEEP_AUCTIONS
 
     def test_misses_a_whole_auction(self) -> None:
         """an auction keeps its result if one of its voters is down from its start until after its end"""
