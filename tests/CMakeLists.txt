@@ -6,6 +6,7 @@ if(GAVEL_FUZZ)
 endif()
 
 include(${PROJECT_SOURCE_DIR}/tests/catch2.cmake)
+include(${PROJECT_SOURCE_DIR}/tests/cpu_time.cmake)
 include(${PROJECT_SOURCE_DIR}/tests/mutants.cmake)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
