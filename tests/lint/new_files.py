@@ -13,6 +13,7 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -27,8 +28,7 @@ APART = ("tests/install/",)  # projects of their own, which include the installe
 ALONE = ("common/requests/table.cpp", "client/screen/terminal.cpp",  # Their macros change other headers.
          # The constants of sniffer_frames.hpp are ambiguous beside those of sniffer_bus.hpp.
          "tests/unit/tools/sniffer/sniffer_keeping_test.cpp", "tests/unit/tools/sniffer/sniffer_services_test.cpp")
-# Each takes about as long as all others together; `make lint LINT_TIDY=1` has them.
-FASTER = "-clang-analyzer-*,-performance-unnecessary-value-param"
+CLANG_TIDY = shutil.which("clang-tidy-22") or "clang-tidy"  # Version 22 is faster, because it skips system headers.
 HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
 MODULES = ROOT / "tools/cluster"  # where Python programs have their modules
 
@@ -109,7 +109,7 @@ def tidy(files: list[str], flags: list[str]) -> str:
         source.write("".join(f'#include "{ROOT / name}"\n' for name in files))
         source.flush()
         only = json.dumps([{"name": name} for name in files])
-        said = subprocess.run(["clang-tidy", "--quiet", f"--config-file={ROOT / '.clang-tidy'}", f"--checks={FASTER}",
+        said = subprocess.run([CLANG_TIDY, "--quiet", f"--config-file={ROOT / '.clang-tidy'}",
                                "--header-filter=.*", f"--line-filter={only}", source.name, "--", *flags],
                               capture_output=True, text=True, check=False)
     if said.returncode == 0:
