@@ -6,6 +6,7 @@
 architecture_test.py proves that each rule fires.
 """
 
+import functools
 import pathlib
 import re
 import subprocess
@@ -159,7 +160,7 @@ KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|refusals
 
 TOP_LEVEL = set("CMakeLists.txt CMakePresets.json Makefile README.md LICENSE common node client tools tests "
                 ".ci .gitattributes .gitignore .clang-format .clang-tidy .editorconfig".split())
-MACHINE_PATH = re.compile(r"(?<![\w./])/([w]ork|[r]oot|[h]ome/\w+)/")
+MACHINE_PATH = re.compile(r"/(?<![\w./]/)([w]ork|[r]oot|[h]ome/\w+)/")
 
 # Levels 2 and 3 were released before features had names. "Above 3" is another way to write level 4.
 LEVEL = r"\b\w*(?:[lL]evel_?|Since)(?:\(\))?"
@@ -178,15 +179,17 @@ class Violation(NamedTuple):
         return f"{self.path}:{self.line}: {self.rule}: {self.advice}"
 
 
+@functools.cache
 def directory_of(path):
     """The directory of MAY_INCLUDE that a file belongs to, or None."""
     return max((d for d in MAY_INCLUDE if path.startswith(d + "/")), key=len, default=None)
 
 
+@functools.cache
 def without_comments(text):
     """The code with comments blanked, and line numbers kept."""
     def blank(match):
-        return match[0] if match[0][0] in "\"'" else re.sub(r"[^\n]", " ", match[0])
+        return match[0] if match[0][0] in "\"'" else "\n".join(" " * len(line) for line in match[0].split("\n"))
     return re.sub(r'//[^\n]*|/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', blank, text, flags=re.DOTALL)
 
 
@@ -219,11 +222,12 @@ def check_purity(path, text, files):
             yield Violation(path, text.count("\n", 0, match.start()) + 1, rule, advice)
 
 
+@functools.cache
 def unordered_names(text):
     """Names of variables, members and functions of an unordered container's type, named aliases of it included."""
     aliases = re.findall(rf"\busing\s+(\w+)\s*=\s*{UNORDERED}", text)
     types = "|".join([UNORDERED] + [rf"\b{alias}\b" for alias in aliases])
-    return set(re.findall(rf"(?:{types})\s*[&*]?\s*(\w+)", text))
+    return frozenset(re.findall(rf"(?:{types})\s*[&*]?\s*(\w+)", text))
 
 
 def check_unordered(path, text, files):
@@ -232,6 +236,8 @@ def check_unordered(path, text, files):
     names = unordered_names(text)
     for _, target in includes(text):
         names |= unordered_names(without_comments(files.get(target, "")))
+    if not names:
+        return
     loops = [(m.start(), m[1]) for m in re.finditer(r"\bfor\s*\([^;()]*?[^:]:(?!:)\s*[^;{]*?(\w+)(?:\(\))?\s*\)", text)]
     loops += [(m.start(), m[1]) for m in re.finditer(r"\b(\w+)\s*(?:\.|->)\s*c?begin\s*\(", text)]
     for start, name in loops:
@@ -241,7 +247,7 @@ def check_unordered(path, text, files):
 
 
 def check_levels(path, text, files):
-    if path.startswith("tests/"):
+    if path.startswith("tests/") or ("evel" not in text and "Since" not in text):
         return
     for match in LITERAL_LEVEL.finditer(text):
         yield Violation(path, text.count("\n", 0, match.start()) + 1, "literal-level",
@@ -261,6 +267,8 @@ def check_place(path, text, files):
     top = path.split("/")[0]
     if top not in TOP_LEVEL:
         yield Violation(path, 1, "top-level", f"the top level is fixed, and '{top}' is not in it")
+    if not MACHINE_PATH.search(files[path]):
+        return
     for number, line in enumerate(files[path].splitlines(), 1):
         if match := MACHINE_PATH.search(line):
             yield Violation(path, number, "machine-path", f"'{match[0]}' is a place on somebody's machine")
