@@ -204,8 +204,13 @@ test-bus: ## run only the quick tests of the bus, without npm
 test-programs: deps-tests tests/web/node_modules
 	@$(call targets,quick,quick-tests $(filter-out gavel-bench,$(shipped)),$(with_tests))
 
-check long-tests: ## run the quick, simulator, cluster and browser tests in full
-	@$(MAKE) --no-print-directory --keep-going -j1 thorough-tests cluster-tests sim-tests
+# AREA counts only on the command line, so that a variable in the environment cannot skip tests.
+area  = $(if $(filter command line,$(origin AREA)),$(AREA))
+areas = $(sort $(shell grep -o '^[a-z]*' tests/areas.txt))
+
+check long-tests: ## run all tests in full (AREA=bus, sale, books, serve or web: only its cluster tests)
+	$(if $(filter-out $(areas),$(area))$(word 2,$(area)),$(error Unknown AREA "$(area)". Choose one of: $(areas)))
+	@$(MAKE) --no-print-directory --keep-going -j1 $(if $(area),quick-cluster-tests,thorough-tests cluster-tests sim-tests)
 
 # The parts of check.
 thorough-tests: test-programs
@@ -226,7 +231,7 @@ slow-tests: test-programs
 	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)' -R $(call listed,slow)
 
 quick-cluster-tests: deps modules quick
-	@$(call ctest,build/quick,$$(($(JOBS) + 1))) -L '^cluster$$' -E $(call listed,speed)
+	@$(call ctest,build/quick,$$(($(JOBS) + 1))) -L '^cluster$$' $(if $(area),-L '^area-$(area)$$') -E $(call listed,speed)
 
 quick-sim-tests: deps quick
 	@$(call targets,quick,gavel-sim sim-tests,$(with_tests))
@@ -294,10 +299,12 @@ tsan: deps modules ## run the tests of code with threads under ThreadSanitizer
 	@$(call compile,$@) --target threads-tests
 	@tests/sanitized build/$@/reports $(call ctest,build/$@) -L '^threads$$'
 
+lint: slow_checks = clang-analyzer-*,performance-unnecessary-value-param
 lint: tidy ## check format, layers and new files (LINT_TIDY=1: all files)
 	@clang-format --dry-run -Werror $(sources)
 	@python3 tests/lint/architecture.py
-	@$(if $(LINT_TIDY),$(call compile,dev) && run-clang-tidy -quiet -p build/dev '$(CURDIR)/(common|node|client|tools)/')
+	@$(if $(LINT_TIDY),$(call compile,dev) && run-clang-tidy -quiet -p build/dev \
+	  -checks='$(slow_checks)' '$(CURDIR)/(common|node|client|tools)/')
 
 tidy: deps modules ## run the linters on new files (ONLY="common/wire node")
 	@$(call configure,quick,$(with_tests))

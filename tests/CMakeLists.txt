@@ -5,6 +5,7 @@ if(GAVEL_FUZZ)
   return()
 endif()
 
+include(${PROJECT_SOURCE_DIR}/tests/areas.cmake)
 include(${PROJECT_SOURCE_DIR}/tests/catch2.cmake)
 include(${PROJECT_SOURCE_DIR}/tests/cpu_time.cmake)
 include(${PROJECT_SOURCE_DIR}/tests/mutants.cmake)

@@ -37,3 +37,4 @@ add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR
 set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 120)
 
 gavel_allow_for_slow_programs()
+gavel_label_areas(install/)

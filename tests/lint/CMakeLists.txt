@@ -10,3 +10,7 @@ set_tests_properties("lint: what is run on new files fires on theirs, and on no 
 add_test(NAME "lint: each refusal has a documented code"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/refusal_codes_test.py)
 set_tests_properties("lint: each refusal has a documented code" PROPERTIES LABELS lint)
+
+set(name "lint: every cluster and browser test has a subject")
+add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/areas_test.py)
+set_tests_properties(${name} PROPERTIES LABELS lint)

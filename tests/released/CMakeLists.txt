@@ -39,3 +39,4 @@ add_test(NAME "released: the data of version 1.6.0 opens unchanged"
 set_tests_properties("released: the data of version 1.6.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
                      RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 gavel_allow_for_slow_programs()
+gavel_label_areas(released/)
