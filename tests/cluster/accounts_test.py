@@ -9,7 +9,9 @@ from contextlib import closing
 from typing import Any
 
 import keys_test
+from harness import no_faults
 from live_files import contents_under
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment, wait_until
 from zmtp import unpack
 
@@ -32,8 +34,8 @@ class Accounts(keys_test.KeyedClusterTest):
             self.typed(who, f"login {who}")
 
     def run_as(self, who: str, line: str, code: int = 0, stdin: str = PASSWORD) -> subprocess.CompletedProcess[str]:
-        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", "20", *line.split())
-        done = subprocess.run(command, input=stdin + "\n", capture_output=True, text=True, timeout=60, check=False,
+        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", PATIENCE, *line.split())
+        done = subprocess.run(command, input=stdin + "\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.path("people") / who)})
         self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:400]}")
         self.printed += done.stdout + done.stderr
@@ -47,6 +49,7 @@ class Accounts(keys_test.KeyedClusterTest):
     def data(self, who: str, line: str) -> Any:
         return json.loads(self.run_as(who, "-o json " + line).stdout)
 
+    @no_faults
     def test_sale(self) -> None:
         """in a sale bidders act and look for themselves alone, and neither the house nor a recording has a sealed amount"""
         self.typed("sue", "sale add winter Winter", NOT_AUTHORISED)
@@ -127,6 +130,7 @@ class Accounts(keys_test.KeyedClusterTest):
         self.assertEqual((own["bidder"], aliased["bidder"]), ("ann", "crow"))
         self.assertNotEqual(own["session"], aliased["session"])
 
+    @no_faults
     def test_alias(self) -> None:
         """who wins under an alias gets the order, and only the house can tell who it is"""
         self.typed("office", "account set ann --role bidder")
@@ -139,7 +143,7 @@ class Accounts(keys_test.KeyedClusterTest):
         self.assertIn("magpie", watched)
         self.assertNotRegex(watched, r"\bann\b")
         self.assertEqual([row["aliases"] for row in self.data("office", "account list --role bidder")], [["magpie"]])
-        wait_until("ann has an order", lambda: "lamp" in self.typed("ann", "buyer purchases"), 15)
+        wait_until("ann has an order", lambda: "lamp" in self.typed("ann", "buyer purchases"), PATIENCE)
         self.assertIn("ann", self.typed("sue", "seller sales"))
 
     def test_secrets(self) -> None:

@@ -2,14 +2,15 @@
 
 from unittest import mock
 
-from advice_test import PATIENCE, AdviceTest
+from advice_test import AdviceTest
 from client import DIRECTORY, EXIT_NO_QUORUM
 from faults import heal, inject
+from patient_cluster import PATIENCE
 from processes import Process, wait_until
 
 
 class NamedCauses(AdviceTest):
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "600")
 
     def test_slow_disk(self) -> None:
         """health, the log and an error from another gateway name a slow disk and its sync time, until it recovers"""

@@ -1,13 +1,13 @@
 """Follows the advice for groups that are silent, stalled or without a leader, and for old nodes, until the cluster is healthy."""
 
 from advice_nodes_test import NodeAdviceTest
-from advice_test import PATIENCE
 from faults import heal, inject
+from patient_cluster import PATIENCE
 from upgrade_test import MixedCluster
 
 
 class Groups(NodeAdviceTest):
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "600")
 
     def test_broken_network(self) -> None:
         """the advice for heartbeats_missing, no_leader and no_response leads to a healthy cluster"""
@@ -48,7 +48,7 @@ class Groups(NodeAdviceTest):
         self.client.ask("cluster", "drain", target.name, "--no-wait")
         auction = self.auction()
         inject(target, blocked=[node.number for node in others])
-        self.cluster.client(others).ask("--timeout", PATIENCE, "cluster", "undrain", target.name, timeout=2 * PATIENCE)
+        self.cluster.client(others).ask("cluster", "undrain", target.name)
         self.wait_for_advice("replica_moving", f"adding a replica on {target.name}", group=auction)
         heal(self.cluster)
         self.assert_healthy()
@@ -69,13 +69,13 @@ class OldNodes(NodeAdviceTest):
         inject(old, delay=1)
         self.assertIn("fault", self.wait_for("alarm", node=old.name)["what"])
         heal(self.cluster)
-        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading", timeout=2 * PATIENCE)
+        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading")
 
         self.stop(old)
         self.cluster.upgraded.add(old.name)
         self.restart(old)
         self.assert_healthy()
-        self.client.ask("--timeout", PATIENCE, "sale", "add", "winter", "Winter", timeout=2 * PATIENCE)
+        self.client.ask("sale", "add", "winter", "Winter")
         joiner = self.cluster.add_node()
         self.assertIn(f"node {joiner.name}", self.wait_for("version_too_old", old)["what"])
         self.kill(joiner)

@@ -5,9 +5,10 @@ import resource
 import shutil
 from typing import Any
 
-from advice_test import PATIENCE, AdviceTest, Finding
+from advice_test import AdviceTest, Finding
 from faults import heal, inject
 from local_cluster import Node
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 
@@ -48,7 +49,7 @@ class NodeAdviceTest(AdviceTest):
     def auction_with_bid(self) -> str:
         """Returns an auction with a bid from ann, in a healthy cluster."""
         auction = self.auction()
-        self.client.ask("--timeout", PATIENCE, "bid", auction, "11.00", "--as", "ann", timeout=2 * PATIENCE)
+        self.client.ask("bid", auction, "11.00", "--as", "ann")
         self.assert_healthy()
         return auction
 
@@ -63,7 +64,7 @@ class Outages(NodeAdviceTest):
         # The test reads of `gavel health` are the log entries that the slow disk falls behind on.
         self.assertIn("check its disk", self.wait_for_with("replica_lag", "--lag", 2)["what"])
         heal(self.cluster)
-        self.client.ask("health", "--wait", f"{PATIENCE}s", "--lag", 2, timeout=2 * PATIENCE)
+        self.client.ask("health", "--wait", f"{PATIENCE}s", "--lag", 2)
 
         resource.prlimit(node.process.pid, resource.RLIMIT_FSIZE, (1, 1))  # Every further write of this process fails.
         self.wait_for_advice("disk_failed", "restart the node", node=node.name)
@@ -109,7 +110,7 @@ class Identities(NodeAdviceTest):
         self.kill(node)
         self.wait_until_lost(old_id)
         shutil.rmtree(node.data)
-        del self.addresses[node.name]
+        del self.cluster.ports[node.name]
         self.restart(node)
         self.follow(self.wait_for_advice("node_down", f"rejoined with a new ID. Remove its old ID with: gavel cluster remove {old_id}"))
         self.assert_healthy()
@@ -124,7 +125,7 @@ class Identities(NodeAdviceTest):
         shutil.copytree(node.data, snapshot)
         self.restart(node)
         self.assert_healthy()
-        self.client.ask("--timeout", PATIENCE, "bid", auction, "12.00", "--as", "ben", timeout=2 * PATIENCE)
+        self.client.ask("bid", auction, "12.00", "--as", "ben")
         self.kill(node)
         shutil.rmtree(node.data)
         snapshot.rename(node.data)

@@ -5,8 +5,10 @@ import json
 import subprocess
 
 from advice_nodes_test import NodeAdviceTest
-from advice_test import FAKETIME, PATIENCE
-from local_cluster import LocalCluster, Node
+from advice_test import FAKETIME
+from live_files import write_atomically
+from local_cluster import Node
+from patient_cluster import PATIENCE, PatientCluster
 from payment_test import Service
 from processes import Process, plain_environment, wait_until
 from served import PHOTO
@@ -17,18 +19,16 @@ FILE_LIMIT = 384
 
 
 class Machines(NodeAdviceTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         self.clock = self.directory / "clock"
         self.set_clock(0)
         self.prefixes = {"n2": ["prlimit", f"--nofile={FILE_LIMIT}"],
                          "n3": ["env", f"LD_PRELOAD={FAKETIME}", f"FAKETIME_TIMESTAMP_FILE={self.clock}", "FAKETIME_NO_CACHE=1",
                                 "FAKETIME_DONT_FAKE_MONOTONIC=1"]}
-        return LocalCluster(self.directory, tied=True, options=self.OPTIONS, prefix=lambda node: self.prefixes.get(node.name, []))
+        return PatientCluster(self.directory, tied=True, options=self.OPTIONS, prefix=lambda node: self.prefixes.get(node.name, []))
 
     def set_clock(self, seconds: int) -> None:
-        part = self.clock.with_suffix(".part")
-        part.write_text(f"{seconds:+}\n", encoding="ascii")
-        part.replace(self.clock)
+        write_atomically(self.clock, f"{seconds:+}\n")
 
     def connect(self, node: Node, connections: contextlib.ExitStack, timeout: int) -> None:
         """Opens as many idle connections as the low limit allows files. Raises OSError if the node does not accept one."""
@@ -63,7 +63,7 @@ class Machines(NodeAdviceTest):
 class Keys(NodeAdviceTest):
     NODES = 1
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         for arguments in (["right.key"], ["wrong.key"], ["--from", "right.key", "--operator", "ops.key"]):
             subprocess.run([cluster.programs / "gavel", "cluster", "keygen", *arguments], cwd=self.directory, check=True,
@@ -96,7 +96,7 @@ class Versions(NodeAdviceTest):
     def test_unfinished_upgrade(self) -> None:
         """the advice for mixed_versions leads to a healthy cluster"""
         self.wait_for_advice("mixed_versions", "upgrade n1")
-        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading", timeout=2 * PATIENCE)
+        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading")
         node = self.cluster.node(1)
         self.stop(node)
         self.cluster.upgraded.add(node.name)
@@ -124,7 +124,7 @@ class Services(NodeAdviceTest):
         for line in ("sale add winter Winter", "lot add winter/1 --title Clock --start 50", "sale register winter --accept --as ann",
                      "sale start winter --duration 1h", "bid winter/1 50 --as ann", "sale end winter --reason late --yes",
                      "sale bill winter"):
-            self.client.ask("--timeout", 20, *line.split())
+            self.client.ask(*line.split())
         service.kill()
         payer = Process.start(self.client.command("--timeout", PATIENCE, "sale", "pay", "winter-0001", "--as", "ann"),
                               self.directory / "payer.log", tied=True)
@@ -145,7 +145,7 @@ class Services(NodeAdviceTest):
     def test_unmounted_file_store(self) -> None:
         """the advice for file_store_unreadable and file_store_unwritable leads to a healthy cluster"""
         store = self.directory / "photos"
-        self.client.ask("--timeout", 20, "files", "move", store)
+        self.client.ask("files", "move", store)
         self.assert_healthy()
         unmounted = store.rename(self.directory / "unmounted")
         self.wait_for("file_store_unreadable")

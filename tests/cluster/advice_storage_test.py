@@ -11,10 +11,10 @@ from contextlib import closing
 from typing import Iterator
 
 from advice_nodes_test import NodeAdviceTest
-from advice_test import PATIENCE
 from databases_test import database_of, log_in, open_shop, put_on_sale
 from desk_test import Visitor
 from local_cluster import Node
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 MIB = 1 << 20
@@ -108,7 +108,7 @@ class OneDisk(NodeAdviceTest):
 
 
 class Replicas(NodeAdviceTest):
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--scrub-interval", "1", "--snapshot-entries", "16")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "600", "--scrub-interval", "1", "--snapshot-entries", "16")
 
     def test_corrupt_while_alone(self) -> None:
         """the advice for replica_corrupt ends in corruption_repaired and a healthy cluster"""
@@ -148,7 +148,7 @@ class Replicas(NodeAdviceTest):
         self.pause(victim)
         self.assertGreater(replace_in_memory(victim, 765432109, 765432000), 0)
         self.resume(victim)
-        self.client.run("--timeout", PATIENCE, "bid", auction, "20.00", "--as", "ben", timeout=2 * PATIENCE)
+        self.client.run("bid", auction, "20.00", "--as", "ben")
         self.wait_for("replica_diverged", group=auction)
         self.restart(absent)
         self.wait_for("corruption_repaired", node=victim.name)
@@ -175,7 +175,7 @@ class Replicas(NodeAdviceTest):
         for node in others:
             roll_back(node)
         self.restart(*others)
-        self.client.ask("--timeout", PATIENCE, "bid", auction, "12.00", "--as", "ben", timeout=2 * PATIENCE)
+        self.client.ask("bid", auction, "12.00", "--as", "ben")
         self.restart(newer)
         self.wait_for("history_conflict", *others)
         self.kill(newer)

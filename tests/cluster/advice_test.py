@@ -3,20 +3,19 @@
 import functools
 import json
 import os
-import pathlib
 import re
 import shutil
-import socket
 from typing import Any
 
 from harness import ClusterTest
 from faults import heal, inject
-from fixed_ports import PORTS, free_ports
-from local_cluster import LocalCluster, Node
+from live_files import write_atomically
+from patient_cluster import PATIENCE, PatientCluster
+from ports import own_ports
+from local_cluster import Node
 from processes import wait_until
 
 Finding = dict[str, Any]
-PATIENCE = 60
 FAKETIME = "/usr/$LIB/faketime/libfaketime.so.1"
 
 
@@ -24,13 +23,10 @@ class AdviceTest(ClusterTest):
     LANE = "idle"
     NODES = 3
     RECORDS = False
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "1")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "1")
 
     def start_nodes(self) -> None:
-        first = free_ports(self.NODES * PORTS, "127.0.0.1")
-        self.addresses = {f"n{i + 1}": f"127.0.0.1:{first + i * PORTS}" for i in range(self.NODES)}
-        # A node without its data returns at its address, as it does on a real machine.
-        setattr(self.cluster, "listen_address", lambda node: self.addresses.get(node.name, "127.0.0.1"))
+        self.cluster.keeps_addresses = True
         super().start_nodes()
 
     def findings(self, *through: Node) -> list[Finding]:
@@ -56,7 +52,7 @@ class AdviceTest(ClusterTest):
         self.assertEqual(code, 0)
 
     def assert_healthy(self) -> None:
-        code, output, _ = self.client.run("health", "--wait", f"{PATIENCE}s", "--expect", len(self.cluster.live()), timeout=2 * PATIENCE)
+        code, output, _ = self.client.run("health", "--wait", f"{PATIENCE}s", "--expect", len(self.cluster.live()))
         self.assertEqual(code, 0, output)
 
     def logs(self, node: Node, pattern: str) -> bool:
@@ -186,17 +182,15 @@ class Survivor(AdviceTest):
 
 
 class Clocks(AdviceTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         self.clock = self.directory / "clock"
         self.set_clocks(-300)
         environment = ["env", f"LD_PRELOAD={FAKETIME}", f"FAKETIME_TIMESTAMP_FILE={self.clock}", "FAKETIME_NO_CACHE=1",
                        "FAKETIME_DONT_FAKE_MONOTONIC=1"]
-        return LocalCluster(self.directory, tied=True, options=self.OPTIONS, prefix=lambda node: environment)
+        return PatientCluster(self.directory, tied=True, options=self.OPTIONS, prefix=lambda node: environment)
 
     def set_clocks(self, seconds: int) -> None:
-        part = pathlib.Path(f"{self.clock}.part")
-        part.write_text(f"{seconds:+}\n", encoding="ascii")
-        part.replace(self.clock)
+        write_atomically(self.clock, f"{seconds:+}\n")
 
     def test_all_clocks_corrected(self) -> None:
         """when all clocks are corrected during an auction, health blames the cluster's time, and sync-time corrects it"""
@@ -216,23 +210,9 @@ class Clocks(AdviceTest):
 class Addresses(AdviceTest):
     NODES = 1
 
-    def closed_ports(self) -> str:
-        """Reserves three consecutive ports that refuse connections, and returns the address of the first."""
-        for _ in range(100):
-            sockets = [self.enterContext(socket.socket()) for _ in range(3)]
-            try:
-                sockets[0].bind(("127.0.0.1", 0))
-                port = sockets[0].getsockname()[1]
-                for offset in (1, 2):
-                    sockets[offset].bind(("127.0.0.1", port + offset))
-                return f"127.0.0.1:{port}"
-            except (OSError, OverflowError):
-                continue
-        self.fail("found no three consecutive free ports")
-
     def test_unreachable_addresses(self) -> None:
         """health and the logs name --advertise when nodes announce addresses that cannot be reached"""
-        first, wrong = self.cluster.node(1), self.closed_ports()
+        first, wrong = self.cluster.node(1), f"127.0.0.1:{own_ports(3)}"
         joiner = self.cluster.add_node(["--no-beacon", "--join", first.address(), "--advertise", wrong])
         twin = self.cluster.add_node(["--no-beacon", "--join", first.address(), "--advertise", first.address()])
         for advice in (rf"node n2, .*{wrong}.*restart it with --advertise", "node n3, because both nodes advertise .* with --advertise"):
@@ -242,7 +222,7 @@ class Addresses(AdviceTest):
 
         # Clients reach this node, but not at the address that it announces.
         reached = self.cluster.client([first])
-        self.cluster.launch(first, ["--advertise", self.closed_ports()])
+        self.cluster.launch(first, ["--advertise", f"127.0.0.1:{own_ports(3)}"])
         self.cluster.wait_serving([first])
         pattern = re.compile(r"restart it with (--advertise [\d.:]+),.*\[address_unreachable\]")
         option = wait_until("health reports the address", lambda: pattern.search(reached.run("health")[1]), PATIENCE)[1]

@@ -13,7 +13,7 @@ import time
 
 import mail_service
 from file_store_test import REJECTED, UNAVAILABLE, FileStoreTest, stored_files
-from local_cluster import LocalCluster
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from served import PASSWORD, PHOTO, Served, ServeTest, until
 
 
@@ -41,7 +41,7 @@ class AfterRestore(FileStoreTest):
 
     def stop_node(self) -> None:
         self.cluster.node(1).process.send(signal.SIGTERM)
-        self.assertTrue(self.cluster.node(1).process.wait_gone(60))
+        self.assertTrue(self.cluster.node(1).process.wait_gone(PATIENCE))
 
     def holds(self) -> set[str]:
         report = self.client.run("-o", "json", "health")[1]
@@ -59,7 +59,7 @@ class AfterRestore(FileStoreTest):
         overdue = time.time() + 8
         self.gavel(f"cluster backup --data-dir {node.data} --to {backup} --separate-files")
         until("the lot is overdue", lambda: time.time() > overdue)
-        self.cluster = LocalCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.OPTIONS)
+        self.cluster = PatientCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.OPTIONS)
         self.cluster.start_from(backup, 1)
         mail_service.launch(self.cluster, "http://127.0.0.1")
         self.addCleanup(self.cluster.mail.kill)
@@ -108,17 +108,18 @@ class AfterRestore(FileStoreTest):
         self.gavel("lot cancel winter/1 --reason Returned")
         with open("/dev/full", "w") as full:
             for line in ("ledger list", "ledger payouts due"):
-                self.assertEqual(subprocess.call(self.client.command("-o", "json", *line.split()), stdout=full, timeout=60), 1, line)
+                self.assertEqual(subprocess.call(self.client.command("-o", "json", *line.split()), stdout=full, timeout=COMMAND_LIMIT), 1,
+                                 line)
 
     def test_lost_photographs(self) -> None:
         """files verify names a shop item and the logo, and a backup takes their lost files from the previous one"""
         for verb in ("account create", "login"):
             subprocess.run(self.client.command(*verb.split(), "sue"), input=PASSWORD, env={"HOME": str(self.directory)}, text=True,
-                           check=True, timeout=120)
+                           check=True, timeout=COMMAND_LIMIT)
         self.gavel(f"cluster profile --name Moor --logo {PHOTO.with_name('logo.png')}")
         for line in ("shop add Clock --category Clocks --price 25", f"shop photos 1 {PHOTO}"):
             subprocess.run(self.client.command(*line.split()), env={"HOME": str(self.directory), "PATH": os.environ["PATH"]},
-                           check=True, timeout=120)
+                           check=True, timeout=COMMAND_LIMIT)
         first, second = self.directory / "first.gavel", self.directory / "second.gavel"
         self.gavel(f"cluster backup --to {first} --separate-files")
         for file in stored_files(self.status()["location"]).values():

@@ -7,7 +7,7 @@ import subprocess
 
 import upgrade_test
 from examples_test import commands
-from local_cluster import LocalCluster
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, REJECTED, SaleTest
 from upgrade_test import MixedCluster, released
@@ -26,11 +26,11 @@ class ArchivedSaleTest(SaleTest):
         self.bids = self.data("sale export winter bids")
         self.assertEqual(len(self.bids), 1)
         self.typed("sale archive winter --unsettled")
-        wait_until("the sale is listed as archived", lambda: self.data("sale list") == [], 30, interval=0.1)
+        wait_until("the sale is listed as archived", lambda: self.data("sale list") == [], PATIENCE, interval=0.1)
 
     def wait_until_stored(self) -> None:
         """Waits until a node has copied the sale to the file store. Only then does the list show its title."""
-        wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), 60, interval=0.2)
+        wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), PATIENCE, interval=0.2)
 
     def check_bids(self, file: str) -> None:
         self.assertEqual(self.data(f"sale export winter bids --file {file}"), self.bids)
@@ -45,7 +45,7 @@ class RecentArchive(ArchivedSaleTest):
         self.archive_winter()
         self.typed("cluster backup --to first.gavel")
         self.cluster.kill_all()
-        self.cluster = LocalCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.cluster.options)
+        self.cluster = PatientCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.cluster.options)
         self.addCleanup(self.cluster.kill_all)
         self.cluster.start_from(self.directory / "first.gavel", 1)
         self.assertEqual(self.data("sale export winter bids"), self.bids)
@@ -66,7 +66,7 @@ class RecentArchive(ArchivedSaleTest):
         def archive_all() -> None:
             for sale in sales:
                 self.typed(f"sale archive {sale} --unsettled")
-            wait_until("all sales are listed as archived", lambda: self.data("sale list") == [], 60, interval=0.1)
+            wait_until("all sales are listed as archived", lambda: self.data("sale list") == [], PATIENCE, interval=0.1)
 
         with concurrent.futures.ThreadPoolExecutor(1) as pool:
             archiving = pool.submit(archive_all)
@@ -99,7 +99,7 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         for file in before:
             os.utime(file, (1e9, 1e9))
         subprocess.run([str(self.cluster.released / "gavel"), *self.command("files clean --yes")[1:]],
-                       capture_output=True, timeout=90, check=True, env=plain_environment())
+                       capture_output=True, timeout=COMMAND_LIMIT, check=True, env=plain_environment())
         self.assertEqual(self.stored_files(), before)
 
     def test_upgrade(self) -> None:
@@ -107,12 +107,12 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         self.archive_winter()
         node = self.cluster.nodes[0]
         archive = node.data / "archive" / "winter.gavel"
-        wait_until("the archive is written", archive.exists, 30)
+        wait_until("the archive is written", archive.exists, PATIENCE)
         self.assertIn("once every node is upgraded", self.typed("cluster backup --to old.gavel"))
         intact = archive.read_bytes()
         archive.write_bytes(intact[:-20])
         self.upgrade(node)
-        wait_until("the level has risen", lambda: all(row["level"] > 3 for row in self.data("status")["groups"]), 60, interval=0.2)
+        wait_until("the level has risen", lambda: all(row["level"] > 3 for row in self.data("status")["groups"]), PATIENCE, interval=0.2)
         photographs = self.stored_files()
         self.assertTrue(photographs)
         self.clean_with_released_client()
@@ -159,7 +159,7 @@ class OldestArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         self.archive_winter("sale bill winter")
         node = self.cluster.nodes[0]
         archive = node.data / "archive" / "winter.gavel"
-        wait_until("the archive is written", archive.exists, 30)
+        wait_until("the archive is written", archive.exists, PATIENCE)
         self.upgrade(node)
         self.wait_until_stored()
         archive.unlink()

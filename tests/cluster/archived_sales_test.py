@@ -6,6 +6,8 @@ from typing import Any
 
 import people_test
 from examples_test import commands
+from harness import no_faults
+from patient_cluster import PATIENCE
 from people_test import NOT_AUTHORISED, REJECTED, USAGE
 from processes import wait_until
 
@@ -27,7 +29,7 @@ class ArchiveTest(people_test.PeopleTest):
 
     def wait_until_only_stored(self) -> None:
         for file in self.own_copies():
-            wait_until("the replica has retired", file.exists, 90)
+            wait_until("the replica has retired", file.exists, PATIENCE)
             file.unlink()
 
     def reopen(self) -> None:
@@ -35,6 +37,7 @@ class ArchiveTest(people_test.PeopleTest):
             self.gavel("ops", command.removeprefix("gavel "))
 
 
+@no_faults
 class ArchivedSales(ArchiveTest):
     NODES = 3
 
@@ -74,12 +77,12 @@ class ArchivedSales(ArchiveTest):
     def check_links(self) -> None:
         self.assertEqual(self.lots_of("bob"), [])
         self.staff("person merge 1 2 --yes", "person link 2 bob")
-        wait_until("the link counts", lambda: self.data("bob", "sale mine")["lots"], 30, interval=0.2)
+        wait_until("the link counts", lambda: self.data("bob", "sale mine")["lots"], PATIENCE, interval=0.2)
         self.assertEqual(self.lots_of("bob"), ["2"])
         for who, line in (("bob", "account export"), ("office", "person export 2")):
             self.assertEqual([one["sale"] for one in json.loads(self.run_as(who, line).stdout)["sales"]], ["winter"])
         self.staff("person unlink 2")
-        wait_until("the unlink counts", lambda: not self.data("bob", "sale mine")["lots"], 30, interval=0.2)
+        wait_until("the unlink counts", lambda: not self.data("bob", "sale mine")["lots"], PATIENCE, interval=0.2)
         self.assertEqual(self.lots_of("bob"), [])
 
     def check_correction(self) -> None:
@@ -95,7 +98,7 @@ class ArchivedSales(ArchiveTest):
         self.staff("cluster settings --archive-after 1s", "sale add planned Planned", "lot add planned/1 --title Rug --start 10",
                    "sale add empty Empty", "lot add empty/1 --title Mat --start 10", "sale end empty --reason over --yes")
         wait_until("only the settled sale is archived",
-                   lambda: [row["sale"] for row in self.data("guest", "sale list")] == ["planned", "winter"], 60, interval=0.2)
+                   lambda: [row["sale"] for row in self.data("guest", "sale list")] == ["planned", "winter"], PATIENCE, interval=0.2)
         for row in self.data("office", "ledger list winter"):
             if row["open_minor"]:
                 command = "sale paid" if row["type"] == "invoice" else "ledger payout"
@@ -119,7 +122,8 @@ class ChangedBuyers(ArchiveTest):
         def readers(line: str) -> list[str]:
             return [who for who in ("ann", "bob", "cat") if self.data(who, line)["lots"]]
 
-        wait_until(f"only {holder} sees bids", lambda: readers("sale mine winter") == readers("sale mine") == [holder], 30, interval=0.2)
+        wait_until(f"only {holder} sees bids", lambda: readers("sale mine winter") == readers("sale mine") == [holder], PATIENCE,
+                   interval=0.2)
 
     def test_reassigned(self) -> None:
         """a paddle's bids follow its invoice after an unlink or a confirmation, also into the reopened sale"""
@@ -127,7 +131,7 @@ class ChangedBuyers(ArchiveTest):
         for who in ("bob", "cat"):
             self.sign_up(who)
         self.staff("person add --name 'Bob Roe'", "person link 1 ann")
-        wait_until("the ledger has the link", lambda: self.data("office", "ledger list --person 1"), 30, interval=0.2)
+        wait_until("the ledger has the link", lambda: self.data("office", "ledger list --person 1"), PATIENCE, interval=0.2)
         self.staff("person unlink 1", "person link 1 bob")
         self.wait_for_holder("bob")
         self.assertEqual(len(self.data("office", "person export 1")["sales"]), 1)
@@ -145,7 +149,7 @@ class ChangedBuyers(ArchiveTest):
         """a reopened sale has nothing to bill or reissue for a buyer who has deleted their account"""
         self.sell_to_ann()
         self.gavel("ann", "account delete --yes")
-        wait_until("the account is deleted", lambda: self.data("office", "person show 1")["state"] == "deleted", 60, interval=0.2)
+        wait_until("the account is deleted", lambda: self.data("office", "person show 1")["state"] == "deleted", PATIENCE, interval=0.2)
         self.reopen()
         self.assertNotIn("--reissue", self.gavel("office", "sale bill winter"))
         self.assertEqual(self.data("office", "sale bill winter --reissue --preview"), [])
@@ -163,9 +167,10 @@ class StoreDown(ArchiveTest):
         self.staff("person add --name 'Bob Roe'", "sale add spring Spring", "lot add winter/1 --title Vase --start 10",
                    "sale end winter --reason over --yes", "sale archive winter --yes")
         self.assertIn("already archived", self.gavel("office", "sale archive winter --yes", REJECTED))
-        wait_until("the export names the sale", lambda: self.data("office", "person export 1").get("unavailable_sales") == ["winter"], 30)
+        wait_until("the export names the sale", lambda: self.data("office", "person export 1").get("unavailable_sales") == ["winter"],
+                   PATIENCE)
         away.rename(store)
-        wait_until("the sale is stored", lambda: "unavailable_sales" not in self.data("office", "person export 1"), 90, interval=0.2)
+        wait_until("the sale is stored", lambda: "unavailable_sales" not in self.data("office", "person export 1"), PATIENCE, interval=0.2)
 
         store.rename(away)
         self.staff("lot move winter/1 spring")

@@ -3,6 +3,7 @@
 import subprocess
 
 from harness import ClusterTest
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import wait_until
 from tmux import Tmux
 
@@ -20,10 +21,10 @@ class AuctionList(ClusterTest):
         auction = self.auction("A brass desk lamp with a green shade, rewired and in working order")
         self.assertEqual(self.prices()[auction], ("10.00 EUR", None))
         self.client.ask("bid", auction, 25, "--as", "ann")
-        wait_until("the vase is unsold", lambda: self.prices() == {unsold: (None, None), auction: ("25.00 EUR", None)}, 60, 0.3)
+        wait_until("the vase is unsold", lambda: self.prices() == {unsold: (None, None), auction: ("25.00 EUR", None)}, PATIENCE, 0.3)
         with Tmux(self.client.command("--timeout", 60, "auction", "list")) as terminal:
             terminal.wait_for(rf"^{auction} +A brass.*… +running +\w+ left +25.00 EUR$")
-        self.assertRegex(subprocess.check_output(self.client.command("auction", "list"), text=True, timeout=60),
+        self.assertRegex(subprocess.check_output(self.client.command("auction", "list"), text=True, timeout=COMMAND_LIMIT),
                          "(?s)PRICE +AUCTIONEER +SERVED BY.*in working order")
         self.kill(*self.followers(auction)[:2])  # Three of the five nodes are still a quorum of the metadata group.
-        self.assertEqual(wait_until("the auctions are listed", lambda: self.prices(5), 60)[auction], (None, None))
+        self.assertEqual(wait_until("the auctions are listed", lambda: self.prices(5), PATIENCE)[auction], (None, None))

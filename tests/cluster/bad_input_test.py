@@ -8,8 +8,8 @@ import socket
 import subprocess
 
 from client import EXIT_NOT_FOUND
-from harness import ClusterTest
-from local_cluster import LocalCluster
+from harness import PACED, ClusterTest, no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from processes import plain_environment
 from zmtp import Gateway, Peer, pack, sealed
 
@@ -32,10 +32,11 @@ class BadInput(ClusterTest):
     def counters(self, node):
         return self.node_status(node)["counters"]
 
+    @no_faults
     def test_people(self):
         """a bid of -5, an amount with nine decimals, unknown items and auctions get a clear error and an exit code"""
         auction = self.auction()
-        load = self.load(auction)
+        load = self.load(auction, extra=PACED)
         self.refused(USAGE, ["-5"], "bid", auction, "-5")
         self.refused(USAGE, ["decimal"], "bid", auction, "12.123456789")
         self.refused(USAGE, [], "bid", auction, "a lot")
@@ -50,7 +51,7 @@ class BadInput(ClusterTest):
     def test_garbage_bytes(self):
         """garbage bytes on every socket of a node cost it nothing but the connection"""
         auction = self.auction()
-        load = self.load(auction)
+        load = self.load(auction, extra=PACED)
         noise = random.Random(1)
         node = self.leader(auction)
         for name in ("client", "peer", "pub"):
@@ -93,7 +94,7 @@ class BadInput(ClusterTest):
     def test_garbage_frames(self):
         """frames that are no messages, or of another cluster or version, cost a counter, and clients are told why"""
         auction = self.auction()
-        load = self.load(auction)
+        load = self.load(auction, extra=PACED)
         node = self.leader(auction)
         before = self.counters(node)
         sent = 0
@@ -122,13 +123,14 @@ class BadInput(ClusterTest):
             self.assertIn(counter, grown)
         self.assert_nothing_lost(auction, load)
 
+    @no_faults
     def test_used_up_session(self):
         """a stranger who names somebody's session, with a huge number, is refused and costs its owner no bid"""
         auction = self.auction()
         group = next(row["group"] for row in self.client.auctions() if row["id"] == auction)
         shell = subprocess.Popen(self.client.command("--as", "ann", "shell"), text=True, env=plain_environment(),
                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        self.addCleanup(shell.communicate, "exit\n", timeout=20)
+        self.addCleanup(shell.communicate, "exit\n", timeout=PATIENCE)
 
         def bid(amount):
             print(f"bid {auction} {amount} -o jsonl", file=shell.stdin, flush=True)
@@ -147,7 +149,7 @@ class BadInput(ClusterTest):
     def test_beacons(self):
         """beacons of another cluster or version, and garbage datagrams, bring nobody in and nobody down"""
         auction = self.auction()
-        load = self.load(auction)
+        load = self.load(auction, extra=PACED)
         noise = random.Random(3)
         name = self.cluster.name.encode()
         body = [4711, 1, b"stranger", b"tcp://127.0.0.1:9", b"tcp://127.0.0.1:9", b"tcp://127.0.0.1:9", True, 0, b""]
@@ -160,21 +162,21 @@ class BadInput(ClusterTest):
                                  sealed(BEACON, [1], cluster=name), sealed(BEACON, wild, cluster=name)):
                     out.sendto(datagram, ("127.255.255.255", self.cluster.beacon_port))
         self.bids(load, 20)
-        nodes = {row["node"] for row in self.client.ask("status")["nodes"]}
+        nodes = {row["node"] for row in self.client.status()["nodes"]}
         self.assertEqual(nodes, {node.name for node in self.cluster.nodes})
         self.assert_nothing_lost(auction, load)
 
     def test_neighbours(self):
         """two clusters on one beacon port stay apart"""
         auction = self.auction()
-        load = self.load(auction)
-        other = LocalCluster(self.directory / "other", name="neighbours", beacon_port=self.cluster.beacon_port, tied=True)
+        load = self.load(auction, extra=PACED)
+        other = PatientCluster(self.directory / "other", name="neighbours", beacon_port=self.cluster.beacon_port, tied=True)
         self.addCleanup(other.kill_all)
         other.start(2)
         other.wait_joined()
         self.say("a cluster of another name has found itself on the same port")
-        self.assertEqual(len(other.client().ask("status")["nodes"]), 2)
-        self.assertEqual(len(self.client.ask("status")["nodes"]), self.NODES)
+        self.assertEqual(len(other.client().status()["nodes"]), 2)
+        self.assertEqual(len(self.client.status()["nodes"]), self.NODES)
         self.assertEqual(other.client().auctions(), [])
         code, _, message = self.cluster.client(other.nodes).run("--timeout", 1, "auctions")
         self.say(f"a client that goes to the wrong one: exit code {code}: {message.strip()}")
@@ -183,13 +185,14 @@ class BadInput(ClusterTest):
         other.kill_all()
         self.assert_nothing_lost(auction, load)
 
+    @no_faults
     def test_one_directory_twice(self):
         """a data directory in use is refused with a clear message, and its node goes on"""
         node = self.cluster.nodes[1]
         done = subprocess.run(
             [self.cluster.programs / "gavel-node", "--data-dir", node.data, "--cluster", self.cluster.name, "--listen",
              "127.0.0.1", "--beacon-port", str(self.cluster.beacon_port)],
-            capture_output=True, text=True, timeout=10, check=False)
+            capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
         message = (done.stderr.strip() or done.stdout.strip()).splitlines()[-1]
         self.say(f"exit code {done.returncode}: {message}")
         self.assertEqual(done.returncode, 1)
@@ -207,7 +210,7 @@ class BadInput(ClusterTest):
             done = subprocess.run(
                 [self.cluster.programs / "gavel-node", "--data-dir", directory, "--cluster", self.cluster.name, "--bootstrap",
                  "--listen", "127.0.0.1", "--beacon-port", str(self.cluster.beacon_port)],
-                capture_output=True, text=True, timeout=10, check=False)
+                capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
             message = (done.stderr.strip() or done.stdout.strip()).splitlines()[-1]
             self.say(f"exit code {done.returncode}: {message}")
             self.assertNotEqual(done.returncode, 0)

@@ -4,7 +4,8 @@ when there is no room.
 
 import random
 
-from harness import ClusterTest
+from harness import ClusterTest, no_faults
+from patient_cluster import PATIENCE
 from processes import wait_until
 from viewers import Viewers
 
@@ -47,6 +48,7 @@ class Balancing(ClusterTest):
         self.client.ask("undrain", drained.name)
         self.say(f"with {drained.name} again: {self.spread_over(self.cluster.nodes)}")
 
+    @no_faults
     def test_one_door(self):
         """a thousand clients that all come to one node are within 10 % of even over five, and the first too many is told"""
         door = self.cluster.nodes[0]
@@ -58,7 +60,7 @@ class Balancing(ClusterTest):
         def all_in():
             all_in.problem = str(self.viewers.seats())
             return None not in self.viewers.seats()
-        wait_until("every place is taken", all_in, 30, 0.1)
+        wait_until("every place is taken", all_in, PATIENCE, 0.1)
         late = self.viewers.come(door.address())
-        wait_until("the first too many is told", lambda: late.refused, 10, 0.05)
+        wait_until("the first too many is told", lambda: late.refused, PATIENCE, 0.05)
         self.assertIn("all nodes full", late.refused)

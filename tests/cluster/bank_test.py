@@ -10,6 +10,7 @@ from typing import Any
 
 from examples_test import ManualTest
 from harness import ROOT
+from patient_cluster import PATIENCE
 
 LOTS = "Lot,Title,Start,Consignor,Tax treatment\n" + "".join(
     f"{lot},Vase {lot},1000,{seller},{treatment}\n" for lot, (seller, treatment) in enumerate(
@@ -23,7 +24,7 @@ def days_ago(days: int) -> str:
 
 class Bank(ManualTest):
     def data(self, line: str, code: int = 0) -> Any:
-        done = self.shell(f"gavel --timeout 30 -o json {line}")
+        done = self.shell(f"gavel --timeout {PATIENCE} -o json {line}")
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stderr if code else json.loads(done.stdout)
 
@@ -41,7 +42,7 @@ class Bank(ManualTest):
     def test_statement_to_reports(self) -> None:
         """each transfer is booked once, and the reports agree with hledger"""
         (self.directory / "lots.csv").write_text(LOTS)
-        self.typed([f"gavel --timeout 30 {line}" for line in (
+        self.typed([f"gavel --timeout {PATIENCE} {line}" for line in (
             "ledger tax use de", "person add --name 'Sue Brandt' --vat-number DE000000003",
             "sale add winter Winter --premium 10 --commission 10", "sale import winter lots.csv", "sale start winter --duration 1h",
             *(line for lot in range(1, 6)
@@ -103,7 +104,7 @@ class Bank(ManualTest):
         self.data("ledger bank import unclear.csv", 2)
         self.assertEqual(self.statuses(f"unclear.csv {answer} --accept name_and_amount"), "booked suggestion")
         self.assertEqual(self.statuses("unclear.csv --accept 2"), "imported booked")
-        self.assertIn(answer, self.shell("gavel --timeout 30 ledger bank import unclear.csv --dry-run").stderr)
+        self.assertIn(answer, self.shell(f"gavel --timeout {PATIENCE} ledger bank import unclear.csv --dry-run").stderr)
         [layout] = [row["id"] for row in self.data("ledger bank layouts") if row["options"] == answer]
         for code in (0, 4):
             self.data(f"ledger bank forget {layout}", code)
@@ -112,8 +113,8 @@ class Bank(ManualTest):
         [held] = self.data("ledger bank import held.csv")
         self.assertEqual((held["status"], held["note"]), ("suggestion", "unknown word in Helyzet: Held"))
         self.assertEqual(self.statuses("held.csv --booked-word Helyzet=Held --dry-run"), "match")
-        self.assertIn("--booked-word '4=Held'", self.shell("gavel --timeout 30 ledger bank import held.csv --dry-run").stderr)
-        typed = self.shell("gavel --timeout 30 sale paid winter-0003 9 --by bank")
+        self.assertIn("--booked-word '4=Held'", self.shell(f"gavel --timeout {PATIENCE} ledger bank import held.csv --dry-run").stderr)
+        typed = self.shell(f"gavel --timeout {PATIENCE} sale paid winter-0003 9 --by bank")
         self.assertEqual(typed.returncode, 0, typed.stderr)
         self.assertIn("already has an imported payment of 9.00 EUR", typed.stderr)
 

@@ -13,6 +13,7 @@ from examples_test import ManualTest
 from harness import ROOT
 
 sys.path.insert(0, str(ROOT / "tests" / "terminal"))
+from patient_cluster import PATIENCE  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
 PAGE = "tools/docs/how-to/settle-a-sale.md"
@@ -37,7 +38,7 @@ USAGE, REJECTED, NOT_FOUND = 2, 3, 4
 
 class Billing(ManualTest):
     def gavel(self, line: str, code: int = 0) -> str:
-        done = self.shell(f"gavel --timeout 30 {line}")
+        done = self.shell(f"gavel --timeout {PATIENCE} {line}")
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stderr if code else done.stdout
 
@@ -50,7 +51,7 @@ class Billing(ManualTest):
         steps = re.findall(r"(?m)^ *\$ gavel ((?:.*\\\n)*.*)\n((?:(?! *(?:\$|```)).*\n)*)", section)
         self.assertTrue(steps, heading)
         for line, shown in steps:
-            done = self.shell(f"gavel --timeout 30 {line}")
+            done = self.shell(f"gavel --timeout {PATIENCE} {line}")
             self.assertEqual(done.returncode, 0, done.stderr)
             for note in re.findall(r"gavel: .*\n", shown):
                 self.assertIn(note, done.stderr)
@@ -112,7 +113,7 @@ class Billing(ManualTest):
     def check_repeats_and_dates(self) -> None:
         credit = "ledger credit winter-0001 --amount 1 --reason dusty"
         for options, note in (("--idempotency-key k", "^$"), ("--idempotency-key k", "not booked again"), ("", "warning: an identical")):
-            self.assertRegex(self.shell(f"gavel --timeout 30 {credit} {options}").stderr, note)
+            self.assertRegex(self.shell(f"gavel --timeout {PATIENCE} {credit} {options}").stderr, note)
         terminal = Terminal([f"{self.cluster.programs}/gavel", *credit.split()], HOME=str(self.directory), **self.cluster.environment())
         terminal.wait_for("book it again? [y/N]")
         terminal.type("n\n")
@@ -176,7 +177,7 @@ class Billing(ManualTest):
                                    ("ledger collected winter 1", REJECTED, "already marked")):
             self.assertIn(advice, self.gavel(line, code))
         self.gavel("ledger buyer winter 105 --tax-status eu-business")
-        self.assertIn("missing for paddle 105", self.shell("gavel --timeout 30 sale bill winter --preview").stderr)
+        self.assertIn("missing for paddle 105", self.shell(f"gavel --timeout {PATIENCE} sale bill winter --preview").stderr)
         self.gavel("ledger buyer winter 105 --tax-status none")
         self.gavel("lot add winter/9 --title Urn --start 10 --tax-treatment reducd")
-        self.assertIn("no treatment 'reducd'", self.shell("gavel --timeout 30 sale start winter --duration 1h").stderr)
+        self.assertIn("no treatment 'reducd'", self.shell(f"gavel --timeout {PATIENCE} sale start winter --duration 1h").stderr)

@@ -7,7 +7,8 @@ import subprocess
 from typing import Any
 
 import sales_test  # Importing its classes would run their tests here too.
-from local_cluster import LocalCluster
+from harness import no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import PROGRAM, Service
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, REJECTED, USAGE
@@ -32,10 +33,10 @@ class Paying:
             found = re.search(r"http://\S+(?=\n)", text)
             assert found or self.process.poll() is None, text
             return found
-        return str(wait_until("the command shows the checkout", address, 60, interval=0.05)[0])
+        return str(wait_until("the command shows the checkout", address, PATIENCE, interval=0.05)[0])
 
     def result(self) -> tuple[int, str]:
-        return self.process.wait(60), self.output.read_text()
+        return self.process.wait(PATIENCE), self.output.read_text()
 
 
 class CardTest(sales_test.SaleTest):
@@ -47,7 +48,8 @@ class CardTest(sales_test.SaleTest):
 
     def open_shop(self, *buyers: str) -> None:
         for line in (f"{verb} {name}" for name in ("sue", *buyers) for verb in ("account create", "login")):
-            subprocess.run(self.command(line), input="correct horse\n", env=self.environment(), text=True, check=True, timeout=90)
+            subprocess.run(self.command(line), input="correct horse\n", env=self.environment(), text=True, check=True,
+                           timeout=COMMAND_LIMIT)
         self.typed("shop add 'A lamp' --category Lamps --price 25 --units 3 --as sue")
 
     def bill(self, count: int) -> list[str]:
@@ -66,7 +68,7 @@ class CardTest(sales_test.SaleTest):
         return Paying(self, f"sale pay {invoice} --as b{int(invoice[-4:])}")
 
     def until(self, what: str, condition: Any) -> Any:
-        return wait_until(what, condition, 60, interval=0.25)
+        return wait_until(what, condition, PATIENCE, interval=0.25)
 
     def balances(self) -> dict[str, str]:
         return {row["invoice"]: row["open"] for row in self.data("sale invoices winter")}
@@ -82,7 +84,7 @@ class CardTest(sales_test.SaleTest):
 
 
 class StripeTest(CardTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.stripe = Stripe(self, self.directory, "--cluster", cluster.name, "--poll", "200ms")
         self.stripe.start_service()
@@ -181,8 +183,9 @@ class WithStripe(StripeTest):
         self.assertEqual(self.stripe.movements(f"Purchase {purchase}"), [2500])
 
 
+@no_faults
 class WithSimulator(CardTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.payment = Service(self.directory)
         self.payment.start("--cluster", cluster.name, "--checkout", "--http", "127.0.0.1", "--allow-faults")
@@ -192,7 +195,7 @@ class WithSimulator(CardTest):
 
     def simulate(self, incident: str, key: str) -> None:
         subprocess.run([PROGRAM, "--cluster", self.cluster.name, "simulate", str(self.payment.address()), incident, key],
-                       env=plain_environment(), check=True, timeout=20)
+                       env=plain_environment(), check=True, timeout=COMMAND_LIMIT)
 
     def test_offset_between_sales(self) -> None:
         """a chargeback reopens the invoice of another sale that its money paid, also after both were reissued"""
@@ -200,7 +203,7 @@ class WithSimulator(CardTest):
         [paid] = self.bill(1)
         for button, code in ((b"do=decline", REJECTED), (b"do=pay", 0)):
             paying = self.pay(paid)
-            WITHOUT_PROXY.open(paying.checkout(), button, timeout=20).close()
+            WITHOUT_PROXY.open(paying.checkout(), button, timeout=PATIENCE).close()
             self.assertEqual(paying.result()[0], code)
             if code:
                 self.typed("ledger owner winter --ownership own")
@@ -226,7 +229,7 @@ class WithSimulator(CardTest):
         self.open_shop("b1")
         [paid] = self.bill(1)
         paying = self.pay(paid)
-        WITHOUT_PROXY.open(paying.checkout(), b"do=pay", timeout=20).close()
+        WITHOUT_PROXY.open(paying.checkout(), b"do=pay", timeout=PATIENCE).close()
         self.assertEqual(paying.result()[0], 0)
         self.payment.kill()
         self.typed(f"ledger credit {paid} --amount 10 --reason Scratch")
@@ -260,7 +263,7 @@ class WithSimulator(CardTest):
         paid, declined, late = invoices = self.bill(3)
         commands = [self.pay(invoice) for invoice in invoices]
         for command, button in zip(commands, (b"do=pay", b"do=decline", None), strict=True):
-            with WITHOUT_PROXY.open(command.checkout(), button, timeout=20) as page:
+            with WITHOUT_PROXY.open(command.checkout(), button, timeout=PATIENCE) as page:
                 self.assertIn("No money moves", page.read().decode())
         self.assertEqual([command.result()[0] for command in commands[:2]], [0, REJECTED])
         keys = {row["invoice"]: row["key"] for row in self.data("ledger card list")}

@@ -6,6 +6,7 @@ import subprocess
 
 from client import EXIT_NO_QUORUM
 from harness import ClusterTest
+from patient_cluster import COMMAND_LIMIT
 from processes import plain_environment
 
 PASSWORD = "correct horse battery"
@@ -17,7 +18,7 @@ class CauseTest(ClusterTest):
 
     def typed(self, line, code=0, through=None, timeout=20):
         command = self.cluster.client(through).command("--timeout", timeout, *line.split())
-        done = subprocess.run(command, input=PASSWORD + "\n", capture_output=True, text=True, timeout=60, check=False,
+        done = subprocess.run(command, input=PASSWORD + "\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")})
         self.say(f"$ gavel {line}\n{done.stdout}{done.stderr}")
         self.assertEqual(done.returncode, code)

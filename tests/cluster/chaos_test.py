@@ -6,6 +6,7 @@ import os
 
 from chaos import OPTIONS, Chaos
 from harness import ClusterTest
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 SEED = int(os.environ.get("GAVEL_CHAOS_SEED", "1"))
@@ -41,7 +42,7 @@ class SecondFault(ClusterTest):
         chaos.make_slow()
         chaos.put_right()
         for node, words in zip(chaos.slow, (f"disk {disk_fault['sync_delay']} ms slower", f"delayed by {link_fault['delay']} ms")):
-            wait_until(f"{node.name} is slow again", lambda: node.log.read_text().count(words) >= 2, 15)
+            wait_until(f"{node.name} is slow again", lambda: node.log.read_text().count(words) >= 2, PATIENCE)
         self.assertEqual(disk.faults.sync_delay, disk_fault["sync_delay"])
         chaos.calm()
         self.assertFalse(any(node.faults for node in self.cluster.nodes))
@@ -51,8 +52,8 @@ class SecondFault(ClusterTest):
         chaos = Chaos(self.cluster, SEED, self.say, lanes=0)
         self.addCleanup(chaos.trade.abandon)
         auction = self.auction()
-        wait_until("the auction has all its voters", lambda: chaos.is_complete(auction), 15)
+        wait_until("the auction has all its voters", lambda: chaos.is_complete(auction), PATIENCE)
         self.kill(self.followers(auction)[0])
         chaos.some_group = lambda: ("a running sale", auction)
         chaos.time_failover = lambda *_: self.fail("chaos waits for a bid without a quorum")
-        wait_until("the leader is killed", lambda: chaos.kill_leader() or chaos.wrong, 15)
+        wait_until("the leader is killed", lambda: chaos.kill_leader() or chaos.wrong, PATIENCE)

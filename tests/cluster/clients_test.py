@@ -6,7 +6,8 @@ import subprocess
 import time
 
 from client import EXIT_NO_QUORUM
-from harness import ClusterTest
+from harness import ClusterTest, no_faults
+from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 
 
@@ -48,7 +49,7 @@ class StayingClients(ClusterTest):
         return served
 
     def gateway(self, name):
-        found = wait_until(f"{name} has a gateway", lambda: [n for n, count in self.seats(name).items() if count], 10, 0.05)
+        found = wait_until(f"{name} has a gateway", lambda: [n for n, count in self.seats(name).items() if count], PATIENCE, 0.05)
         return self.cluster.node(found[0])
 
 
@@ -68,22 +69,23 @@ class Spread(StayingClients):
                 even.problem = str(seats)
                 return sum(seats.values()) == total and max(seats.values()) <= most and seats
             return even
-        self.say(f"nine clients: {wait_until('they are spread', spread(4), 10, 0.1)}")
+        self.say(f"nine clients: {wait_until('they are spread', spread(4), PATIENCE, 0.1)}")
         dead = self.cluster.nodes[1]
         self.kill(dead)
         self.say(f"without {dead.name}: {wait_until('they have moved on', spread(6), 15, 0.1)}")
 
 
+@no_faults
 class Full(StayingClients):
     NODES = 2
-    OPTIONS = ("--hold-down", "60000", "--max-clients", "3")
+    OPTIONS = ("--hold-down", "600000", "--max-clients", "3")
 
     def test_all_full(self):
         """when every gateway is full a client is told so, and gets in when there is room again"""
         # Whoever asks the nodes is a client as well, so what the watchers themselves say has to do.
         for i in range(6):
             watcher = self.watcher()
-            wait_until(f"{i + 1} are in", lambda: "gavel: connected:" in self.messages(watcher), 10, 0.05)
+            wait_until(f"{i + 1} are in", lambda: "gavel: connected:" in self.messages(watcher), PATIENCE, 0.05)
         gateways = [re.findall(r"\bconnected: (\w+)", self.messages(watcher))[-1] for watcher in self.watchers]
         self.say(f"served by {' '.join(sorted(gateways))}")
         self.assertEqual(sorted(gateways), ["n1"] * 3 + ["n2"] * 3)
@@ -95,7 +97,7 @@ class Full(StayingClients):
         self.watchers[0].terminate()
         self.watchers[0].wait()
         late = self.watcher(name="late")
-        wait_until("the next one is in", lambda: "gavel: connected:" in self.messages(late), 10, 0.05)
+        wait_until("the next one is in", lambda: "gavel: connected:" in self.messages(late), PATIENCE, 0.05)
 
 
 class Watching(StayingClients):
@@ -119,7 +121,7 @@ class Watching(StayingClients):
             self.bids(load, 10)
         load.wait(self.SECONDS + 20)
         held = self.assert_nothing_lost(auction, load)[0]["bids"]
-        self.assertEqual(watcher.wait(timeout=20), 0, self.messages(watcher))
+        self.assertEqual(watcher.wait(timeout=PATIENCE), 0, self.messages(watcher))
         events = self.events(watcher)
         heard = [(e["session"], e["number"]) for e in events if e["event"] == "bid"]
         self.say(f"the watcher heard of {len(heard)} of {len(held)} bids, and last of: {events[-1]['event']}")

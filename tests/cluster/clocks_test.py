@@ -7,7 +7,9 @@ import time
 import faults
 from client import bid_of
 from harness import ClusterTest
-from local_cluster import LocalCluster, Node
+from live_files import write_atomically
+from local_cluster import Node
+from patient_cluster import PATIENCE, PatientCluster
 from processes import Process, wait_until
 
 LIBRARY = "/usr/$LIB/faketime/libfaketime.so.1"  # the loader knows where
@@ -18,8 +20,8 @@ class WrongClocks(ClusterTest):
     LANE = "idle"
     NODES = 3
 
-    def make_cluster(self) -> LocalCluster:
-        return LocalCluster(self.directory, tied=True, options=self.OPTIONS, prefix=self.with_a_clock_of_its_own)
+    def make_cluster(self) -> PatientCluster:
+        return PatientCluster(self.directory, tied=True, options=self.OPTIONS, prefix=self.with_a_clock_of_its_own)
 
     def clock_of(self, node: Node) -> pathlib.Path:
         return self.directory / f"{node.name}.clock"
@@ -30,9 +32,7 @@ class WrongClocks(ClusterTest):
                 "FAKETIME_DONT_FAKE_MONOTONIC=1"]
 
     def set_clock(self, node: Node, off: str) -> None:
-        part = self.clock_of(node).with_suffix(".part")  # The node must never read an empty file.
-        part.write_text(off + "\n", encoding="ascii")
-        part.replace(self.clock_of(node))
+        write_atomically(self.clock_of(node), off + "\n")
 
     def wait_for_close(self, auction: str) -> float:
         """Returns the last time at which the auction was certainly open. A slow client cannot make that later."""
@@ -41,7 +41,7 @@ class WrongClocks(ClusterTest):
         def has_closed() -> bool:
             asked.append(time.monotonic())
             return self.client.result(auction) is not None
-        wait_until(f"{auction} is over", has_closed, 30)
+        wait_until(f"{auction} is over", has_closed, PATIENCE)
         return asked[-2]
 
     def test_wrong_clock(self) -> None:
@@ -73,13 +73,12 @@ class OutageOverTheEnd(ClusterTest):
 
     def test_put_off(self) -> None:
         """a lot whose end comes while two of three nodes are away goes on after their return, and who watches is told"""
-        auction = self.client.start_auction(self.client.add_item("a lamp", "10.00", "0.50"), LENGTH)["id"]
-        self.client.ask("bid", auction, "11.00", "--as", "ann")
+        auction = self.client.start_with_bid(self.client.add_item("a lamp", "10.00", "0.50"), LENGTH, "11.00", "ann")
         announced = self.client.ask("show", auction)["announced_end"]
         told = self.directory / "watch.log"
         watcher = Process.start(self.client.command("-o", "jsonl", "watch", auction, "-f"), told, tied=True)
         self.addCleanup(watcher.kill)
-        wait_until("the watcher has begun", lambda: "{" in told.read_text(), 30)
+        wait_until("the watcher has begun", lambda: "{" in told.read_text(), PATIENCE)
         away = self.followers(auction)
         self.kill(*away)
         time.sleep(LENGTH + 1)  # the end has passed
@@ -91,7 +90,7 @@ class OutageOverTheEnd(ClusterTest):
         self.assertEqual((listed["end"], listed["announced_end"]), (later, announced))
         wait_until(f"{auction} is over", lambda: self.client.result(auction), 2 * LENGTH + 10)
         self.assertEqual(self.client.result(auction)["winner"], "ben")
-        wait_until("who watches is told", lambda: all(word in told.read_text() for word in ('"put_off"', "is extended by")), 30)
+        wait_until("who watches is told", lambda: all(word in told.read_text() for word in ('"put_off"', "is extended by")), PATIENCE)
 
     def test_stalled_disks(self) -> None:
         """a bid that waits for stalled disks until after the announced end still wins"""

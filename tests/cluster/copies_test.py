@@ -6,6 +6,7 @@ import time
 
 from harness import ClusterTest
 from local_cluster import Node
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 
@@ -22,14 +23,15 @@ class Copies(ClusterTest):
 
     def follows(self, node: Node, auction: str) -> None:
         wait_until(f"{node.name} follows",
-                   lambda: self.client.members(auction).get(node.name, {}).get("leader", "none") != "none", 10)
+                   lambda: self.client.members(auction).get(node.name, {}).get("leader", "none") != "none", PATIENCE)
 
     def store_evidence(self, restarted: Node, other: Node) -> None:
         """Waits until the other node's disk has a log entry from this run of the restarted node. Heartbeats are not stored."""
         self.cluster.client([restarted]).add_item("a clock")
         last = max(row["durable"] for row in self.client.ask("members", "directory"))
         wait_until(f"{other.name} has stored log index {last}",
-                   lambda: any(row["node"] == other.name and row["durable"] >= last for row in self.client.ask("members", "directory")), 10)
+                   lambda: any(row["node"] == other.name and row["durable"] >= last for row in self.client.ask("members", "directory")),
+                   PATIENCE)
 
     def is_kept_out(self, node: Node, *options: str) -> None:
         """Started on what it has, it ends, and says why."""
@@ -37,7 +39,7 @@ class Copies(ClusterTest):
         self.ends(node)
 
     def ends(self, node: Node) -> None:
-        code = wait_until(f"{node.name} ends", lambda: not node.alive() and node.process.exit_code(), 10)
+        code = wait_until(f"{node.name} ends", lambda: not node.alive() and node.process.exit_code(), PATIENCE)
         self.say(f"{node.name} ends with exit code {code}: {node.log_tail(1)}")
         self.assertEqual(code, 1)
         self.assertIn("data is stale", node.log_tail(2))
@@ -64,7 +66,7 @@ class Copies(ClusterTest):
         self.cluster.launch(away)
         self.cluster.launch(rolled)
         wait_until(f"{rolled.name} says that its data are older than what {away.name} knows",
-                   lambda: "Start the nodes that have the newer data" in self.client.run("health", "--timeout", "1")[1], 20)
+                   lambda: "Start the nodes that have the newer data" in self.client.run("health", "--timeout", "1")[1], PATIENCE)
         self.restart(witness)
         self.ends(rolled)
         self.bids(load, 5)
@@ -131,7 +133,7 @@ class PutBackWhole(ClusterTest):
             (self.directory / f"old-{node.name}").rename(node.data)
 
     def is_well(self) -> None:
-        self.assertEqual(self.client.run("health", "--wait", "20s", timeout=40)[0], 0)
+        self.assertEqual(self.client.run("health", "--wait", "20s")[0], 0)
 
     def joins_anew(self, node: Node, empty: bool = False) -> None:
         """At another address; its former uid is struck off."""
@@ -140,7 +142,7 @@ class PutBackWhole(ClusterTest):
             shutil.rmtree(node.data)
         self.restart(node)
         self.assertNotEqual(node.uid, former)
-        wait_until("the former one is removed", lambda: self.client.run("remove", former, "--shrink")[0] == 0, 20)
+        wait_until("the former one is removed", lambda: self.client.run("remove", former, "--shrink")[0] == 0, PATIENCE)
         self.is_well()
 
     def test_abandoned_data(self) -> None:
@@ -160,7 +162,7 @@ class PutBackWhole(ClusterTest):
         shutil.rmtree(stray.data)
         (self.directory / f"abandoned-{stray.name}").rename(stray.data)
         self.cluster.launch(stray)
-        wait_until("a node ends", lambda: len(self.cluster.live()) < 3, 20)
+        wait_until("a node ends", lambda: len(self.cluster.live()) < 3, PATIENCE)
         self.assertEqual(self.cluster.live(), others)
         self.assertIn("after this data was written", stray.log_tail(2))
         self.joins_anew(stray)
@@ -181,7 +183,7 @@ class PutBackWhole(ClusterTest):
         def both_say_it() -> bool:
             told = self.client.run("health", "--timeout", "1")[1]
             return "its data are newer" in told and "serves, though its data are stale" in told
-        wait_until("both sides say how it is, or a node ends", lambda: len(self.cluster.live()) < 3 or both_say_it(), 20)
+        wait_until("both sides say how it is, or a node ends", lambda: len(self.cluster.live()) < 3 or both_say_it(), PATIENCE)
         self.assertEqual(self.cluster.live(), nodes)
         self.assertNotRegex(self.client.run("health", "--timeout", "1")[1], r"restart n\d", "a plain restart would not help")
         self.bids(load, 5)

@@ -11,6 +11,7 @@ from databases_test import database_of, log_in, open_shop, put_on_sale
 from desk_test import Visitor
 from harness import ClusterTest
 from metrics_test import Scrape
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 ASK_ITEMS_OF = 332
@@ -55,14 +56,14 @@ class Corruption(ClusterTest):
         path = database_of(self.victim, self.products)
         with closing(sqlite3.connect(path, timeout=20)) as database:
             wait_until("the database file is complete",
-                       lambda: database.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()[0] == 0, 20)
+                       lambda: database.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()[0] == 0, PATIENCE)
             page, = database.execute("SELECT rootpage FROM sqlite_schema WHERE name = ?", (table,)).fetchone()
         self.flip(path, page * BLOCK - 8, 8)
 
     def store_entry(self, visitor):
         before = records_in_head(self.victim, ENTRY)
         visitor.add_log_entry(self.products)
-        wait_until("the node has written an entry", lambda: records_in_head(self.victim, ENTRY) != before, 60, interval=0.1)
+        wait_until("the node has written an entry", lambda: records_in_head(self.victim, ENTRY) != before, PATIENCE, interval=0.1)
 
     def durable_record(self, visitor, kind):
         """The file, offset and length of a record. A later write follows it, so damage to it cannot pass as a torn write."""
@@ -72,7 +73,7 @@ class Corruption(ClusterTest):
         return head, *self.random.choice(records)
 
     def metric(self, name, **labels):
-        with urllib.request.urlopen(self.victim.card()["metrics"], timeout=20) as response:
+        with urllib.request.urlopen(self.victim.card()["metrics"], timeout=PATIENCE) as response:
             return Scrape(response.read().decode()).of(name, **labels)
 
     def expect_right_answers_until(self, what, done):
@@ -82,7 +83,7 @@ class Corruption(ClusterTest):
             finished = done()
             self.assertEqual(visitor.ask(self.products, ASK_ITEMS_OF, b"selma", 0), self.items)
             return finished
-        wait_until(what, check, 60)
+        wait_until(what, check, PATIENCE)
 
     def expect_repair(self, kind, count):
         self.expect_right_answers_until(f"the {kind} is repaired",
@@ -91,7 +92,7 @@ class Corruption(ClusterTest):
         self.assertEqual(self.metric("gavel_replicas_repairing"), 0)
 
     def expect_health(self):
-        code, output, errors = self.client.run("health", "--wait", "60s", timeout=90)
+        code, output, errors = self.client.run("health", "--wait", "60s")
         self.assertEqual(code, 0, output + errors)
         return output + errors
 
@@ -128,7 +129,7 @@ class Corruption(ClusterTest):
         self.flip_in_database("items_by_seller")
         self.restart(self.victim)
         self.expect_repair("replica", 1)
-        self.assert_nothing_lost(auction, load, timeout=60)
+        self.assert_nothing_lost(auction, load)
 
         for count, kind in enumerate((ENTRY, SNAPSHOT), start=1):
             self.flip(*self.durable_record(visitor, kind))
@@ -136,7 +137,7 @@ class Corruption(ClusterTest):
         self.kill(self.victim)
         self.restart(self.victim)
         self.assertEqual(self.victim.uid, uid, "the rewritten log is intact, so the node keeps its ID")
-        self.assert_nothing_lost(auction, load, timeout=60)
+        self.assert_nothing_lost(auction, load)
 
         record = self.durable_record(visitor, self.random.choice((SNAPSHOT, ENTRY)))
         self.kill(self.victim)

@@ -8,6 +8,7 @@ import unittest
 
 from harness import ClusterTest
 from local_cluster import LocalCluster, Node
+from patient_cluster import PatientCluster
 from switched import SUBNET, SwitchedCluster, may_make_namespaces
 
 # From the network's return until a bid is accepted again.
@@ -23,7 +24,7 @@ class CutTest(ClusterTest):
         if not may_make_namespaces():
             raise unittest.SkipTest("network namespaces need root and CAP_NET_ADMIN")
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = SwitchedCluster(self.directory, tied=True, options=self.OPTIONS)
         self.addCleanup(cluster.remove_network)
         cluster.make_network(self.NODES)

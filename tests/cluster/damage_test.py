@@ -8,6 +8,7 @@ import random
 from client import DIRECTORY
 from harness import ClusterTest
 from live_files import contents_under
+from patient_cluster import PATIENCE
 from processes import Failure, wait_until
 
 
@@ -30,7 +31,7 @@ def cut(path, chance):
 
 class Damage(ClusterTest):
     LANE = "patient"
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--retain-closed", "1", "--log-level", "warn")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "600", "--retain-closed", "1", "--log-level", "warn")
 
     def files(self, node):
         return [path for path, content in contents_under(node.data).items()
@@ -63,7 +64,7 @@ class Damage(ClusterTest):
         def member():
             row = self.client.members(DIRECTORY).get(node.name)
             return row and row["role"] in ("follower", "leader") and row["leader"] != "none"
-        wait_until(f"{node.name} is a voter of the directory", member, 20, 0.1)
+        wait_until(f"{node.name} is a voter of the directory", member, PATIENCE, 0.1)
 
     def play(self, node, auction, load, how, running):
         """Once for every file that the node has: those of its first life, by name."""
@@ -94,7 +95,7 @@ class Damage(ClusterTest):
         load = self.load(auction, count=2)
         self.bids(load, 100)
         node = next(node for node in self.followers(auction) if node.name in self.member_names(ended))
-        wait_until("an auction is archived", (node.data / "archive" / f"{ended}.gavel").exists, 20, 0.05)
+        wait_until("an auction is archived", (node.data / "archive" / f"{ended}.gavel").exists, PATIENCE, 0.05)
         return auction, load, node
 
     def test_flipped_at_rest(self):

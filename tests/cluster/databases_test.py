@@ -6,6 +6,7 @@ import threading
 
 from desk_test import ADD_TO_CART, DIRECTORY, ENROL, ENTER, OPEN_STANDING, Visitor
 from harness import ClusterTest
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 REGISTER_ITEM, ITEM_NOW, CART_NOW = 300, 321, 379
@@ -50,7 +51,7 @@ class FrontNode(ClusterTest):
             without = [node for node in self.cluster.nodes if not databases(node)]
             one_without.problem = f"{len(without)} nodes have no database"
             return without if len(without) == 1 else None
-        front, = wait_until("seven nodes serve the marketplace", one_without, 20)
+        front, = wait_until("seven nodes serve the marketplace", one_without, PATIENCE)
         self.say(f"{front.name} has no database")
         visitor = Visitor(self, front)
         selma = log_in(visitor, customers, b"selma")
@@ -68,7 +69,7 @@ class FrontNode(ClusterTest):
 
         def more(count):
             upto = len(sold) + count
-            wait_until(f"{count} more items are for sale", lambda: failures or len(sold) >= upto, 30)
+            wait_until(f"{count} more items are for sale", lambda: failures or len(sold) >= upto, PATIENCE)
             self.assertEqual(failures, [])
 
         seller = threading.Thread(target=sell, daemon=True)
@@ -96,7 +97,7 @@ class FrontNode(ClusterTest):
                 if names != sold:
                     return False
             return True
-        wait_until("every replica has each item once, in their order", all_have_them, 30)
+        wait_until("every replica has each item once, in their order", all_have_them, PATIENCE)
 
 
 class ChangedByHand(ClusterTest):
@@ -116,12 +117,12 @@ class ChangedByHand(ClusterTest):
         def has_lamp():
             with sqlite3.connect(database_of(changed, products)) as database:
                 return database.execute("UPDATE items SET price = price - 1").rowcount == 1
-        wait_until("the row is there to be changed", has_lamp, 10)
+        wait_until("the row is there to be changed", has_lamp, PATIENCE)
 
         def repaired():
             self.client.run("verify", "shop/products")
             return "corruption_repaired" in changed.log.read_text()
-        wait_until("the node has repaired its database", repaired, 60)
+        wait_until("the node has repaired its database", repaired, PATIENCE)
         self.assertIn("has found corruption", changed.log.read_text())
         self.assertNotIn("corrupt", self.cluster.nodes[2].log.read_text())
         self.assertRaisesRegex(AssertionError, "n2.log: .* has found corruption", self.corruption.check)  # until it is declared

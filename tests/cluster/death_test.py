@@ -74,7 +74,7 @@ class Death(ClusterTest):
         auction = self.auction()
         auctioneer, manager = self.leader(auction), self.outsiders(auction)[0]
         if self.manager() is not manager:  # After an unplanned election, the two deaths could cost the auction its quorum.
-            self.client.ask("--timeout", 20, "transfer-leader", DIRECTORY, manager.name)
+            self.client.ask("transfer-leader", DIRECTORY, manager.name)
         self.assertNotEqual(auctioneer.name, manager.name)
         load = self.load(auction, client=self.cluster.client([manager]))
         self.kill(auctioneer, manager)

@@ -4,7 +4,7 @@ import contextlib
 import os
 
 from harness import ClusterTest
-from local_cluster import LocalCluster
+from patient_cluster import PATIENCE, PatientCluster
 from processes import wait_until
 from viewers import Viewers
 from zmtp import Gateway, Peer
@@ -17,9 +17,9 @@ class Descriptors(ClusterTest):
     NODES = 3
     RECORDS = False  # a sniffer is a client too
 
-    def make_cluster(self) -> LocalCluster:
-        return LocalCluster(self.directory, tied=True, options=self.OPTIONS,
-                            prefix=lambda node: ["prlimit", f"--nofile={LIMIT // 2}:{LIMIT}"])
+    def make_cluster(self) -> PatientCluster:
+        return PatientCluster(self.directory, tied=True, options=self.OPTIONS,
+                              prefix=lambda node: ["prlimit", f"--nofile={LIMIT // 2}:{LIMIT}"])
 
     def room(self) -> int:
         return sum(self.node_status(node)["room"] for node in self.cluster.nodes)
@@ -48,14 +48,14 @@ class Descriptors(ClusterTest):
         addresses = [node.address() for node in self.cluster.nodes]
         for number in range(room + 9):
             viewers.come(addresses[number % self.NODES])
-        refused = wait_until("somebody is refused", lambda: [one.refused for one in viewers.all if one.refused], 10)
+        refused = wait_until("somebody is refused", lambda: [one.refused for one in viewers.all if one.refused], PATIENCE)
         self.assertIn("Busy, all nodes full", refused[0])
         self.bids(load, 20)
         self.say(f"{sum(map(self.strangers, addresses))} strangers got in; files open: {self.open_files()}")
         self.assertLess(max(self.open_files().values()), LIMIT - 16)
         self.bids(load, 20)
         viewers.close()
-        self.assertEqual(wait_until("there is room again", lambda: self.client.try_ask("servers"), 60)[0]["state"], "up")
+        self.assertEqual(wait_until("there is room again", lambda: self.client.try_ask("servers"), PATIENCE)[0]["state"], "up")
         self.assert_nothing_lost(auction, load)
 
     def test_silent(self) -> None:
@@ -65,7 +65,7 @@ class Descriptors(ClusterTest):
         def is_full() -> bool:  # A node that stalls for a moment also lets no stranger in.
             self.say(f"{self.strangers(node.address())} strangers got in")
             return "[connection_limit]" in node.log.read_text()
-        wait_until("the node has reached its limit", is_full, 60)
+        wait_until("the node has reached its limit", is_full, PATIENCE)
 
         def served() -> bool:
             with contextlib.suppress(OSError), Gateway(node.address(), self.cluster.name, timeout=2):

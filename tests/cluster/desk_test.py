@@ -3,7 +3,7 @@
 import secrets
 import time
 
-from harness import ClusterTest
+from harness import ClusterTest, no_faults
 from live_files import contents_under
 from zmtp import Gateway, pack, unpack
 
@@ -52,6 +52,7 @@ class Visitor:
         return self.call(group, QUERY, body=pack([kind, list(fields)]))
 
 
+@no_faults
 class Desk(ClusterTest):
     NODES = 3
 

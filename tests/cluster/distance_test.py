@@ -9,8 +9,8 @@ import urllib.request
 import keys_test
 from client import EXIT_NO_QUORUM, Client
 from delay_proxy import DelayProxy
-from fixed_ports import PORTS, free_ports
-from local_cluster import LocalCluster, free_beacon_port
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
+from ports import PORTS, own_ports
 from payment_test import Service
 from processes import Process, plain_environment, wait_until
 
@@ -29,11 +29,11 @@ class DistantTest(keys_test.KeyedClusterTest):
         """To that port of that node, at its advertised address."""
         return FAR if port in CLIENT_PORTS else 0
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.proxy = DelayProxy()
         self.addCleanup(self.proxy.close)
-        self.first_port = free_ports(self.NODES * PORTS + 1, NEAR, ADVERTISED, DISTANT)
+        self.first_port = own_ports(self.NODES * PORTS + 1)
         for number in range(1, self.NODES + 1):
             for offset in range(PORTS):
                 port = self.port(number) + offset
@@ -44,7 +44,7 @@ class DistantTest(keys_test.KeyedClusterTest):
         return cluster
 
     def wait_healthy(self) -> None:
-        self.at(ADVERTISED, "ops.key", 1).ask("health", "--wait", "60s", "--expect", self.NODES, timeout=90)
+        self.at(ADVERTISED, "ops.key", 1).ask("health", "--wait", "60s", "--expect", self.NODES)
 
     def options_of(self, number: int) -> list[object]:
         return [*super().options_of(number), "--advertise", f"{ADVERTISED}:{self.port(number)}"]
@@ -55,7 +55,7 @@ class DistantTest(keys_test.KeyedClusterTest):
     def at(self, host: str, key: str | None, *numbers: int) -> Client:
         """A client that is given these nodes (by default all) at that address, and receives no beacons."""
         addresses = [f"{host}:{self.port(number)}" for number in numbers or range(1, self.NODES + 1)]
-        client = Client(self.cluster.programs / "gavel", self.cluster.name, addresses, free_beacon_port())
+        client = Client(self.cluster.programs / "gavel", self.cluster.name, addresses, own_ports())
         client.options += ["--key", str(self.path(key))] if key else []
         return client
 
@@ -104,12 +104,12 @@ class DistantClients(DistantTest):
         log = self.path("web.log")
         web = Process.start(self.tool("gavel-web", "web.key", "--listen", "127.0.0.1:0"), log, tied=True)
         self.addCleanup(web.kill)
-        address = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), 10)[0]
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{address}/api/sales/winter", timeout=30) as page:
+        address = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), PATIENCE)[0]
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{address}/api/sales/winter", timeout=PATIENCE) as page:
             self.assertIn("winter", json.dumps(json.load(page)))
         for command in (self.tool("gavel-sniff", "ops.key", "--for", "1s"),
                         self.tool("gavel-bench", "ops.key", "bids", "--rate", "20", "--for", "2s", "--clients", "2")):
-            done = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False, env=plain_environment(),
+            done = subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False, env=plain_environment(),
                                   start_new_session=True)
             self.assertEqual(done.returncode, 0, done.stderr)
             self.assertTrue(done.stdout)
@@ -131,7 +131,7 @@ class DistantPayments(DistantTest):
     def round_trip(self, number: int, port: int) -> float:
         return 0
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
         port = self.port(self.NODES + 1)

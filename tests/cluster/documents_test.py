@@ -16,7 +16,7 @@ import zipfile
 import mail_service
 from harness import ROOT
 from keys_test import KeyedClusterTest
-from local_cluster import LocalCluster
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from processes import plain_environment, wait_until
 
 USAGE, NOT_FOUND, NOT_AUTHORISED = 2, 4, 7
@@ -27,9 +27,9 @@ class Documents(KeyedClusterTest):
     RECORDS = False
 
     def typed(self, line: str, code: int = 0, who: str = "office", program: pathlib.Path | None = None) -> str:
-        command = self.client.command("--timeout", 20, *shlex.split(line))
+        command = self.client.command("--timeout", PATIENCE, *shlex.split(line))
         done = subprocess.run([program or command[0], *command[1:]], input="correct horse battery\n", capture_output=True, text=True,
-                              timeout=90, check=False, cwd=self.directory,
+                              timeout=COMMAND_LIMIT, check=False, cwd=self.directory,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
         self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:600]}")
         self.assertEqual(done.returncode, code)
@@ -52,7 +52,7 @@ class Documents(KeyedClusterTest):
                         for file in mail_service.folder_of(self.cluster).glob("*.eml")]
             return [{part.get_filename(): part.get_content() for part in message.iter_attachments()}
                     for message in messages if address in message["to"] and message["subject"].startswith(subject)]
-        found = wait_until(f"{address} has the message '{subject}'", find, 60, interval=0.1)
+        found = wait_until(f"{address} has the message '{subject}'", find, PATIENCE, interval=0.1)
         self.assertEqual(len(found), 1)
         return found[0]
 
@@ -101,7 +101,7 @@ class Documents(KeyedClusterTest):
         self.assertEqual(self.attachments("ann@", "Rechnung"), {"winter-0001.pdf": invoice})
         self.assertEqual(self.attachments("bob@", "Invoice"), {"winter-0002.pdf": self.issued("winter-0002")})
         self.restart(*(node for node in self.cluster.nodes if not node.alive()))
-        wait_until("gavel-mail stores the settlement", lambda: len(self.stored_pdfs()) == 3, 60, interval=0.5)
+        wait_until("gavel-mail stores the settlement", lambda: len(self.stored_pdfs()) == 3, PATIENCE, interval=0.5)
         self.typed("ledger send --sale winter")
         self.assertEqual(self.attachments("sue@", "Settlement"), {"winter-S0001.pdf": self.issued("winter-S0001")})
 
@@ -150,7 +150,7 @@ class Documents(KeyedClusterTest):
 
     def check_clean_up_and_restore(self, invoice: bytes) -> None:
         self.typed("sale archive winter --unsettled --yes")
-        wait_until("the sale is listed as archived", lambda: "all sales are archived" in self.typed("sale list"), 60, interval=0.1)
+        wait_until("the sale is listed as archived", lambda: "all sales are archived" in self.typed("sale list"), PATIENCE, interval=0.1)
         for file in self.stored_pdfs().values():
             os.utime(file, (time.time() - 7200,) * 2)
         self.typed("files clean --yes")
@@ -163,7 +163,7 @@ class Documents(KeyedClusterTest):
         old = self.cluster
         old.kill_all()
         shutil.rmtree(self.path("n1-files"))
-        self.cluster = LocalCluster(self.directory / "restored", name=old.name, tied=True, options=old.options)
+        self.cluster = PatientCluster(self.directory / "restored", name=old.name, tied=True, options=old.options)
         self.cluster.operators_key = old.operators_key
         self.cluster.start_from(self.path("all.gavel"), 1)
         self.typed("login ann", who="ann")

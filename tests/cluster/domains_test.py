@@ -6,6 +6,7 @@ from typing import Any
 import faults
 import upgrade_test
 from local_cluster import Node
+from patient_cluster import PATIENCE
 from processes import wait_until
 from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
 from upgrade_test import MixedCluster, released
@@ -19,7 +20,7 @@ def zone_of(number: int) -> str:
 
 class ThreeZones(SaleTest):
     NODES = 6
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "2")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "2")
 
     def options_of(self, number: int) -> list[Any]:
         if number == 6:
@@ -40,12 +41,13 @@ class ThreeZones(SaleTest):
                 for group in expected}
             placed.problem = str(found)  # type: ignore[attr-defined]
             return found == expected
-        wait_until(f"the voters are spread as {expected}", placed, 60, interval=0.2)
+        wait_until(f"the voters are spread as {expected}", placed, PATIENCE, interval=0.2)
 
     def test_each_zone_is_cut_in_turn(self) -> None:
         """every group keeps serving while each of three zones is cut off in turn, and its replicas move back afterwards"""
         wait_until("all nodes have their labels",
-                   lambda: [row["failure_domain"] for row in self.data("cluster nodes")] == [zone_of(n) for n in range(1, 7)], 60, 0.2)
+                   lambda: [row["failure_domain"] for row in self.data("cluster nodes")] == [zone_of(n) for n in range(1, 7)], PATIENCE,
+                   0.2)
         self.assertRegex(self.typed("cluster nodes"), r"DOMAIN\n.*zone-a\n")
         for line in ("sale add winter Winter --replicas 3", "lot add winter/1 --title Clock --start 50",
                      "sale register winter --accept --as ann", "sale register winter --accept --as bob",
@@ -77,7 +79,7 @@ class ThreeZones(SaleTest):
                 def moved() -> bool:
                     voters = survivors.members(auction).get(survivors.leader(auction), {}).get("voters", [])
                     return len(voters) == 3 and not {node.name for node in dark} & set(voters)
-                wait_until(f"the auction has replaced its replica in {zone}", moved, 60, interval=0.2)
+                wait_until(f"the auction has replaced its replica in {zone}", moved, PATIENCE, interval=0.2)
                 self.wait_for_health_report("would lose its quorum if failure domain", survivors)
             faults.heal(self.cluster)
 
@@ -107,16 +109,16 @@ class LabelledDuringUpgrade(SaleTest, upgrade_test.MixedClusterTest):
         self.upgrade(second)
         self.cluster.upgraded.add("n4")
         self.cluster.add_node(["--priority", 4, "--failure-domain", ZONES[0]])
-        self.client.wait_for_voters("winter", ["n1", "n2", "n3", "n4"], 60)
+        self.client.wait_for_voters("winter", ["n1", "n2", "n3", "n4"])
         self.assertEqual(self.labels(), [None] * 4)
         self.assertIn("upgrade all nodes", self.typed("sale add spring Spring --replicas 3", REJECTED))
         self.typed("verify directory")
 
         self.upgrade(third)
-        wait_until("all nodes have their labels", lambda: self.labels() == [*ZONES, ZONES[0]], 60, interval=0.2)
+        wait_until("all nodes have their labels", lambda: self.labels() == [*ZONES, ZONES[0]], PATIENCE, interval=0.2)
         wait_until("the sale has one replica in each zone", lambda: sorted(
             row["failure_domain"] for row in self.client.try_ask("cluster", "members", "winter") or []
-            if row["role"] in ("leader", "voter")) == list(ZONES), 60, interval=0.2)
+            if row["role"] in ("leader", "voter")) == list(ZONES), PATIENCE, interval=0.2)
         old = self.cluster.released_client()
         self.assertEqual(len(old.ask("servers")), 4)
         self.assertEqual([row["sale"] for row in old.ask("sale", "list")], ["winter"])

@@ -6,7 +6,8 @@ import subprocess
 from typing import Any, Iterator
 
 from examples_test import CLI, SNIFFER, ManualTest
-from harness import ROOT
+from harness import ROOT, no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment, wait_until
 from sniffer_test import Sniffer
 
@@ -24,6 +25,7 @@ def keys_in(value: Any) -> Iterator[str]:
         yield from keys_in(part)
 
 
+@no_faults
 class Keys(ManualTest):
     OPTIONS = (*ManualTest.OPTIONS, "--log-format", "json")
 
@@ -39,7 +41,7 @@ class Keys(ManualTest):
         with file.open("w") as out, subprocess.Popen(self.client.command("-o", "jsonl", *arguments), stdout=out, stdin=subprocess.DEVNULL,
                                                      env=plain_environment()) as running:
             try:
-                wait_until(f"{arguments} prints", lambda: file.read_text().count("\n") >= count, 30)
+                wait_until(f"{arguments} prints", lambda: file.read_text().count("\n") >= count, PATIENCE)
             finally:
                 running.kill()
         return [json.loads(line) for line in file.read_text().splitlines()[:count]]
@@ -52,7 +54,7 @@ class Keys(ManualTest):
         self.assert_printed(passage(CLI, "appear in minor units:", "\n"), bid)
         self.assert_printed(passage(CLI, "identifies each bid by", "\n"), self.lines_of("bidders", auction, count=3))
         said = subprocess.run(self.client.command("-o", "jsonl", "--as", "ann", "chat", "lobby"), input="hello\n", capture_output=True,
-                              text=True, timeout=30, check=True, env=plain_environment()).stdout
+                              text=True, timeout=COMMAND_LIMIT, check=True, env=plain_environment()).stdout
         self.assert_printed(passage(CLI, "a message has the keys", "\n"),
                             [json.loads(line) for line in said.splitlines()])
 
@@ -69,5 +71,5 @@ class Keys(ManualTest):
         self.assert_printed(passage("tools/docs/how-to/manage-a-sale.md", "Each line has the keys", "."),
                             self.lines_of("sale", "notices", "winter", "--after", "0", "--follow"))
 
-        self.assert_printed(passage(SNIFFER, "- Messages:", "\n"), wait_until("a line", lines.rows, 10)[0])
-        self.assert_printed(passage(SNIFFER, "- Rates:", "\n"), wait_until("a table", top.rows, 10)[0])
+        self.assert_printed(passage(SNIFFER, "- Messages:", "\n"), wait_until("a line", lines.rows, PATIENCE)[0])
+        self.assert_printed(passage(SNIFFER, "- Rates:", "\n"), wait_until("a table", top.rows, PATIENCE)[0])

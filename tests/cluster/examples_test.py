@@ -8,8 +8,9 @@ import unittest
 import urllib.request
 
 import web_server
-from harness import ROOT, ClusterTest
-from local_cluster import LocalCluster, programs_directory
+from harness import PACED, ROOT, ClusterTest, no_faults
+from local_cluster import programs_directory
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import Service
 from processes import plain_environment, wait_until
 
@@ -39,7 +40,8 @@ class ManualTest(ClusterTest):
     def shell(self, script: str) -> subprocess.CompletedProcess[str]:
         environment = {"PATH": f"{self.cluster.programs}:{plain_environment()['PATH']}", "HOME": str(self.directory),
                        **self.cluster.environment()}
-        done = subprocess.run(["bash", "-ec", script], input=PASSWORD * 2, capture_output=True, text=True, timeout=90, check=False,
+        done = subprocess.run(["bash", "-ec", script], input=PASSWORD * 2, capture_output=True, text=True, timeout=COMMAND_LIMIT,
+                              check=False,
                               cwd=self.directory, env=environment)
         self.say(f"$ {script}\n{done.stdout[:600]}{done.stderr}")
         return done
@@ -53,10 +55,12 @@ class ManualTest(ClusterTest):
 
 
 class Examples(ManualTest):
+    @no_faults
     def test_auction(self) -> None:
         """the manual's first auction goes as it is written"""
         self.typed([line.replace("5m", "10s") for line in example(CLI, "gavel auction item add")])
 
+    @no_faults
     def test_sale(self) -> None:
         """the manual's first sale goes as it is written"""
         (self.directory / "lots.csv").write_text("lot,title,start\n12A,A lamp,100\n")
@@ -67,6 +71,7 @@ class Examples(ManualTest):
         self.typed(lines)
         self.assertIn("winter-0001", (self.directory / "invoices.html").read_text())
 
+    @no_faults
     def test_pages(self) -> None:
         """the manual's sale for the pages takes its bid by HTTP as it is written"""
         self.typed(commands("tools/docs/how-to/serve-the-web-ui.md", "Serve it locally"))
@@ -77,7 +82,7 @@ class Examples(ManualTest):
 
     def test_sniffer(self) -> None:
         """the flags in the table of the sniffer's page show something of a recording, as far as they stand alone"""
-        load = self.load(self.auction())
+        load = self.load(self.auction(), extra=PACED)
         self.kill(self.manager())
         self.client.wait_for_leader("directory", other_than=[node.name for node in self.cluster.nodes if node not in self.cluster.live()])
         load.end()  # Otherwise each command has a longer recording to read.
@@ -88,14 +93,15 @@ class Examples(ManualTest):
             done = self.shell(f"gavel-sniff --read bus.gsniff {way}")
             self.assertEqual((done.returncode, bool(done.stdout)), (0, True), way)
 
+    @no_faults
     def test_metrics(self) -> None:
         """the metrics of the manual, with their types, are those that a node tells"""
-        self.load(self.auction())
+        self.load(self.auction(), extra=PACED)
         self.cluster.client(self.cluster.nodes[:1]).ask("shop", "search", "lamps")  # This creates a database.
-        wait_until("n1 has a database", lambda: "gavel_database_wal_bytes" in self.metrics(), 20)
+        wait_until("n1 has a database", lambda: "gavel_database_wal_bytes" in self.metrics(), PATIENCE)
         self.client.ask("person", "add", "--name", "Ann")  # The leader of house/people reports the mail queue.
         leader = self.cluster.node(self.client.wait_for_leader("house/people"))
-        with urllib.request.urlopen(leader.card()["metrics"], timeout=20) as answer:
+        with urllib.request.urlopen(leader.card()["metrics"], timeout=PATIENCE) as answer:
             reported = self.metrics() + answer.read().decode()
         rows = re.findall(r"(?m)^\| (`gavel_.*?) \| (\w+) \|", (ROOT / "tools/docs/reference/monitoring.md").read_text())
         documented = {name: kind for names, kind in rows for name in re.findall(r"`(\w+)", names)}
@@ -103,12 +109,13 @@ class Examples(ManualTest):
         self.assertEqual(dict(re.findall(r"(?m)^# TYPE (\w+) (\w+)", reported)), documented)
 
     def metrics(self) -> str:
-        with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=20) as answer:
+        with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=PATIENCE) as answer:
             return str(answer.read().decode())
 
 
+@no_faults
 class Shop(ManualTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         payment = Service(self.directory)
         payment.start("--cluster", cluster.name, "--approve", "100")
@@ -125,7 +132,7 @@ class Shop(ManualTest):
 class Accounts(ManualTest):
     NODES = 1
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         subprocess.run([cluster.programs / "gavel", "keygen", "cluster.key", "--operator", "ops.key"], cwd=self.directory, check=True)
         cluster.options += ["--key", str(self.directory / "cluster.key")]
@@ -156,7 +163,8 @@ class Survivor(ManualTest):
             self.assertEqual(self.shell(step.replace("/var/lib/gavel", str(left.data))).returncode, 0, step)
         flags = founding.replace("rescue.gavel", str(self.directory / "rescue.gavel")).split()[3:]
         self.cluster.wait_serving([self.cluster.add_node(flags)])
-        wait_until("the bid is there", lambda: [row["bidder"] for row in self.client.try_ask("history", auction) or []] == ["ann"], 20)
+        wait_until("the bid is there", lambda: [row["bidder"] for row in self.client.try_ask("history", auction) or []] == ["ann"],
+                   PATIENCE)
 
 
 class Settings(unittest.TestCase):

@@ -6,6 +6,7 @@ import subprocess
 
 from harness import ROOT, ClusterTest
 from local_cluster import LocalCluster
+from patient_cluster import COMMAND_LIMIT
 from tmux import Tmux
 
 TOOL = ROOT / "tools" / "cluster" / "cluster"
@@ -13,10 +14,10 @@ TOOL = ROOT / "tools" / "cluster" / "cluster"
 
 class FaultTools(ClusterTest):
     # Nobody is replaced while nodes do not hear each other.
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "600")
 
     def tool(self, *arguments, code=0):
-        done = subprocess.run([TOOL, "--dir", self.directory, *map(str, arguments)], capture_output=True, text=True, timeout=90,
+        done = subprocess.run([TOOL, "--dir", self.directory, *map(str, arguments)], capture_output=True, text=True, timeout=COMMAND_LIMIT,
                               check=False)
         said = (done.stdout + done.stderr).strip()
         self.say(f"cluster {' '.join(map(str, arguments))}: {said}")

@@ -18,7 +18,8 @@ from client import Client
 from examples_test import commands
 from harness import ROOT, ClusterTest
 from live_files import contents_under
-from local_cluster import LocalCluster, Node
+from local_cluster import Node
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from processes import wait_until
 
 USAGE, REJECTED, UNAVAILABLE = 2, 3, 5
@@ -32,20 +33,20 @@ class FileStoreTest(ClusterTest):
     RECORDS = False
 
     def gavel(self, line: str, code: int = 0, client: Client | None = None) -> str:
-        got, output, errors = (client or self.client).run("--timeout", 20, *shlex.split(line), timeout=120)
+        got, output, errors = (client or self.client).run(*shlex.split(line))
         self.say(f"$ gavel {line}\n{(output + errors)[:700]}")
         self.assertEqual(got, code)
         return output + errors
 
     def status(self) -> Any:
-        return json.loads(self.client.run("--timeout", 20, "-o", "json", "files", "status", timeout=120)[1])
+        return json.loads(self.client.run("--timeout", 20, "-o", "json", "files", "status")[1])
 
     def add_lot(self, lot: int, client: Client | None = None) -> None:
         """The photograph is noise. That of lot 1 is so large that it needs several pieces in each direction."""
         noise, picture = self.directory / "noise.pgm", self.directory / f"{lot}.jpg"
         height = 700 if lot == 1 else 20
         noise.write_bytes(b"P5 1100 %d 255\n" % height + random.Random(lot).randbytes(1100 * height))
-        subprocess.run(["vips", "copy", noise, picture], check=True, timeout=60)
+        subprocess.run(["vips", "copy", noise, picture], check=True, timeout=COMMAND_LIMIT)
         self.gavel(f"lot add winter/{lot} --title Lamp --start 10 --picture {picture}", client=client)
 
     def download(self, lot: int, code: int = 0, client: Client | None = None) -> str:
@@ -60,7 +61,7 @@ class FileStoreTest(ClusterTest):
         def reported() -> bool:
             text = self.client.run("-o", "json", "health")[1]
             return bool(text) and {code for code in ("file_store_unreadable", "file_store_local") if code in text} == set(codes)
-        wait_until(f"health reports {codes or 'nothing'} about the file store", reported, 60, interval=0.3)
+        wait_until(f"health reports {codes or 'nothing'} about the file store", reported, PATIENCE, interval=0.3)
 
 
 def stored_files(store: str | pathlib.Path) -> dict[str, pathlib.Path]:
@@ -68,12 +69,12 @@ def stored_files(store: str | pathlib.Path) -> dict[str, pathlib.Path]:
 
 
 class Directory(FileStoreTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         """Each node has its own working directory, so a path below /proc/self/cwd is like a disk of its own."""
         def own_directory(node: Node) -> list[str]:
             (self.directory / f"machine-{node.number}").mkdir(exist_ok=True)
             return ["env", "-C", str(self.directory / f"machine-{node.number}")]
-        return LocalCluster(self.directory, tied=True, options=self.OPTIONS, prefix=own_directory)
+        return PatientCluster(self.directory, tied=True, options=self.OPTIONS, prefix=own_directory)
 
     def test_directory(self) -> None:
         """photographs need no set-up, outlive the first node, are cleaned and moved, and health reports a store on one machine"""
@@ -153,10 +154,10 @@ class Directory(FileStoreTest):
 class AwkwardS3(FileStoreTest):
     NODES = 1
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         (self.directory / "s3.env").write_text("AWS_ACCESS_KEY_ID=test\nAWS_SECRET_ACCESS_KEY=test\n")
         options = (*self.OPTIONS, "--s3-credentials", str(self.directory / "s3.env"))
-        return LocalCluster(self.directory, tied=True, options=options, prefix=lambda node: ["env", "no_proxy=127.0.0.1"])
+        return PatientCluster(self.directory, tied=True, options=options, prefix=lambda node: ["env", "no_proxy=127.0.0.1"])
 
     def test_responses(self) -> None:
         """a bucket's region is named, and neither SlowDown nor an empty page fails an upload or a listing"""
@@ -173,13 +174,13 @@ class AwkwardS3(FileStoreTest):
 
 
 class S3(FileStoreTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         self.service = seaweedfs.SeaweedFS(seaweedfs.install(ROOT / "build" / "seaweedfs"), self.directory)
         self.addCleanup(self.service.kill)
         self.proxy = seaweedfs.StoreProxy(self.service.port)
         self.addCleanup(self.proxy.close)
         options = (*self.OPTIONS, "--s3-credentials", str(self.directory / "s3.env"))
-        return LocalCluster(self.directory, tied=True, options=options, prefix=lambda node: ["env", "no_proxy=127.0.0.1"])
+        return PatientCluster(self.directory, tied=True, options=options, prefix=lambda node: ["env", "no_proxy=127.0.0.1"])
 
     def set_secret(self, secret: str) -> None:
         (self.directory / "s3.env").write_text(f"AWS_ACCESS_KEY_ID={seaweedfs.ACCESS_KEY}\nAWS_SECRET_ACCESS_KEY={secret}\n")
@@ -235,7 +236,7 @@ class S3(FileStoreTest):
         with concurrent.futures.ThreadPoolExecutor() as pool:
             waiting = pool.submit(self.gavel, "files verify")
             try:
-                self.assertTrue(self.proxy.held.wait(30))
+                self.assertTrue(self.proxy.held.wait(PATIENCE))
                 load = self.load(auction, count=1)
                 self.assertFalse(waiting.done())
             finally:

@@ -7,9 +7,9 @@ import shutil
 import sys
 import threading
 
-from fixed_ports import pin_addresses
+from patient_cluster import PATIENCE, PatientCluster
 from harness import DIRECTORY, ClusterTest
-from local_cluster import LocalCluster, Node
+from local_cluster import Node
 from processes import Process, wait_until
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released"))
@@ -17,7 +17,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released")
 import released  # noqa: E402
 
 
-class EitherVersion(LocalCluster):
+class EitherVersion(PatientCluster):
     """Runs the released programs while `released` is set."""
 
     def __init__(self, *arguments: object, **options: object) -> None:
@@ -34,11 +34,11 @@ class Former(ClusterTest):
     RECORDS = False  # a sniffer takes the slots of the second cluster for the first one's
     OPTIONS = ("--hold-down", "1000", "--replace-after", "1")
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         return EitherVersion(self.directory, tied=True, options=self.OPTIONS)
 
     def start_nodes(self) -> None:
-        pin_addresses(self.cluster, self.NODES)
+        self.cluster.keeps_addresses = True
         super().start_nodes()
 
     def gavel(self, *arguments: object, code: int = 0) -> str:
@@ -64,7 +64,7 @@ class Former(ClusterTest):
         """All nodes die; the first two lose their disks, and are the cluster from the backup on. The third is down."""
         cluster = self.cluster
         first, second, old = cluster.nodes
-        self.client.settled_replicas(auction, {node.name for node in cluster.nodes}, 60)  # The third may not have been in the quorum.
+        self.client.settled_replicas(auction, {node.name for node in cluster.nodes})  # The third may not have been in the quorum.
         self.kill(*cluster.nodes)
         for node in (first, second):
             shutil.rmtree(node.data)
@@ -87,7 +87,7 @@ class Former(ClusterTest):
             self.gavel("bid", auction, f"{amount}.00", "--as", "ben")
         self.gavel("like", auction, 4)
         watcher, counts = self.told("watch", auction, "-f"), self.told("likes", auction, "-f")
-        wait_until("they are told", lambda: len(watcher) >= 5 and counts and counts[-1]["total"] == 7, 10)
+        wait_until("they are told", lambda: len(watcher) >= 5 and counts and counts[-1]["total"] == 7, PATIENCE)
 
         first, second, old = self.found_again(file, auction)
         self.client.wait_for_voters(auction, [first.name, second.name])
@@ -97,19 +97,22 @@ class Former(ClusterTest):
 
         def bids(events: list[dict]) -> list[str]:
             return [event["amount"].split()[0] for event in events if event["event"] == "bid"]
-        wait_until("the watcher is told of the new bid", lambda: "14.00" in bids(watcher), 15)
-        wait_until("the new count is told", lambda: counts[-1]["total"] == 4, 15)
+        wait_until("the watcher is told of the new bid", lambda: "14.00" in bids(watcher), PATIENCE)
+        wait_until("the new count is told", lambda: counts[-1]["total"] == 4, PATIENCE)
         at = next(place for place, event in enumerate(watcher) if event["event"] == "restored")
         self.assertEqual((watcher[at]["bids"], watcher[at]["lost"]), (3, 2))
         self.assertEqual(bids(watcher[:at]), ["11.00", "12.00", "13.00", "21.00", "22.00"])
-        wait_until("the watcher is told what was said", lambda: [e["text"] for e in watcher if e.get("kind") == "said"] == ["after"], 10)
+        wait_until("the watcher is told what was said", lambda: [e["text"] for e in watcher if e.get("kind") == "said"] == ["after"],
+                   PATIENCE)
         self.assertEqual(bids(watcher[at:]), ["14.00"])
         self.assertEqual([event["event"] for event in counts].count("restored"), 1)
 
         self.restart(old)
         way = wait_until("the old node says how it comes in",
-                         lambda: re.search(r"move this node into the other cluster.*?(--leave-cluster [0-9a-f]+)", old.log.read_text()), 10)
-        told = wait_until("clients are told so too", lambda: re.search(r"excluded from .*", cluster.client([old]).run("servers")[2]), 10)
+                         lambda: re.search(r"move this node into the other cluster.*?(--leave-cluster [0-9a-f]+)", old.log.read_text()),
+                         PATIENCE)
+        told = wait_until("clients are told so too", lambda: re.search(r"excluded from .*", cluster.client([old]).run("servers")[2]),
+                          PATIENCE)
         self.assertIn(way[1], told[0])
         self.assertIn("has the newer bids", old.log.read_text())
         client = cluster.client([first, second])
@@ -131,12 +134,12 @@ class Former(ClusterTest):
         self.assertEqual(len(list((old.data / "archive").iterdir())), 1)
         self.assertEqual([event["event"] for event in watcher].count("restored"), 1)
         self.gavel("bid", auction, "15.00", "--as", "eve")
-        wait_until("the watcher goes on", lambda: bids(watcher)[-1] == "15.00", 10)
+        wait_until("the watcher goes on", lambda: bids(watcher)[-1] == "15.00", PATIENCE)
         self.assertEqual(bids(watcher[at:]), ["14.00", "15.00"])
 
 
 class FirstRelease(Former):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         cluster.released = released.programs(self.directory / "released")
         return cluster
@@ -148,7 +151,7 @@ class FirstRelease(Former):
         self.gavel("backup", "--to", file)
         self.gavel("bid", auction, "22.00", "--as", "ben")
         watcher = self.told("watch", auction, "-f", "--no-chat")
-        wait_until("the watcher is told of the bid", lambda: len(watcher) == 1, 10)
+        wait_until("the watcher is told of the bid", lambda: len(watcher) == 1, PATIENCE)
         self.cluster.released = None
         old = self.found_again(file, auction)[2]
         self.restart(old)
@@ -156,4 +159,4 @@ class FirstRelease(Former):
         archive = next((old.data / "archive").glob("former-*.gavel"))
         self.assertIn("22.00", self.gavel("history", auction, "--file", archive))
         self.assertEqual(self.client.ask("history", auction), [])
-        wait_until("the watcher is told that it is gone", lambda: [event.get("lost") for event in watcher] == [None, 1], 10)
+        wait_until("the watcher is told that it is gone", lambda: [event.get("lost") for event in watcher] == [None, 1], PATIENCE)

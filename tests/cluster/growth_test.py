@@ -4,6 +4,7 @@ import json
 import subprocess
 
 from harness import DIRECTORY, ClusterTest
+from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 
 
@@ -50,7 +51,7 @@ class Growth(ClusterTest):
         self.kill(dead)
         result = wait_until("the auction is closed", lambda: self.client.result(auction), 15)
         self.say(f"{result['winner']} won for {result['price']} after {result['bids']} bids")
-        load.wait(10)
+        load.wait(PATIENCE)
         self.restart(dead)
         found = self.assert_nothing_lost(auction, load)
         self.assertEqual(len(found[0]["bids"]), result["bids"])
@@ -73,11 +74,11 @@ class Growth(ClusterTest):
         self.bids(load, 30)
         self.kill(auctioneer)
         self.bids(load, 30)
-        load.wait(60)
-        result = wait_until("the auction is closed", lambda: self.client.result(auction), 15)
+        load.wait(PATIENCE)
+        result = wait_until("the auction is closed", lambda: self.client.result(auction), PATIENCE)
         held = self.assert_nothing_lost(auction, load)[0]["bids"]
         for watcher in watchers:
-            events = [json.loads(line) for line in watcher.communicate(timeout=20)[0].splitlines()]
+            events = [json.loads(line) for line in watcher.communicate(timeout=PATIENCE)[0].splitlines()]
             heard = [(e["session"], e["number"]) for e in events if e["event"] == "bid"]
             self.say(f"a watcher heard of {len(heard)} of {len(held)} bids, and last of: {events[-1]['event']}")
             self.assertEqual(heard, [(bid["session"], bid["number"]) for bid in held])

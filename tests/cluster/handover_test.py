@@ -48,7 +48,7 @@ class HandOver(ClusterTest):
             self.assertNotEqual(self.leader(auction).name, highest.name)
             since = time.monotonic()
             self.restart(highest)
-            self.client.wait_for_leader(auction, 60, other_than=["n2", "n3", "n4"])
+            self.client.wait_for_leader(auction, other_than=["n2", "n3", "n4"])
             self.say(f"{highest.name} leads again {time.monotonic() - since:.2f} s after its start")
             self.bids(load, 30)
             self.assert_unnoticed(load, since)

@@ -21,17 +21,25 @@ from checks import compare  # noqa: E402
 from client import DIRECTORY  # noqa: E402
 from corruption_reports import CorruptionReports  # noqa: E402
 from local_cluster import LocalCluster  # noqa: E402
+from patient_cluster import PATIENCE, PatientCluster  # noqa: E402
 from processes import wait_until  # noqa: E402
 from recorder import Recorder  # noqa: E402
 
 NEWEST_LEVEL = 8  # The feature level that a cluster reaches after an upgrade.
 AUCTION_SECONDS = 300  # longer than any test
 FAILOVER_LIMIT = 10    # seconds; the figures proper are `measure`'s business
-PATIENCE = 60          # Seconds, for a wait that checks no time limit.
 # Where the logs and the recording of a test that failed are kept.
 ARTIFACTS = pathlib.Path(os.environ.get("GAVEL_ARTIFACTS", ROOT / "build" / "artifacts"))
 # What a sniffer does during each test: "record" the bus, "check" it as well (a broken invariant fails the test), or nothing: "off".
 SNIFF = os.environ.get("GAVEL_SNIFF", "check")
+
+PACED = ("--pause", "200ms")  # For bidders that merely keep an auction busy.
+
+
+def no_faults(test):
+    """Marks a test or a class that stops no node and injects no fault. On the quick build, its nodes use slow heartbeats."""
+    test.injects_faults = False
+    return test
 
 
 class ClusterTest(unittest.TestCase):
@@ -46,7 +54,7 @@ class ClusterTest(unittest.TestCase):
     RECORDS = True  # False: where a sniffer does not reach the nodes, or would be in the way
     # No hand-over to a higher uid in the middle of a test, and no replacement of a dead member: who leads and who serves is
     # changed by the test's faults alone.
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "600")
 
     def setUp(self):
         print(flush=True)
@@ -55,6 +63,9 @@ class ClusterTest(unittest.TestCase):
         self.corruption = CorruptionReports(self.directory)
         self.addCleanup(self._clear_up)
         self.cluster = self.make_cluster()
+        self.injects_faults = all(getattr(part, "injects_faults", True) for part in (self, getattr(self, self._testMethodName)))
+        if not self.injects_faults:
+            self.cluster.use_slow_heartbeats()
         self.recorder = None
         if self.RECORDS and SNIFF != "off":
             self.recorder = Recorder.start(self.cluster, self.directory / "bus.gsniff", check=SNIFF == "check")
@@ -66,7 +77,7 @@ class ClusterTest(unittest.TestCase):
         self.cluster.start(self.NODES, options_of=self.options_of)
 
     def make_cluster(self):
-        return LocalCluster(self.directory, tied=True, options=self.OPTIONS)
+        return PatientCluster(self.directory, tied=True, options=self.OPTIONS)
 
     def options_of(self, number):
         # The founder has the lowest uid, so it becomes no member of the first auction, which takes the four highest.
@@ -122,7 +133,7 @@ class ClusterTest(unittest.TestCase):
         """A new auction that runs on; its id."""
         item = self.client.add_item(title, "10.00", "0.50", "--seller", "the-seller")
         row = self.client.start_auction(item, AUCTION_SECONDS, *(("--order", order) if order else ()))
-        leader = self.client.wait_for_leader(row["id"], PATIENCE)
+        leader = self.client.wait_for_leader(row["id"])
         self.say(f"{row['id']} runs, active auctioneer {leader}")
         return row["id"]
 
@@ -161,11 +172,11 @@ class ClusterTest(unittest.TestCase):
         members = self.member_names(auction)
         return [node for node in self.cluster.live() if node.name not in members]
 
-    # A single status or health report leaves out a node that is slow to respond, so these three wait for a complete one.
+    # A node or a replica appears in these reports some time after its start, so these three wait for it.
 
     def node_status(self, node):
         def responded():
-            rows = (self.client.try_ask("status") or {"nodes": []})["nodes"]
+            rows = self.client.status()["nodes"]
             return next((row for row in rows if row["node"] == node.name and row["answers"]), None)
         return wait_until(f"{node.name} reports its status", responded, PATIENCE)
 
@@ -184,6 +195,7 @@ class ClusterTest(unittest.TestCase):
     # -- faults
 
     def kill(self, *nodes):
+        self.assertTrue(self.injects_faults, "remove @no_faults from a test that kills a node")
         for node in nodes:
             node.process.send(signal.SIGKILL)
         for node in nodes:
@@ -193,10 +205,11 @@ class ClusterTest(unittest.TestCase):
     def restart(self, *nodes):
         for node in nodes:
             self.cluster.launch(node)
-        self.cluster.wait_serving(nodes, PATIENCE)
+        self.cluster.wait_serving(nodes)
         self.say(f"{LocalCluster.named(nodes)} started again")
 
     def pause(self, *nodes):
+        self.assertTrue(self.injects_faults, "remove @no_faults from a test that pauses a node")
         for node in nodes:
             node.process.send(signal.SIGSTOP)
         for node in nodes:
@@ -210,13 +223,13 @@ class ClusterTest(unittest.TestCase):
 
     # -- what must hold
 
-    def assert_nothing_lost(self, auction, *loads, replicas=None, others=0, timeout=20):
+    def assert_nothing_lost(self, auction, *loads, replicas=None, others=0):
         """Ends the load, and compares every acknowledgement with every replica on a node that lives (or the named ones).
         `others`: so many bids were made by the test itself."""
         for load in loads:
             load.end()
         names = set(replicas or [n.name for n in self.cluster.live() if n.name in self.member_names(auction)])
-        found = self.client.settled_replicas(auction, names, timeout)
+        found = self.client.settled_replicas(auction, names)
         self.assertEqual({replica["node"] for replica in found}, names, "every live member answers")
         answers = [answer for load in loads for answer in load.answers()]
         comparison = compare(answers, found, others + sum(load.open_at_most() for load in loads))

@@ -6,8 +6,8 @@ import shutil
 import time
 
 import faults
-from fixed_ports import pin_addresses
-from harness import DIRECTORY, ClusterTest
+from patient_cluster import PATIENCE
+from harness import DIRECTORY, PACED, ClusterTest, no_faults
 from processes import wait_until
 
 REPLACE_AFTER = 1  # seconds
@@ -16,14 +16,14 @@ REPLACE_AFTER = 1  # seconds
 class Healing(ClusterTest):
     LANE = "patient"
     NODES = 6
-    OPTIONS = ("--hold-down", "60000", "--replace-after", REPLACE_AFTER, "--retain-closed", "2")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", REPLACE_AFTER, "--retain-closed", "2")
 
     def progress(self, auction):
         """(voters, learners) as its leader has them; None without one."""
         rows = [row for row in self.client.members(auction).values() if row["role"] == "leader"]
         return (sorted(rows[0]["voters"]), sorted(rows[0]["learners"])) if rows else None
 
-    def watch_replacement(self, auction, dead, timeout=60):
+    def watch_replacement(self, auction, dead, timeout=PATIENCE):
         """Until the group consists of four that live; returns the steps that the status showed on the way."""
         seen = []
 
@@ -38,12 +38,12 @@ class Healing(ClusterTest):
         return seen
 
     def used(self, node):
-        row = next(row for row in self.client.ask("status")["nodes"] if row["node"] == node.name)
+        row = next(row for row in self.client.status()["nodes"] if row["node"] == node.name)
         return row["used"]
 
     def replace(self, choose):
         auction = self.auction()
-        load = self.load(auction, count=2, extra=["--pause", "200ms"])
+        load = self.load(auction, count=2, extra=PACED)
         before = self.member_names(auction)
         dead = choose(auction)
         for node in self.outsiders(auction):
@@ -54,13 +54,14 @@ class Healing(ClusterTest):
         added = set(steps[-1][0]) - before
         self.assertEqual(len(added), 1)
         new = self.cluster.node(added.pop())
-        wait_until("the metadata group has the new members", lambda: self.member_names(auction) == before - {dead.name} | {new.name}, 30)
+        wait_until("the metadata group has the new members", lambda: self.member_names(auction) == before - {dead.name} | {new.name},
+                   PATIENCE)
         self.assertTrue(any(new.name in learners for _, learners in steps) or
                         any(new.name in voters and dead.name in voters for voters, _ in steps), "the status shows it under way")
         self.bids(load, 30)
         self.restart(dead)
-        wait_until(f"{dead.name} is listed as up", lambda: self.node_status(dead)["alive"], 30)
-        wait_until(f"{dead.name} is idle", lambda: self.used(dead) == 0, 10)
+        wait_until(f"{dead.name} is listed as up", lambda: self.node_status(dead)["alive"], PATIENCE)
+        wait_until(f"{dead.name} is idle", lambda: self.used(dead) == 0, PATIENCE)
         self.assertNotIn(dead.name, self.member_names(auction))
         second = self.auction("a vase")
         self.assertIn(dead.name, self.member_names(second), "a node that came back is in the pool")
@@ -107,7 +108,7 @@ class Healing(ClusterTest):
 class NobodyFree(ClusterTest):
     LANE = "patient"
     NODES = 4
-    OPTIONS = ("--hold-down", "60000", "--replace-after", REPLACE_AFTER)
+    OPTIONS = ("--hold-down", "600000", "--replace-after", REPLACE_AFTER)
 
     def test_no_free_node(self):
         """with no free node a group does not shrink, goes on with the majority, and takes its member back"""
@@ -124,11 +125,11 @@ class NobodyFree(ClusterTest):
         self.restart(dead)
         self.client.wait_for_voters(auction, names)
         self.bids(load, 20)
-        wait_until("it is a follower again", lambda: dead.name in self.client.members(auction), 10)
+        wait_until("it is a follower again", lambda: dead.name in self.client.members(auction), PATIENCE)
         self.assert_nothing_lost(auction, load)
 
     def life(self, node):
-        return next(row for row in self.client.ask("status")["nodes"] if row["node"] == node.name)["state"]
+        return next(row for row in self.client.status()["nodes"] if row["node"] == node.name)["state"]
 
 
 class NewDisk(ClusterTest):
@@ -136,7 +137,7 @@ class NewDisk(ClusterTest):
     NODES = 3
 
     def start_nodes(self) -> None:
-        pin_addresses(self.cluster, self.NODES)
+        self.cluster.keeps_addresses = True
         super().start_nodes()
 
     def test_back_at_once(self):
@@ -149,7 +150,7 @@ class NewDisk(ClusterTest):
         self.restart(emptied)
         for group in (DIRECTORY, auction):
             wait_until(f"the new one votes in {group}", lambda group=group: self.client.members(group).get(emptied.name, {}).get("role")
-                       in ("follower", "leader"), 20)
+                       in ("follower", "leader"), PATIENCE)
             self.client.wait_for_voters(group, ["n1", "n2", "n3"])
         self.wait_for_health_report("(?s)3 of 4 nodes up.*gavel cluster remove")
         self.kill(next(node for node in self.cluster.live() if node is not emptied))
@@ -157,17 +158,18 @@ class NewDisk(ClusterTest):
         self.assert_nothing_lost(auction, load)
 
 
+@no_faults
 class OneSlot(ClusterTest):
     LANE = "patient"
     NODES = 6
-    OPTIONS = ("--hold-down", "60000", "--slots", "1", "--retain-closed", "2")
+    OPTIONS = ("--hold-down", "600000", "--slots", "1", "--retain-closed", "2")
 
     def start(self, title, seconds):
         item = self.client.add_item(title)
         return self.client.start_auction(item, seconds)["id"]
 
     def used(self):
-        return [row["used"] for row in self.client.ask("status")["nodes"]]
+        return [row["used"] for row in self.client.status()["nodes"]]
 
     def test_one_node_one_auction(self):
         """with --slots 1 a node serves one auction, and returns to the pool when that one ends"""
@@ -180,21 +182,21 @@ class OneSlot(ClusterTest):
         self.say(f"a third: exit code {code}: {message.strip()}")
         self.assertEqual(code, 3)
         self.assertIn("free slot", message.lower())
-        load = self.load(second)
-        wait_until(f"{first} is closed", lambda: self.client.result(first), 20)
-        wait_until(f"{second} has four members", lambda: len(self.member_names(second)) == 4, 10, 0.05)
+        load = self.load(second, extra=PACED)
+        wait_until(f"{first} is closed", lambda: self.client.result(first), PATIENCE)
+        wait_until(f"{second} has four members", lambda: len(self.member_names(second)) == 4, PATIENCE, 0.05)
         self.assertTrue(of_second < self.member_names(second), "those that were free now are added")
         self.assertLessEqual(max(self.used()), 1)
-        wait_until(f"{second} is closed", lambda: self.client.result(second), 20)
-        wait_until("all nodes are in the pool again", lambda: sum(self.used()) == 0, 10, 0.1)
-        load.wait(10)
+        wait_until(f"{second} is closed", lambda: self.client.result(second), PATIENCE)
+        wait_until("all nodes are in the pool again", lambda: sum(self.used()) == 0, PATIENCE, 0.1)
+        load.wait(PATIENCE)
         self.assertEqual(len(self.member_names(self.start("a clock", 2))), 4)
 
 
 class BigDirectory(ClusterTest):
     LANE = "patient"
     NODES = 9
-    OPTIONS = ("--hold-down", "60000", "--replace-after", REPLACE_AFTER)
+    OPTIONS = ("--hold-down", "600000", "--replace-after", REPLACE_AFTER)
 
     def parts(self):
         rows = [row for row in self.client.members(DIRECTORY).values() if row["role"] == "leader"]
@@ -209,7 +211,7 @@ class BigDirectory(ClusterTest):
             settled.problem = f"voters {sorted(voters)}, learners {sorted(learners)}"
             return len(voters) == 7 and not voters & set(dead) and voters | learners | set(dead) == names and (voters, learners)
         start = time.monotonic()
-        voters, learners = wait_until(what, settled, 30, 0.1)
+        voters, learners = wait_until(what, settled, PATIENCE, 0.1)
         self.say(f"after {time.monotonic() - start:.1f} s: voters {' '.join(sorted(voters))}, "
                  f"learners {' '.join(sorted(learners))}")
         return voters, learners

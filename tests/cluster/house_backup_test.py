@@ -17,7 +17,9 @@ from awkward_bucket import REGION, AwkwardBucket
 from examples_test import commands
 from file_store_test import REJECTED, UNAVAILABLE, stored_files
 from harness import ROOT
+from live_files import write_atomically
 from processes import plain_environment, stat_of
+from restic_repository import create_repository
 from served import ADVICE, PATIENCE, Served, ServeTest, until
 
 CORRUPT, NOT_FOUND = 1, 4
@@ -401,9 +403,7 @@ class OffSiteTest(HouseBackupTest):
 
     def let_a_day_pass(self) -> None:
         (record,) = self.house.folder.glob("data/restic-copied-*")
-        draft = self.directory / "record"
-        draft.write_text("0 " + record.read_text().split()[1])
-        draft.rename(record)
+        write_atomically(record, "0 " + record.read_text().split()[1])
 
     def set_up_off_site_copy(self, house: Served) -> None:
         (settings,) = re.findall(r"(?s)```toml\n(.*?) *```", (ROOT / OFF_SITE).read_text())
@@ -430,7 +430,7 @@ class ResticUpkeep(OffSiteTest):
         """the daily work prunes only Gavel's snapshots, also after a restore, and reports damage and a missing repository"""
         house = self.open_house("--set backups.keep=1")
         self.back_up()
-        self.restic("init")
+        create_repository(self.repository, "s3cret")
         self.restic("backup", ".", folder=house.folder / "backups")  # The script for version 1.4.0 copied the whole folder.
         house.stop()
         with mock.patch.dict(os.environ, self.variables):
@@ -453,7 +453,8 @@ class ResticUpkeep(OffSiteTest):
         until("the repository is pruned", lambda: "checked and pruned" in house.log.read_text())
         self.assertEqual(self.snapshots().keys(), {"backups", latest})
 
-        next(self.repository.glob("data/*/*")).unlink()
+        # The largest pack has file contents. Restic would retry a missing pack of directory entries for minutes.
+        max(self.repository.glob("data/*/*"), key=lambda pack: pack.stat().st_size).unlink()
         self.let_a_day_pass()
         self.wait_for_findings("off_site_copy_failed")
         self.assertIn("restic check exited", house.run("health --production").stdout)
@@ -468,6 +469,7 @@ class ResticUpkeep(OffSiteTest):
 
     def test_mistakes_on_a_new_server(self) -> None:
         """a wrong password and an empty house leave the copy alone, and the advice restores into the service's folder"""
+        create_repository(self.repository, "s3cret")
         old = self.open_house(self.settings)
         old.ask(f"serve {old.folder} --check --set backups.keep=20")
         old.refuses(f"serve {old.folder} --back-up", 0, "house.toml has changed")

@@ -5,7 +5,7 @@ import zipfile
 from decimal import Decimal
 
 import sales_test
-from harness import ROOT
+from harness import ROOT, no_faults
 from sales_test import NOT_FOUND, REJECTED, USAGE
 
 SAMPLES = ROOT / "tests" / "unit" / "client" / "office" / "catalogues"
@@ -62,7 +62,7 @@ class Samples(sales_test.SaleTest):
             node = self.cluster.node(leader)
             self.kill(node)
             for sale in its_sales:
-                self.client.wait_for_leader(sale, 30, other_than=(leader,))
+                self.client.wait_for_leader(sale, other_than=(leader,))
                 self.finish(sale, *SALES[sales[sale]][1:])
             self.restart(node)
 
@@ -142,6 +142,7 @@ class ResultsAndPeople(sales_test.SaleTest):
         self.assertEqual(self.data("person bank 3")["number"], first)
 
 
+@no_faults
 class Commands(sales_test.SaleTest):
     def test_preview(self) -> None:
         """an import shows its mapping, stops at an unmapped money column, and gives each failure its exit code"""

@@ -3,7 +3,8 @@
 import shutil
 import subprocess
 
-from local_cluster import LocalCluster
+from harness import no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import Service
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, SaleTest
@@ -14,7 +15,7 @@ SERIES = r"^winter-[A-Z][A-Z0-9]{3}-0001$"
 class InvoiceRecords(SaleTest):
     RECORDS = False
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         if not hasattr(self, "payment"):
             self.payment = Service(self.directory)
@@ -31,6 +32,7 @@ class InvoiceRecords(SaleTest):
         self.typed(f"lot end winter/{lot} --reason 'it is time'")
         return self.data("sale bill winter")[0]["invoice"]
 
+    @no_faults
     def test_frozen(self) -> None:
         """an issued invoice prints the same after the letterhead, the title and the time zone have changed"""
         for name, text in (("old", "Old House, VAT DE111"), ("new", "New House, VAT DE999")):
@@ -52,6 +54,7 @@ class InvoiceRecords(SaleTest):
         self.assertIn("DE111", first)
         self.assertIn("DE999", second)
 
+    @no_faults
     def test_case(self) -> None:
         """an invoice number may be typed in any case, and a sale whose ID looks like a series keeps its own invoices"""
         self.winter()
@@ -90,7 +93,7 @@ class InvoiceRecords(SaleTest):
         self.typed("verify house/ledger")
         self.kill(*self.cluster.nodes[1:])
         wait_until("the cluster is recovered",
-                   lambda: self.try_line("cluster recover --yes") and self.try_line("ledger list --timeout 1"), 60)
+                   lambda: self.try_line("cluster recover --yes") and self.try_line("ledger list --timeout 1"), PATIENCE)
         recovered = self.sell("7.1", 300, "bob")
         self.assertRegex(recovered, SERIES)
 
@@ -104,13 +107,15 @@ class InvoiceRecords(SaleTest):
         self.assertNotEqual(restored, recovered)
         self.assertIn("restored", self.typed("sale pay winter-0002 --as bob", NOT_FOUND))
         self.typed(f"sale pay {restored} --as bob")
-        wait_until("the payments of the lost invoices are flagged", lambda: len(self.data("ledger card list --flagged")) == 2, 60,
+        wait_until("the payments of the lost invoices are flagged", lambda: len(self.data("ledger card list --flagged")) == 2, PATIENCE,
                    interval=0.3)
-        wait_until("the first invoice is settled", lambda: self.data("sale invoices winter")[0]["state"] == "settled", 60, interval=0.3)
+        wait_until("the first invoice is settled", lambda: self.data("sale invoices winter")[0]["state"] == "settled", PATIENCE,
+                   interval=0.3)
         for line in ("sale show winter", "audit winter", "audit winter/12A"):
             self.assertIn("restored from a backup", self.typed(line))
         self.typed("verify winter")
         self.assertEqual(list(self.payment.journal().values()), ["approved"] * 4)
 
     def try_line(self, line: str) -> bool:
-        return subprocess.run(self.command(line), capture_output=True, timeout=90, check=False, env=plain_environment()).returncode == 0
+        return subprocess.run(self.command(line), capture_output=True, timeout=COMMAND_LIMIT, check=False,
+                              env=plain_environment()).returncode == 0

@@ -4,7 +4,7 @@ import socket
 import unittest
 
 from harness import ClusterTest
-from local_cluster import LocalCluster
+from patient_cluster import PatientCluster
 
 
 class Ipv6(ClusterTest):
@@ -17,8 +17,8 @@ class Ipv6(ClusterTest):
         except OSError as error:
             raise unittest.SkipTest(f"this machine has no IPv6: {error}") from error
 
-    def make_cluster(self) -> LocalCluster:
-        return LocalCluster(self.directory, tied=True, options=self.OPTIONS, host="::1")
+    def make_cluster(self) -> PatientCluster:
+        return PatientCluster(self.directory, tied=True, options=self.OPTIONS, host="::1")
 
     def test_a_leader_dies(self) -> None:
         """a cluster on IPv6 addresses serves its bidders there, and goes on when the auctioneer dies"""

@@ -7,8 +7,9 @@ import sys
 from typing import Any
 
 from client import Client
-from harness import ClusterTest
-from local_cluster import LocalCluster, Node
+from harness import ClusterTest, no_faults
+from local_cluster import Node
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import Service
 from processes import plain_environment, wait_until
 from rolling import restart
@@ -51,7 +52,7 @@ class KeyTest(ClusterTest):
 
 
 class KeyedClusterTest(KeyTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         self.cluster = super().make_cluster()
         self.keygen(self.path("house.key"))
         self.keygen("--from", self.path("house.key"), "--operator", self.path("ops.key"))
@@ -84,10 +85,10 @@ class Keys(KeyedClusterTest):
             strangers.append(self.cluster.add_node(["--priority", 9]))
         self.cluster.options = options
         for node in strangers:
-            wait_until(f"{node.name} is told", lambda node=node: "wrong cluster key (theirs …" in node.log.read_text(), 15)
+            wait_until(f"{node.name} is told", lambda node=node: "wrong cluster key (theirs …" in node.log.read_text(), PATIENCE)
             self.say(next(line for line in node.log.read_text().splitlines() if "wrong cluster key" in line))
         first = self.cluster.nodes[0]
-        wait_until("the cluster says so as well", lambda: f"node {strangers[1].name} at" in first.log.read_text(), 15)
+        wait_until("the cluster says so as well", lambda: f"node {strangers[1].name} at" in first.log.read_text(), PATIENCE)
         names = {row["node"] for row in self.client.ask("servers")}
         self.assertEqual(names, {"n1", "n2", "n3"})
 
@@ -95,8 +96,9 @@ class Keys(KeyedClusterTest):
         """a node that hears no beacons is told of its wrong key by the node that it is to join"""
         self.cluster.options = [*self.cluster.options[:-1], str(self.path("other.key"))]
         node = self.cluster.add_node(["--no-beacon", "--join", self.cluster.nodes[0].address()])
-        wait_until(f"{node.name} is told", lambda: "wrong cluster key (theirs …" in node.log.read_text(), 20)
+        wait_until(f"{node.name} is told", lambda: "wrong cluster key (theirs …" in node.log.read_text(), PATIENCE)
 
+    @no_faults
     def test_first_contact(self) -> None:
         """who comes without a file is shown the key and asked once, and is warned when the key is another one later"""
         state = {"XDG_STATE_HOME": str(self.path("state"))}
@@ -115,7 +117,7 @@ class Keys(KeyedClusterTest):
         self.assertEqual(shell.wait_for_end(), 0)
 
         def again() -> subprocess.CompletedProcess[str]:
-            return subprocess.run(command, capture_output=True, text=True, timeout=30, check=False, stdin=subprocess.DEVNULL,
+            return subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False, stdin=subprocess.DEVNULL,
                                   env={**plain_environment(), **state})
         self.assertEqual(again().returncode, 0)
         accepted = self.path("state") / "gavel" / f"cluster-{self.cluster.name}.pub"
@@ -124,26 +126,28 @@ class Keys(KeyedClusterTest):
         self.assertEqual(warned.returncode, EXIT_NOT_AUTHORISED)
         self.assertIn("differs from the one that you trusted", warned.stderr)
 
+    @no_faults
     def test_who_listens(self) -> None:
         """nodes let operators listen, and a bidder's key opens nothing there"""
         command = [str(self.cluster.programs / "gavel-sniff"), "--cluster", self.cluster.name, "--beacon-port",
                    str(self.cluster.beacon_port), "--timeout", "4", "--for", "2s", "lane=beat", "--key"]
 
         def sniff(key: str) -> subprocess.CompletedProcess[str]:
-            return subprocess.run([*command, str(self.path(key))], capture_output=True, text=True, timeout=30, check=False,
+            return subprocess.run([*command, str(self.path(key))], capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                                   env=plain_environment())
         self.assertIn("Beat", sniff("ops.key").stdout)
         bidder = sniff("house.pub")
         self.assertEqual(bidder.returncode, EXIT_NOT_AUTHORISED, bidder.stderr)
         self.assertIn("sniffing requires", bidder.stderr)
-        stranger = subprocess.run(command[:-1], capture_output=True, text=True, timeout=30, check=False, env=plain_environment())
+        stranger = subprocess.run(command[:-1], capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False, env=plain_environment())
         self.assertEqual(stranger.returncode, EXIT_NOT_AUTHORISED, stranger.stderr)
 
 
+@no_faults
 class KeyedPayment(KeyedClusterTest):
     """With a payment service that has a key too."""
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
         payment = Service(self.directory)
@@ -155,8 +159,8 @@ class KeyedPayment(KeyedClusterTest):
     def typed(self, who: str, *arguments: str) -> str:
         """What a command prints to that person, who types the password if asked."""
         environment = {**plain_environment(), "XDG_STATE_HOME": str(self.path(who))}
-        done = subprocess.run(self.with_key("house.pub").command("--timeout", "20", *arguments), input="correct horse\n",
-                              capture_output=True, text=True, timeout=60, check=False, env=environment)
+        done = subprocess.run(self.with_key("house.pub").command("--timeout", PATIENCE, *arguments), input="correct horse\n",
+                              capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False, env=environment)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout
 

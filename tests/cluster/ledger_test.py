@@ -5,7 +5,7 @@ import subprocess
 from typing import Any
 
 import upgrade_test
-from local_cluster import LocalCluster
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import Service
 from processes import plain_environment, wait_until
 from recover_test import enter
@@ -26,7 +26,7 @@ class LedgerUpgrade(SaleTest, upgrade_test.MixedClusterTest):
     def old(self, line: str, code: int = 0) -> Any:
         """Runs the client of 1.0.0."""
         command = [str(self.cluster.released / "gavel"), *self.command("-o json " + line)[1:]]
-        done = subprocess.run(command, capture_output=True, text=True, timeout=90, check=False, env=plain_environment())
+        done = subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False, env=plain_environment())
         self.say(f"$ gavel-1.0.0 {line}\n{done.stderr}")
         self.assertEqual(done.returncode, code)
         return json.loads(done.stdout) if code == 0 else None
@@ -47,11 +47,11 @@ class LedgerUpgrade(SaleTest, upgrade_test.MixedClusterTest):
 
         for node in self.cluster.nodes:
             self.upgrade(node)
-        wait_until("the ledger has the invoices", lambda: len(self.data("ledger list")) == 2, 60, interval=0.3)
+        wait_until("the ledger has the invoices", lambda: len(self.data("ledger list")) == 2, PATIENCE, interval=0.3)
         self.assertEqual(self.old("sale invoices winter"), before)
 
         self.payment.start("--cluster", self.cluster.name, "--approve", "100", listen=self.paid_at)
-        wait_until("the charge is made", lambda: self.old("sale invoices winter")[1]["state"] == "settled", 60, interval=0.3)
+        wait_until("the charge is made", lambda: self.old("sale invoices winter")[1]["state"] == "settled", PATIENCE, interval=0.3)
         self.assertRegex(*self.payment.journal(), r"^sale-\w+-2-2$")
         self.old("sale pay winter-0001 --as ann")
         self.old("lot end winter/7.1 --reason due")
@@ -68,7 +68,7 @@ class LedgerDocuments(SaleTest):
     NODES = 1
     OPTIONS = (*SaleTest.OPTIONS, "--retain-closed", "1")
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         payment = Service(self.directory)
         payment.start("--cluster", cluster.name, "--approve", "100")
@@ -95,7 +95,7 @@ class LedgerDocuments(SaleTest):
 
         self.typed("sale archive winter --unsettled")
         archive = self.cluster.nodes[0].data / "archive" / "winter.gavel"
-        wait_until("the archive is written", archive.exists, 30)
+        wait_until("the archive is written", archive.exists, PATIENCE)
         self.assertIn("nothing is due", self.typed("sale paid winter-0002 --by cash"))
         self.cluster.kill_all()
         for page in (live, self.printed(f"--file {archive}")):
@@ -112,6 +112,6 @@ class LedgerDocuments(SaleTest):
         self.assertNotIn("house/ledger", self.typed("status"))
         self.typed("ledger house --name 'Moor GmbH'")
         self.typed("shop buy 1 2")
-        wait_until("the purchase has an invoice", lambda: self.data("ledger list --shop"), 30, interval=0.2)
+        wait_until("the purchase has an invoice", lambda: self.data("ledger list --shop"), PATIENCE, interval=0.2)
         self.assertEqual([(row["document"], row["account"], row["total"], row["state"]) for row in self.data("ledger list --shop")],
                          [("SHOP-0001", "ann", "50.00 EUR", "settled")])

@@ -9,6 +9,7 @@ import faults
 from harness import ClusterTest
 from load_process import LoadProcess
 from local_cluster import LocalCluster
+from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 
 
@@ -22,7 +23,7 @@ class Likes(ClusterTest):
     def likers(self, count, seconds, *options):
         load = LoadProcess(self.client, "likers", self.thing, "--likers", count, *options, "--timeout", 60, seconds=seconds)
         self.loads.append(load)
-        wait_until("the first likes are counted", lambda: len(load.rows()) >= count, 60)
+        wait_until("the first likes are counted", lambda: len(load.rows()) >= count, PATIENCE)
         return load
 
     def more_likes(self, commands, likers):
@@ -35,7 +36,7 @@ class Likes(ClusterTest):
         goal = answered() + commands
         wait_until("likes go on", lambda: answered() >= goal, 30)
 
-    def add_up(self, load, timeout=60):
+    def add_up(self, load, timeout=PATIENCE):
         """Waits for the load's end: everything that it said was answered."""
         load.wait(timeout)
         rows = load.rows()
@@ -110,7 +111,7 @@ class Likes(ClusterTest):
 
         def heard():
             return [json.loads(line)["total"] for line in (self.directory / "watcher").read_text().splitlines()]
-        wait_until("the watcher hears of the last like", lambda: heard()[-1:] == [self.liked], 10)
+        wait_until("the watcher hears of the last like", lambda: heard()[-1:] == [self.liked], PATIENCE)
         heard, seconds = heard(), time.monotonic() - start
         liked = sum(row["count"] for row in rows)
         entries = self.committed() - entries

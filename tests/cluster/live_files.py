@@ -1,4 +1,4 @@
-"""Reads the files of running nodes. A node renames and deletes files at any time, also between a listing and a read."""
+"""Reads and writes files that running programs use. A node renames and deletes files at any time, also during a listing."""
 
 import contextlib
 import pathlib
@@ -12,3 +12,10 @@ def contents_under(directory: pathlib.Path) -> dict[pathlib.Path, bytes]:
             if path.is_file():
                 contents[path] = path.read_bytes()
     return contents
+
+
+def write_atomically(path: pathlib.Path, text: str) -> None:
+    """A program that reads the file meanwhile gets the old text or the new one."""
+    part = path.with_name(path.name + ".part")
+    part.write_text(text)
+    part.replace(path)

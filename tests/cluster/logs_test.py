@@ -3,7 +3,8 @@
 import json
 import re
 
-from harness import ClusterTest
+from harness import PACED, ClusterTest
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 TEXT = re.compile(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z (trace|debug|info|warning|error) (n\d)"
@@ -54,12 +55,12 @@ class Logs(ClusterTest):
     def test_level(self):
         """the level changes while a node runs: at trace it tells of every slot, at warn it falls silent, at info as before"""
         node = self.cluster.node("n2")
-        load = self.load(self.auction())
+        load = self.load(self.auction(), extra=PACED)
         kinds = lambda: [record.get("kind") for record in self.records(node)]  # noqa: E731
         self.assertNotIn("committed", kinds())
         self.level(node, "trace")
         self.bids(load, 10)
-        wait_until("n2 tells of slots", lambda: "committed" in kinds(), 5)
+        wait_until("n2 tells of slots", lambda: "committed" in kinds(), PATIENCE)
         self.level(node, "warn")
         silent = len(kinds())
         self.bids(load, 10)
@@ -70,4 +71,4 @@ class Logs(ClusterTest):
         self.bids(load, 10)
         self.assertNotIn("committed", kinds()[silent:])
         self.kill(self.cluster.node("n1"), self.cluster.node("n3"))
-        wait_until("n2 logs again", lambda: any(record["level"] == "info" for record in self.records(node)[silent:]), 30)
+        wait_until("n2 logs again", lambda: any(record["level"] == "info" for record in self.records(node)[silent:]), PATIENCE)

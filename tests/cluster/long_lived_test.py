@@ -8,6 +8,7 @@ import urllib.request
 import people_test
 from local_cluster import Node
 from metrics_test import Scrape
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 DATABASES = ("house/people", "house/ledger", "shop/customers", "shop/products")
@@ -37,11 +38,11 @@ class LongLived(people_test.ShopErasureTest):
     def wait_for_scrubbing(self) -> None:
         """Waits until each node has checked as many bytes as its databases have."""
         def scrubbed(node: Node) -> float:
-            with urllib.request.urlopen(node.card()["metrics"], timeout=30) as response:
+            with urllib.request.urlopen(node.card()["metrics"], timeout=PATIENCE) as response:
                 return float(Scrape(response.read().decode()).of("gavel_scrubbed_bytes_total", kind="database"))
         goals = {node: scrubbed(node) + sum(file.stat().st_size for file in node.data.glob("group-*[0-9].*.db*"))
                  for node in self.cluster.nodes}
-        wait_until("the databases are scrubbed", lambda: all(scrubbed(node) >= goal for node, goal in goals.items()), 60, 0.3)
+        wait_until("the databases are scrubbed", lambda: all(scrubbed(node) >= goal for node, goal in goals.items()), PATIENCE, 0.3)
         self.corruption.check()
 
     def trade(self, number: int) -> None:

@@ -4,7 +4,8 @@ from typing import Any
 
 import people_test
 from examples_test import commands
-from local_cluster import LocalCluster
+from harness import no_faults
+from patient_cluster import PATIENCE, PatientCluster
 from payment_test import Service
 from people_test import NOT_AUTHORISED, REJECTED, USAGE
 from processes import wait_until
@@ -12,10 +13,11 @@ from processes import wait_until
 PAGE = "tools/docs/how-to/move-unsold-lots.md"
 
 
+@no_faults
 class LotMoves(people_test.PeopleTest):
     RECORDS = False
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
         payment = Service(self.directory)
@@ -55,10 +57,10 @@ class LotMoves(people_test.PeopleTest):
 
         self.gavel("office", "account set former --role bidder")
         self.gavel("ann", "shop buy 1")
-        wait_until("the former admin sees no orders", lambda: self.data("former", "shop orders") == [], 30, interval=0.2)
+        wait_until("the former admin sees no orders", lambda: self.data("former", "shop orders") == [], PATIENCE, interval=0.2)
         self.assertEqual(self.column("shop list", "item"), [1])
         self.assertEqual(self.column("shop orders --open", "buyer"), ["ann"])
-        wait_until("the sale is invoiced", lambda: self.column("ledger shop", "seller") == ["Carl Roe"], 30, interval=0.2)
+        wait_until("the sale is invoiced", lambda: self.column("ledger shop", "seller") == ["Carl Roe"], PATIENCE, interval=0.2)
         self.assertIn(("Carl Roe", 400), [(row["consignor"], row["unsettled"]) for row in self.data("office", "ledger report consignors")])
         self.follow("office", "Settlements", "tools/docs/reference/shop.md")
         settlement = self.data("office", "ledger show SHOP-S0001")
@@ -67,7 +69,7 @@ class LotMoves(people_test.PeopleTest):
 
         self.gavel("office", "lot recall winter/1", REJECTED)
         self.follow("office", "Refunds", "tools/docs/reference/shop.md")
-        wait_until("only the payout is open", lambda: self.column("ledger list --open", "open") == ["-352.40 EUR"], 30, interval=0.2)
+        wait_until("only the payout is open", lambda: self.column("ledger list --open", "open") == ["-352.40 EUR"], PATIENCE, interval=0.2)
         self.wait_for_exit("office", "lot recall winter/1")
 
     def test_import_again(self) -> None:
@@ -77,6 +79,6 @@ class LotMoves(people_test.PeopleTest):
                      "sale add spring Spring", "sale add summer Summer"):
             self.gavel("office", line)
         self.assertIn("1 (from winter/1)", self.gavel("office", "sale import spring lots.csv"))
-        wait_until("the lot has moved", lambda: self.column("sale moves winter", "state") == ["moved"], 30, interval=0.2)
+        wait_until("the lot has moved", lambda: self.column("sale moves winter", "state") == ["moved"], PATIENCE, interval=0.2)
         self.assertIn("has moved", self.gavel("office", "lot shop winter/1", REJECTED))
         self.assertIn("could sell twice", self.gavel("office", "sale import summer lots.csv --dry-run"))

@@ -6,7 +6,9 @@ import shutil
 import subprocess
 
 from client import Client
-from local_cluster import free_beacon_port, programs_directory
+from local_cluster import programs_directory
+from patient_cluster import PATIENCE
+from ports import own_ports
 from processes import Process, wait_until
 from switched import ip, may_make_namespaces
 
@@ -23,7 +25,7 @@ class Machines:
         self.directory = directory
         self.broadcast = broadcast
         self.programs = programs_directory()
-        self.beacon_port = free_beacon_port()
+        self.beacon_port = own_ports()
         self.cluster = f"machines-{os.getpid()}"
         self.nodes: dict[int, Process] = {}
         self.made: list[str] = []
@@ -96,7 +98,7 @@ class Machines:
         self.nodes[number] = Process.start([str(word) for word in command], self.directory / f"n{number}.log", tied=True)
         return self.nodes[number]
 
-    def wait_for_log(self, number: int, words: str, timeout: float = 60, times: int = 1) -> str:
+    def wait_for_log(self, number: int, words: str, timeout: float = PATIENCE, times: int = 1) -> str:
         """The line with those words, the last of so many."""
         def said() -> str:
             lines = [line for line in self.log(number).splitlines() if words in line]

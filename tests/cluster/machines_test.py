@@ -9,6 +9,7 @@ import unittest
 from client import EXIT_NO_QUORUM, Client
 from corruption_reports import fail_on_corruption
 from machines import CLIENT, Machines, ip, may_make_namespaces
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 PORT = 7400
@@ -56,10 +57,10 @@ class OpenToAll(MachinesTest):
         client.ask("cluster", "keygen", "--from", key, "--operator", operator_key)
         self.machines.nodes[1].kill()
         self.machines.start(1, "--listen", self.at(1), "--key", key)
-        health = client.ask("--key", operator_key, "health", "--wait", "20s", timeout=40)
+        health = client.ask("--key", operator_key, "health", "--wait", "20s")
         self.assertEqual((health["health"], [one["code"] for one in health["findings"]]), ("healthy", ["accounts_optional"]))
         client.ask("--key", operator_key, "house", "--accounts", "required")
-        self.assertEqual(client.ask("--key", operator_key, "health", "--wait", "20s", timeout=40)["findings"], [])
+        self.assertEqual(client.ask("--key", operator_key, "health", "--wait", "20s")["findings"], [])
 
 
 class OneName(MachinesTest):
@@ -134,7 +135,7 @@ class WithoutBeacons(MachinesTest):
             self.machines.start(number, "--listen", self.at(number), *joins)
         self.machines.wait_for_members(self.at(1), 1, 2, 3)
         kept = [self.machines.directory / f"n{number}" / "neighbours" for number in (2, 3)]
-        wait_until("they know each other", lambda: all(f.exists() and len(f.read_text().split()) == 2 for f in kept), 10)
+        wait_until("they know each other", lambda: all(f.exists() and len(f.read_text().split()) == 2 for f in kept), PATIENCE)
         for node in self.machines.nodes.values():
             node.kill()
         for number in (2, 3):

@@ -12,7 +12,7 @@ from typing import Any
 
 import advice_test
 import mail_service
-from local_cluster import LocalCluster
+from patient_cluster import PATIENCE, PatientCluster
 from processes import plain_environment, wait_until
 from smtp_inbox import Inbox
 
@@ -20,11 +20,10 @@ SITE = "https://bid.example.org/auctions"
 ANN, BEN = "ann@example.org", "ben@example.org"
 PASSWORD = "correct horse battery"
 TITLE = "Vase <b>{{house}}</b> & Łódź 花瓶"
-PATIENCE = 60
 
 
 class MailTest(advice_test.AdviceTest):
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--metrics", "127.0.0.1")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "600", "--metrics", "127.0.0.1")
 
     def setUp(self) -> None:
         super().setUp()
@@ -33,7 +32,7 @@ class MailTest(advice_test.AdviceTest):
 
     def typed(self, who: str, *words: object, code: int = 0) -> Any:
         """Runs gavel with that user's login, and returns its JSON."""
-        done = subprocess.run(self.client.command("--timeout", 30, "-o", "json", *words), input=PASSWORD + "\n", text=True,
+        done = subprocess.run(self.client.command("--timeout", PATIENCE, "-o", "json", *words), input=PASSWORD + "\n", text=True,
                               capture_output=True, timeout=PATIENCE, check=False,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
         self.assertEqual(done.returncode, code, f"{words}: {done.stderr}")
@@ -53,7 +52,7 @@ class MailTest(advice_test.AdviceTest):
 
 
 class Notices(MailTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         key, cluster.operators_key = self.directory / "cluster.key", self.directory / "ops.key"
         for words in ([key], ["--from", key, "--operator", cluster.operators_key]):

@@ -3,23 +3,28 @@
 from account import Account
 from client import EXIT_REJECTED
 from harness import DIRECTORY, ClusterTest
+from patient_cluster import PATIENCE
 from processes import wait_until
 from trade import Sale, Trade
 
 ROUNDS = 6
 LANES = 4
-KEEP_AUCTIONS = ("--hold-down", "60000", "--retain-closed", "600")
+KEEP_AUCTIONS = ("--hold-down", "600000", "--retain-closed", "600")
 
 
 class ManagerDeath(ClusterTest):
     LANE = "patient"
-    # Each failover wakes up to 32 groups. At the default interval, their heartbeats overload unoptimized nodes.
-    OPTIONS = (*KEEP_AUCTIONS, "--heartbeat", "200", "--suspect", "1500")
+    OPTIONS = KEEP_AUCTIONS
+
+    def start_nodes(self):
+        # Each failover wakes up to 32 groups. At the default interval, their heartbeats overload unoptimized nodes.
+        self.cluster.use_slow_heartbeats()
+        super().start_nodes()
 
     def refuse_sold(self, sales):
         """A sold item cannot be sold again. An auction that closes before its first bid sells nothing."""
         for sale in filter(Sale.accepted, sales):
-            code, _, message = self.client.run("--timeout", "20s", "start", sale.item, "--for", "2s")
+            code, _, message = self.client.run("start", sale.item, "--for", "2s")
             self.assertEqual(code, EXIT_REJECTED, f"{sale.item}: {message}")
 
     def test_while_auctions_start(self):
@@ -58,7 +63,7 @@ class ManagerDeath(ClusterTest):
         def enough():
             found.extend(trade.take_finished())
             return len(found) >= count
-        wait_until(f"{count} more auctions are closed", enough, 30, 0.05)
+        wait_until(f"{count} more auctions are closed", enough, PATIENCE, 0.05)
         return found
 
 

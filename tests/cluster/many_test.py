@@ -3,6 +3,7 @@
 import time
 
 from harness import ClusterTest
+from patient_cluster import PATIENCE
 from processes import wait_until
 from soak import bytes_under, status_field
 
@@ -11,7 +12,7 @@ MB = 1 << 20
 
 class ManyAuctions(ClusterTest):
     LANE = "patient"
-    OPTIONS = ("--hold-down", "60000", "--retain-closed", "3", "--slots", "64", "--log-level", "warn")
+    OPTIONS = ("--hold-down", "600000", "--retain-closed", "3", "--slots", "64", "--log-level", "warn")
 
     def memory(self):
         """Of each node, in megabytes."""
@@ -32,7 +33,7 @@ class ManyAuctions(ClusterTest):
         return [node.name for node in self.cluster.nodes if (node.data / "archive" / f"{item}.gavel").exists()]
 
     def assert_gone_and_archived(self, items):
-        wait_until("the logs of closed auctions are gone", lambda: self.groups() == 0, 20, 0.3)
+        wait_until("the logs of closed auctions are gone", lambda: self.groups() == 0, PATIENCE, 0.3)
         for item in items:
             self.assertGreaterEqual(len(self.archives(item)), 3, f"{item} is archived by its members")
 
@@ -47,12 +48,12 @@ class AuctionsInSequence(ManyAuctions):
             if i % 20 == 0:
                 code, _, message = self.client.run("--as", "ann", "bid", item, "12.00")
                 self.assertEqual(code, 0, message)
-            wait_until(f"{item} is closed", lambda item=item: self.client.result(item), 10, 0.02)
+            wait_until(f"{item} is closed", lambda item=item: self.client.result(item), PATIENCE, 0.02)
             if i in (100, 199):
                 memory.append(max(self.memory()))
         self.say(f"200 auctions in {time.monotonic() - start:.1f} s; largest node after 100 and 200 of them: "
                  f"{memory[0]:.1f} and {memory[1]:.1f} MB")
-        rows = wait_until("the directory has all results", lambda: len(self.ended()) == 200 and self.ended(), 10, 0.1)
+        rows = wait_until("the directory has all results", lambda: len(self.ended()) == 200 and self.ended(), PATIENCE, 0.1)
         self.assertEqual(set(rows), {f"item-{i}" for i in range(200)})
         self.assertEqual([rows[f"item-{i}"]["winner"] for i in range(0, 200, 20)], ["ann"] * 10)
         self.assertLess(memory[1] - memory[0], 6, "megabytes for a hundred auctions")
@@ -75,11 +76,11 @@ class AuctionsAtOnce(ManyAuctions):
             self.assertEqual(code, 0, f"{item}: {message}")
         self.say(f"a bid in each after {time.monotonic() - start:.1f} s; largest node {max(self.memory()):.1f} MB")
         self.assertLess(max(self.memory()), 200)
-        rows = wait_until("all are closed", lambda: len(self.ended()) == 50 and self.ended(), 60, 0.3)
+        rows = wait_until("all are closed", lambda: len(self.ended()) == 50 and self.ended(), PATIENCE, 0.3)
         self.assertEqual({rows[item]["winner"] for item in items[2:]}, {"ann"})
         for load in loads:
-            load.wait(10)
-        used = [node["used"] for node in self.client.ask("status")["nodes"]]
+            load.wait(PATIENCE)
+        used = [node["used"] for node in self.client.status()["nodes"]]
         self.assertEqual(used, [0] * 5)
         for item, load in zip(items, loads):
             self.assertEqual(rows[item]["bids"], len([a for a in load.answers() if a["verdict"] == "accepted"]))

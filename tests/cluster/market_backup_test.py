@@ -8,7 +8,7 @@ import threading
 
 import purchases_test  # whose tests would be this module's, were the class imported
 from harness import ClusterTest
-from local_cluster import LocalCluster
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import Service
 from processes import wait_until
 from purchases_test import BUY, CENTS, DECLINED, DONE, ENTER, EXPIRED, ITEM_NOW, PURCHASE_NOW, REGISTER_ITEM, STOCK, Shopper
@@ -26,7 +26,7 @@ class MarketBackup(ClusterTest):
     rows = purchases_test.Purchases.rows
     open_shop = purchases_test.Purchases.open_shop
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.payment = Service(self.directory)
         self.payment.start("--cluster", cluster.name)
@@ -54,7 +54,7 @@ class MarketBackup(ClusterTest):
             states = self.states(products)
             known.problem = states
             return states if len(states) >= count and set(states.values()) <= {DONE, DECLINED, EXPIRED} else None
-        return wait_until("every purchase is over", known, 40)
+        return wait_until("every purchase is over", known, PATIENCE)
 
     def assert_right(self, products: int, customers: int, states: dict[str, int]) -> None:
         done = {key for key, state in states.items() if state == DONE}
@@ -63,12 +63,12 @@ class MarketBackup(ClusterTest):
         self.assertEqual(charged & set(states), done, "who is charged has bought, and who has bought is charged")
         self.assertEqual(self.rows(products, "SELECT units FROM items"), [(STOCK - len(done),)])
         wait_until("the customers have the same",
-                   lambda: sorted(key for key, in self.rows(customers, "SELECT key FROM purchases")) == sorted(done), 15)
+                   lambda: sorted(key for key, in self.rows(customers, "SELECT key FROM purchases")) == sorted(done), PATIENCE)
 
     def found_from(self, file: pathlib.Path, name: str) -> Shopper:
         """Another cluster is the one of this test from here on."""
         self.cluster.kill_all()
-        house = LocalCluster(self.directory / name, name=self.cluster.name, tied=True, options=self.cluster.options)
+        house = PatientCluster(self.directory / name, name=self.cluster.name, tied=True, options=self.cluster.options)
         self.addCleanup(house.kill_all)
         house.start_from(file, 3)
         self.cluster = house
@@ -116,7 +116,8 @@ class MarketBackup(ClusterTest):
             self.assertRegex(self.gavel("verify", "--file", damaged, code=1), r"the database of group \d+ has changed in piece 1 of")
         with self.subTest("a released program refuses it"):
             program = released.programs(self.directory / "released") / "gavel"
-            refused = subprocess.run([program, "verify", "--file", file], capture_output=True, text=True, timeout=60, check=False)
+            refused = subprocess.run([program, "verify", "--file", file], capture_output=True, text=True, timeout=COMMAND_LIMIT,
+                                     check=False)
             self.assertEqual(refused.returncode, 1, refused.stdout)
             self.assertIn("is of version 2", refused.stderr)
 
@@ -132,8 +133,8 @@ class MarketBackup(ClusterTest):
         self.buy(shopper, products, [b"ada", [b"b" * 32]], "morning-0", item)  # said again: it is the same purchase
         self.assertEqual(len(self.over(products, len(states) + 1)), len(states) + 1)
         wait_until("three nodes serve the marketplace",
-                   lambda: all(list(node.data.glob(f"group-{products}.*.db")) for node in self.cluster.nodes), 20)
-        wait_until("their digests are equal", lambda: self.client.run("verify", "shop/products")[0] == 0, 20)
+                   lambda: all(list(node.data.glob(f"group-{products}.*.db")) for node in self.cluster.nodes), PATIENCE)
+        wait_until("their digests are equal", lambda: self.client.run("verify", "shop/products")[0] == 0, PATIENCE)
 
         left = self.cluster.nodes[0]
         self.cluster.stop()

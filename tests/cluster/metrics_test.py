@@ -6,11 +6,11 @@ import shutil
 import signal
 import socket
 import subprocess
-import unittest
 import urllib.parse
 
-from harness import ClusterTest
+from harness import PACED, ClusterTest
 from local_cluster import DIRECTORY
+from patient_cluster import COMMAND_LIMIT
 from processes import wait_until
 
 SAMPLE = re.compile(r"^(\w+)(\{.*\})? (\S+)$")
@@ -102,7 +102,7 @@ class Metrics(ClusterTest):
             self.assertLessEqual(counted, told + load.open_at_most())
 
     def check_plausible(self, scrape, auction):
-        done = subprocess.run(["promtool", "check", "metrics"], input=scrape.text, capture_output=True, text=True, timeout=20,
+        done = subprocess.run(["promtool", "check", "metrics"], input=scrape.text, capture_output=True, text=True, timeout=COMMAND_LIMIT,
                               check=False)
         self.assertEqual((done.returncode, done.stdout + done.stderr), (0, ""))
         self.assertEqual(scrape.of("gavel_up"), 1)
@@ -140,7 +140,7 @@ class Metrics(ClusterTest):
     def test_siege(self):
         """HTTP clients that are wrong, silent, slow or too many harm nobody, and a node ends without waiting for them"""
         node = self.cluster.nodes[0]
-        load = self.load(self.auction())
+        load = self.load(self.auction(), extra=PACED)
         for path, method, body, status in (("/", "GET", None, 404), ("/metricsx", "GET", None, 404), ("/metrics", "POST", "x", 405),
                                            ("/metrics", "HEAD", None, 200), ("/metrics?x=1", "GET", None, 200)):
             self.assertEqual(self.request(node, path, method, body)[0], status, f"{method} {path}")
@@ -166,7 +166,7 @@ class Metrics(ClusterTest):
         taken = "{}:{}".format(*self.address(node))
         done = subprocess.run([self.cluster.programs / "gavel-node", "--data-dir", self.directory / "other", "--bootstrap",
                                "--cluster", "another", "--no-beacon", "--metrics", taken], capture_output=True, text=True,
-                              timeout=10, check=False)
+                              timeout=COMMAND_LIMIT, check=False)
         self.assertEqual(done.returncode, 1)
         self.assertIn(f"cannot serve metrics at {taken}: Address already in use", done.stderr)
 

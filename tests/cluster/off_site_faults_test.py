@@ -8,6 +8,7 @@ from unittest import mock
 
 from alerted import wait_for_finding
 from house_backup_test import OffSiteTest
+from restic_repository import create_repository
 from served import Served, until
 
 REJECTED, UNAVAILABLE = 3, 5
@@ -61,6 +62,7 @@ class OffSiteFaults(OffSiteTest):
 
     def test_returning_server(self) -> None:
         """a replaced server that copies again stops the expiry and makes a restore ask, until the repository is claimed"""
+        create_repository(self.repository, "s3cret")
         self.house = old = Served(self, "north").start(f"{self.settings} --set backups.every=0 --set backups.keep=1")
         old.open_sale()
         self.back_up()

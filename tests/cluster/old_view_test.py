@@ -21,7 +21,7 @@ class OldViewTest(ClusterTest):
     RECORDS = False
 
     def gavel(self, line: str) -> Any:
-        return self.client.ask("--timeout", 30, *shlex.split(line), timeout=2 * PATIENCE)
+        return self.client.ask("--timeout", 30, *shlex.split(line))
 
     def open_sale(self) -> None:
         for line in ("sale add may May --replicas 3", "lot add may/1 --title Jug --start 10", "sale start may --for 1h",

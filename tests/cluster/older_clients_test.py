@@ -1,6 +1,7 @@
 """Programs of release 1.0.0 keep working after the cluster has opened built-in groups that they do not know."""
 
 from harness import ClusterTest
+from patient_cluster import PATIENCE
 from processes import wait_until
 from upgrade_test import released
 
@@ -14,12 +15,12 @@ class OlderClients(ClusterTest):
         old = self.cluster.client()
         old.program = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
         auction = self.auction()
-        self.client.ask("--timeout", 20, "person", "add", "--name", "Ann Lee", timeout=60)
-        wait_until("the people group is listed", lambda: "house/people" in self.client.run("status")[1], 20)
+        self.client.ask("person", "add", "--name", "Ann Lee")
+        wait_until("the people group is listed", lambda: "house/people" in self.client.run("status")[1], PATIENCE)
         for command in ("status", "health", "account list", "rooms", f"like {auction}", "likes", "buyer search lamps"):
-            code, output, errors = old.run("--timeout", 20, *command.split(), timeout=60)
+            code, output, errors = old.run(*command.split())
             self.assertEqual(code, 0, f"{command}: {output}{errors}")
-        code, _, errors = old.run("backup", "--to", self.directory / "old.gavel", timeout=60)
+        code, _, errors = old.run("backup", "--to", self.directory / "old.gavel")
         self.assertNotEqual(code, 0)
         self.assertIn("too old", errors)
 
@@ -27,12 +28,12 @@ class OlderClients(ClusterTest):
         """an older client is too old to back up a ledger with a closed period, and does not call it corrupt"""
         old = self.cluster.client()
         old.program = str(released.programs(self.directory / "released", released.FORMAT_4) / "gavel")
-        self.client.ask("--timeout", 20, "cluster", "settings", "--zone", "UTC", timeout=60)
-        self.client.ask("--timeout", 20, "ledger", "close", "2025-12-31", timeout=60)
-        code, _, errors = old.run("--timeout", 20, "cluster", "backup", "--to", self.directory / "closed.gavel", timeout=60)
+        self.client.ask("cluster", "settings", "--zone", "UTC")
+        self.client.ask("ledger", "close", "2025-12-31")
+        code, _, errors = old.run("cluster", "backup", "--to", self.directory / "closed.gavel")
         self.assertNotEqual(code, 0)
         self.assertIn("too old", errors)
         self.assertNotIn("corrupt", errors)
-        self.client.ask("--timeout", 20, "ledger", "close", "--remove", "--yes", timeout=60)
-        code, _, errors = old.run("--timeout", 20, "cluster", "backup", "--to", self.directory / "open.gavel", timeout=60)
+        self.client.ask("ledger", "close", "--remove", "--yes")
+        code, _, errors = old.run("cluster", "backup", "--to", self.directory / "open.gavel")
         self.assertEqual(code, 0, errors)

@@ -4,15 +4,15 @@ import time
 
 from client import EXIT_NOT_FOUND, EXIT_REJECTED
 from harness import DIRECTORY, ClusterTest
-from local_cluster import LocalCluster
+from patient_cluster import PATIENCE, PatientCluster
 from processes import wait_until
 
 
 class Operations(ClusterTest):
     OPTIONS = ("--hold-down", "1000", "--replace-after", "1")
 
-    def gavel(self, *arguments, code=0, timeout=60):
-        got, output, message = self.client.run(*arguments, timeout=timeout)
+    def gavel(self, *arguments, code=0):
+        got, output, message = self.client.run(*arguments)
         self.say(f"gavel {' '.join(map(str, arguments))}: exit code {got}: {(message or output).strip().splitlines()[-1:]}")
         self.assertEqual(got, code, message)
         return output + message
@@ -69,9 +69,10 @@ class Operations(ClusterTest):
         spare, dead = self.outsiders(auction)[0], self.followers(auction)[0]
         self.kill(spare)
         wait_until(f"{spare.name} is removed",
-                   lambda: self.client.run("remove", spare.name)[0] == 0, 15, 0.2)  # when it is not up any more
+                   lambda: self.client.run("remove", spare.name)[0] == 0, PATIENCE, 0.2)  # when it is not up any more
         self.kill(dead)
-        wait_until(f"{dead.name} counts as down", lambda: "shrink" in self.gavel("remove", dead.name, code=EXIT_REJECTED).lower(), 30, 0.2)
+        wait_until(f"{dead.name} counts as down", lambda: "shrink" in self.gavel("remove", dead.name, code=EXIT_REJECTED).lower(), PATIENCE,
+                   0.2)
         self.assertIn(dead.name, self.member_names(auction))
         self.gavel("remove", dead.name, "--shrink")
         names = sorted(node.name for node in self.cluster.live())
@@ -82,8 +83,7 @@ class Operations(ClusterTest):
 
     def test_backup_and_restore(self):
         """a backup of the cluster founds a new cluster: its bids and results are all there, and its running auction goes on"""
-        ended = self.client.start_auction(self.client.add_item("a vase"), 5)["id"]
-        self.gavel("bid", ended, "11.00", "--as", "ann")
+        ended = self.client.start_with_bid(self.client.add_item("a vase"), 5, "11.00", "ann")
         offered = self.client.add_item("a clock")
         item = self.client.add_item("a lamp", "10.00", "0.50")
         auction = self.client.start_auction(item, 22)["id"]
@@ -93,18 +93,18 @@ class Operations(ClusterTest):
         load.end()
         bids = self.client.ask("history", auction)
         wait_until(f"{ended} is listed as ended",
-                   lambda: (ended, "ended") in [(row["id"], row["state"]) for row in self.client.auctions()], 15, 0.1)
+                   lambda: (ended, "ended") in [(row["id"], row["state"]) for row in self.client.auctions()], PATIENCE, 0.1)
         file = self.directory / "house.gavel"
         self.gavel("backup", "--to", file)
         self.assertIn(auction, self.gavel("restore", file))
         self.cluster.kill_all()
         self.say("all nodes are killed and never come back")
 
-        other = LocalCluster(self.directory / "restored", tied=True, options=self.OPTIONS)
+        other = PatientCluster(self.directory / "restored", tied=True, options=self.OPTIONS)
         self.addCleanup(other.kill_all)
         other.start_from(file, 5)
         client = other.client()
-        wait_until("the auctions are there", lambda: len(client.try_ask("auctions") or []) == 2, 15, 0.1)
+        wait_until("the auctions are there", lambda: len(client.try_ask("auctions") or []) == 2, PATIENCE, 0.1)
         self.say(f"restored: {[(row['id'], row['state']) for row in client.auctions()]}")
         self.assertEqual(client.result(ended)["winner"], "ann")
         self.assertIn(offered, {row["id"] for row in client.ask("items", "list") if row["state"] == "on offer"})
@@ -117,8 +117,8 @@ class Operations(ClusterTest):
         names = [node.name for node in other.nodes]
         # Whoever is left out when the fifth of five is seated follows on, unlisted: only what the leader says counts.
         wait_until("the auction has four members again",
-                   lambda: any(r["role"] == "leader" and len(r["voters"]) == 4 for r in client.members(auction).values()), 20, 0.1)
-        result = wait_until("it is closed", lambda: client.result(auction), 40, 0.2)
+                   lambda: any(r["role"] == "leader" and len(r["voters"]) == 4 for r in client.members(auction).values()), PATIENCE, 0.1)
+        result = wait_until("it is closed", lambda: client.result(auction), PATIENCE, 0.2)
         self.say(f"{result['winner']} won for {result['price']} after {result['bids']} bids")
         self.assertEqual((result["winner"], result["bids"]), ("eve", len(bids) + 1))
         client.wait_for_voters(DIRECTORY, names)

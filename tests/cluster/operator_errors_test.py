@@ -4,7 +4,7 @@ import subprocess
 
 from harness import ClusterTest
 from keys_test import KeyTest
-from local_cluster import LocalCluster
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from processes import plain_environment
 
 EXIT_INTERNAL, EXIT_NO_QUORUM = 1, 5
@@ -18,8 +18,8 @@ class FullDisk(ClusterTest):
 
     def setUp(self) -> None:
         super().setUp()
-        subprocess.run(self.client.command("--timeout", 20, "account", "create", "ann"), input="correct horse\n", text=True,
-                       check=True, timeout=60, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory)})
+        subprocess.run(self.client.command("--timeout", PATIENCE, "account", "create", "ann"), input="correct horse\n", text=True,
+                       check=True, timeout=COMMAND_LIMIT, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory)})
         self.file = self.directory / "backup.gavel"
         self.cramped = self.cluster.client(prefix=FULL_DISK)
 
@@ -47,7 +47,7 @@ class FullDisk(ClusterTest):
 class OptionalKey(KeyTest):
     RECORDS = False
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         self.cluster = super().make_cluster()
         self.keygen(self.path("cluster.key"))
         self.cluster.options = [*self.cluster.options, "--key", str(self.path("cluster.key")), "--key-optional"]

@@ -5,8 +5,8 @@ import os
 import resource
 
 from advice_nodes_test import NodeAdviceTest
-from advice_test import PATIENCE
 from faults import inject
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 

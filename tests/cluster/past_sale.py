@@ -4,6 +4,7 @@ import pathlib
 from typing import Any, Callable
 
 from client import ClientError
+from patient_cluster import PATIENCE
 from processes import wait_until
 from upgrade_test import MixedClusterTest, released
 
@@ -30,12 +31,12 @@ class PastSale:
         self.before = self.read()
         self.gavel("sale archive past --unsettled")
         for node in self.test.cluster.nodes:
-            wait_until("the replica has retired", (node.data / "archive/past.gavel").exists, 60)
+            wait_until("the replica has retired", (node.data / "archive/past.gavel").exists, PATIENCE)
 
     def try_restore(self, file: pathlib.Path) -> bool:
         """After an upgrade, the nodes move their archives to the file store in the background. A restore needs that."""
         try:
-            self.test.client.ask("--timeout", 20, "cluster", "restore", file, "past")
+            self.test.client.ask("cluster", "restore", file, "past")
         except ClientError as error:
             if "not in the file store yet" not in str(error):
                 raise
@@ -44,11 +45,11 @@ class PastSale:
 
     def check(self) -> None:
         """After the upgrade, the sale reads as it did. A restore lets staff collect the invoice and settle the consignor."""
-        wait_until("the archived sale is readable", lambda: self.test.client.try_ask("lot", "list", "past"), 60, interval=0.3)
+        wait_until("the archived sale is readable", lambda: self.test.client.try_ask("lot", "list", "past"), PATIENCE, interval=0.3)
         self.test.assertEqual(released.lost(self.before, self.read()), [])
         file = self.test.directory / "past.gavel"
         self.gavel(f"cluster backup past --to {file}")
-        wait_until("the sale is restored", lambda: self.try_restore(file), 60, interval=0.3)
+        wait_until("the sale is restored", lambda: self.try_restore(file), PATIENCE, interval=0.3)
         self.gavel("sale paid past-0001 70 --by bank")
         self.test.assertEqual(self.gavel("sale bill past"), [])
         self.test.assertEqual([row["open_minor"] for row in self.gavel("sale invoices past")], [0])

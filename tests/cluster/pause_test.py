@@ -58,7 +58,7 @@ class Pause(ClusterTest):
         auction = self.auction()
         load = self.load(auction)
         manager = self.outsiders(auction)[0]
-        self.client.ask("--timeout", 20, "transfer-leader", DIRECTORY, manager.name)  # The auction loses its quorum if two voters fail.
+        self.client.ask("transfer-leader", DIRECTORY, manager.name)  # The auction loses its quorum if two voters fail.
         stopped = [self.leader(auction), manager]
         self.pause(*stopped)
         self.bids(load, 30)

@@ -4,7 +4,8 @@ import sqlite3
 import subprocess
 
 import sales_test  # Importing its classes would run their tests here too.
-from local_cluster import LocalCluster
+from harness import no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import PROGRAM, Service
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, REJECTED, UNKNOWN
@@ -15,7 +16,7 @@ REASONS = "insufficient funds|the card has expired|the card's limit is exceeded"
 class PaymentFailures(sales_test.SaleTest):
     LANE = "idle"
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.payment = Service(self.directory)
         self.payment.start("--cluster", cluster.name)
@@ -29,14 +30,16 @@ class PaymentFailures(sales_test.SaleTest):
         self.payment.start("--cluster", self.cluster.name, "--allow-faults", *options, listen=self.paid_at)
 
     def clear_faults(self) -> None:
-        subprocess.run([PROGRAM, "--cluster", self.cluster.name, "faults", self.paid_at], env=plain_environment(), check=True, timeout=20)
+        subprocess.run([PROGRAM, "--cluster", self.cluster.name, "faults", self.paid_at], env=plain_environment(), check=True,
+                       timeout=COMMAND_LIMIT)
 
     def environment(self) -> dict[str, str]:
         return {**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")}
 
     def log_in(self, name: str) -> None:
         for line in (f"account create {name}", f"login {name}"):
-            subprocess.run(self.command(line), input="correct horse\n", env=self.environment(), text=True, check=True, timeout=90)
+            subprocess.run(self.command(line), input="correct horse\n", env=self.environment(), text=True, check=True,
+                           timeout=COMMAND_LIMIT)
 
     def refund_alarms(self) -> list[str]:
         _, output, _ = self.client.run("health", "-o", "table")
@@ -44,7 +47,8 @@ class PaymentFailures(sales_test.SaleTest):
 
     def wait_for_alarm(self, key: str, subject: str) -> None:
         # A former leader reports the refund too, but only the current one knows its subject.
-        alarms = wait_until("health reports the refund", lambda: [one for one in self.refund_alarms() if subject in one], 60, interval=0.5)
+        alarms = wait_until("health reports the refund", lambda: [one for one in self.refund_alarms() if subject in one], PATIENCE,
+                            interval=0.5)
         self.say(alarms[0])
         self.assertIn(f"payment for {subject}: the payment service reports \"the merchant's balance is too low", alarms[0])
         self.assertIn(f"the key {key}.", alarms[0])
@@ -59,7 +63,7 @@ class PaymentFailures(sales_test.SaleTest):
         self.typed("sale end winter --reason 'it is late'")
         self.typed("sale bill winter")
         self.typed("sale pay winter-0001 --as ann --timeout 3", UNKNOWN)
-        key, = wait_until("the charge is made", self.payment.journal, 20)
+        key, = wait_until("the charge is made", self.payment.journal, PATIENCE)
         self.payment.kill()
         self.typed("sale paid winter-0001 --by cash")  # This cancels the charge, whose answer was lost.
         self.restart_payment("--outage", "refunds")
@@ -71,10 +75,10 @@ class PaymentFailures(sales_test.SaleTest):
         self.assertEqual(self.data("sale invoices winter")[0]["state"], "being paid")
 
         self.clear_faults()
-        wait_until("the alarm clears", lambda: not self.refund_alarms(), 60, interval=0.5)
-        wait_until("the invoice is settled", lambda: self.data("sale invoices winter")[0]["state"] == "settled", 30, interval=0.5)
+        wait_until("the alarm clears", lambda: not self.refund_alarms(), PATIENCE, interval=0.5)
+        wait_until("the invoice is settled", lambda: self.data("sale invoices winter")[0]["state"] == "settled", PATIENCE, interval=0.5)
         self.assertEqual(self.payment.journal(), {key: "undone"})
-        self.client.ask("health", "--wait", "60s", timeout=90)
+        self.client.ask("health", "--wait", "60s")
 
     def test_decline_reason(self) -> None:
         """a buyer sees why a payment was declined, also later and after the leader's death"""
@@ -92,6 +96,7 @@ class PaymentFailures(sales_test.SaleTest):
         self.assertIn(f"({reason})", message)
         self.assertIn(reason, self.typed("buyer purchases --as ada"))
 
+    @no_faults
     def test_lot_of_a_sale(self) -> None:
         """paying for a sale, its lot or its invoice in the shop names gavel sale pay"""
         self.log_in("ada")
@@ -103,7 +108,7 @@ class PaymentFailures(sales_test.SaleTest):
     def test_restored_auction(self) -> None:
         """a winner who paid before a restore, after which the auction ends at another price, pays only the new price"""
         def wait_for_order() -> None:
-            wait_until("the winner has an order", lambda: self.data("buyer purchases --as ada"), 90, interval=1)
+            wait_until("the winner has an order", lambda: self.data("buyer purchases --as ada"), PATIENCE, interval=1)
 
         self.restart_payment("--approve", "100")
         self.log_in("ada")
@@ -117,7 +122,7 @@ class PaymentFailures(sales_test.SaleTest):
 
         self.cluster.kill_all()
         self.restart_payment("--approve", "100", "--outage", "refunds")
-        self.cluster = LocalCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.cluster.options)
+        self.cluster = PatientCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.cluster.options)
         self.addCleanup(self.cluster.kill_all)
         self.cluster.start_from(self.directory / "house.gavel", 3)
         wait_for_order()
@@ -126,7 +131,7 @@ class PaymentFailures(sales_test.SaleTest):
         self.addCleanup(paying.kill)
         self.wait_for_alarm(f"auction:{auction}#1", "shop purchase 1")
         self.clear_faults()
-        self.assertEqual(paying.wait(90), 0)
+        self.assertEqual(paying.wait(PATIENCE), 0)
         self.assertEqual(self.refund_alarms(), [])
         with sqlite3.connect(f"file:{self.payment.data}/payments.db?mode=ro", uri=True) as journal:
             charges = journal.execute("SELECT state, minor FROM charges ORDER BY key").fetchall()

@@ -12,6 +12,8 @@ import threading
 import time
 import unittest
 
+from patient_cluster import COMMAND_LIMIT, PATIENCE
+from ports import own_ports
 from processes import Process, plain_environment, wait_until
 from zmtp import Peer, pack, sealed, unpack
 
@@ -30,11 +32,11 @@ class Service:
         self.log = directory / "payment.log"
         self.process: Process | None = None
 
-    def start(self, *options: str, within: tuple[str, ...] = (), listen: str = "127.0.0.1") -> None:
+    def start(self, *options: str, within: tuple[str, ...] = (), listen: str = "") -> None:
         """`within`: a command that starts another one."""
-        command = [*within, str(PROGRAM), "--data-dir", str(self.data), "--listen", listen, *options]
+        command = [*within, str(PROGRAM), "--data-dir", str(self.data), "--listen", listen or f"127.0.0.1:{own_ports()}", *options]
         self.process = Process.start(command, self.log, tied=True)
-        wait_until("the payment service listens", self.address, 10)
+        wait_until("the payment service listens", self.address, PATIENCE)
 
     def address(self) -> str | None:
         """"host:port" of its present life; None while it has none."""
@@ -120,7 +122,7 @@ class Payment(unittest.TestCase):
         unanswered = 0
         for life in range(1, self.KILLS + 1):
             share = len(buyers) * self.PURCHASES * life // (self.KILLS + 1)
-            wait_until("charges are answered", lambda share=share: sum(len(b.told) for b in buyers) >= share, 60)
+            wait_until("charges are answered", lambda share=share: sum(len(b.told) for b in buyers) >= share, PATIENCE)
             self.service.kill()
             made = self.service.journal()
             told = {key for buyer in buyers for key in buyer.told.copy()}  # A buyer may still be recording a response.
@@ -144,7 +146,7 @@ class Payment(unittest.TestCase):
         self.service.start("--approve", "100", "--outage", "mute")
         buyer = Buyer(self.service, ["paid"])
         buyer.start()
-        wait_until("it is charged", lambda: self.service.journal() == {"paid": "approved"}, 10)
+        wait_until("it is charged", lambda: self.service.journal() == {"paid": "approved"}, PATIENCE)
         self.service.kill()
         self.service.start("--approve", "100")
         buyer.join(10)
@@ -164,7 +166,7 @@ class Payment(unittest.TestCase):
         assert process is not None
         buyer = Buyer(self.service, [f"purchase-{number}" for number in range(400)])
         buyer.start()
-        wait_until("the file may grow no more", lambda: not process.alive(), 60)
+        wait_until("the file may grow no more", lambda: not process.alive(), PATIENCE)
         self.assertEqual(process.exit_code(), 1)
         self.assertIn(f"cannot read or write {self.service.data}/payments.db", self.service.log.read_text())
         told = len(buyer.told)
@@ -177,7 +179,7 @@ class Payment(unittest.TestCase):
 
     def run_program(self, *arguments: str) -> tuple[int, str]:
         done = subprocess.run([str(PROGRAM), *arguments], env=plain_environment(), stdin=subprocess.DEVNULL, capture_output=True,
-                              text=True, timeout=20, check=False)
+                              text=True, timeout=COMMAND_LIMIT, check=False)
         self.say(f"gavel-payment {' '.join(arguments)}: exit code {done.returncode}: {done.stderr.strip()}")
         return done.returncode, done.stderr
 

@@ -6,6 +6,7 @@ import shutil
 from decimal import Decimal
 from xml.etree import ElementTree
 
+from patient_cluster import PATIENCE
 from processes import wait_until
 from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
 
@@ -164,7 +165,7 @@ class PayoutRuns(PayoutTest):
         self.typed("ledger payouts return 1 1", REJECTED)
         self.assertEqual(self.balances()[reissued], 99000)
 
-        wait_until("the ledger follows the merge", lambda: self.data("ledger payouts due")[-1]["person"] == 4, 30, interval=0.2)
+        wait_until("the ledger follows the merge", lambda: self.data("ledger payouts due")[-1]["person"] == 4, PATIENCE, interval=0.2)
         self.typed(f"ledger payouts create --only {reissued} --deduct")
         self.assertEqual(self.transfers(2), {iban(9): 790})
         self.assertNotIn("may-0002", self.balances())
@@ -306,7 +307,7 @@ class PayoutRuns(PayoutTest):
         company = self.write("company.csv", "name,company,iban", [f"Eva Roe,Art Ltd,{british}"])
         self.assertIn("the company is used as the account holder", self.typed("person import --yes " + company))
         self.assertIn(f"keeps {british} and deletes {iban(1)}", self.typed("person merge 1 3 --yes"))
-        wait_until("the ledger follows the merge", lambda: self.data("ledger payouts due")[0]["person"] == 3, 30, interval=0.2)
+        wait_until("the ledger follows the merge", lambda: self.data("ledger payouts due")[0]["person"] == 3, PATIENCE, interval=0.2)
         create = "ledger payouts create --new-accounts --unpaid"
         self.assertIn("not the account last paid, no payer address", self.typed(create, REJECTED))
         self.typed("ledger payouts address --street 'Kai 12' --town Köln --country Germany", REJECTED)
@@ -326,7 +327,7 @@ class PayoutRuns(PayoutTest):
         self.hold_sale("may", [(1, 2, 1000)], "--currency GBP")
         for line in ("sale paid may-0001 --by bank", "sale archive may --unsettled"):
             self.typed(line)
-        wait_until("the sale is listed as archived", lambda: self.data("sale list") == [], 60, interval=0.1)
+        wait_until("the sale is listed as archived", lambda: self.data("sale list") == [], PATIENCE, interval=0.1)
         self.typed("cluster backup --to before.gavel")
         self.assertNotIn("restored", self.typed("ledger payouts due"))
         self.typed("ledger payouts create --new-accounts")
@@ -349,5 +350,5 @@ class PayoutRuns(PayoutTest):
 
         self.assertEqual([row["account"] for row in self.data("person export 1")["payouts"]], ["01234567"])
         self.typed("person delete 1 --yes")
-        wait_until("the account is erased", lambda: not self.data("ledger payouts show 1")[0]["account"], 60, interval=0.3)
+        wait_until("the account is erased", lambda: not self.data("ledger payouts show 1")[0]["account"], PATIENCE, interval=0.3)
         self.typed("verify house/ledger")

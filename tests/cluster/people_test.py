@@ -8,9 +8,10 @@ from typing import Any
 
 import keys_test
 from examples_test import commands
-from harness import ROOT
+from harness import ROOT, no_faults
 from live_files import contents_under
-from local_cluster import LocalCluster, Node
+from local_cluster import Node
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import Service
 from processes import plain_environment, wait_until
 
@@ -36,8 +37,8 @@ class PeopleTest(keys_test.KeyedClusterTest):
         self.gavel("office", "sale add winter Winter")
 
     def run_as(self, who: str, line: str, typed: str = PASSWORD + "\n") -> subprocess.CompletedProcess[str]:
-        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", "30", *shlex.split(line))
-        return subprocess.run(command, input=typed, capture_output=True, text=True, timeout=90, check=False,
+        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", PATIENCE, *shlex.split(line))
+        return subprocess.run(command, input=typed, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                               cwd=self.directory, env={**plain_environment(), "XDG_STATE_HOME": str(self.path("users") / who)})
 
     def gavel(self, who: str, line: str, code: int = 0) -> str:
@@ -57,12 +58,13 @@ class PeopleTest(keys_test.KeyedClusterTest):
 
     def wait_for_exit(self, who: str, line: str, code: int = 0) -> None:
         """The accounts learn of a change in a record a moment later."""
-        wait_until(f"`gavel {line}` exits with {code}", lambda: self.run_as(who, line).returncode == code, 60, interval=0.2)
+        wait_until(f"`gavel {line}` exits with {code}", lambda: self.run_as(who, line).returncode == code, PATIENCE, interval=0.2)
 
     def paddles(self) -> dict[int, tuple[int, str]]:
         return {row["paddle"]: (row["id"], row["name"]) for row in self.data("office", "person list --sale winter")}
 
 
+@no_faults
 class Records(PeopleTest):
     RECORDS = False
 
@@ -108,7 +110,7 @@ class Records(PeopleTest):
         self.wait_for_exit("john", "sale register winter --accept", NOT_AUTHORISED)
         self.gavel("office", "person approve john")
         wait_until("only the address is missing",
-                   lambda: "a billing address" in self.run_as("john", "sale register winter --accept").stderr, 60)
+                   lambda: "a billing address" in self.run_as("john", "sale register winter --accept").stderr, PATIENCE)
         self.gavel("john", "account details --street '1 High St' --city Leeds --country England")
         self.wait_for_exit("john", "sale register winter --accept")
         self.assertEqual([(row["paddle"], len(row["lots"])) for row in self.data("john", "account export")["sales"]], [(101, 1)])
@@ -116,6 +118,7 @@ class Records(PeopleTest):
         self.assertIn("a verified e-mail address", self.gavel("john", "sale register winter --accept", NOT_AUTHORISED))
 
 
+@no_faults
 class Parties(PeopleTest):
     RECORDS = False
 
@@ -144,7 +147,7 @@ class Parties(PeopleTest):
             self.gavel("office", command.removeprefix("gavel "))
         self.assertEqual(documents("jones"), ["winter-0001"])
         self.gavel("office", "person merge 3 1")
-        wait_until("the settlement follows the merge", lambda: documents("miller") == ["winter-S0001"], 60)
+        wait_until("the settlement follows the merge", lambda: documents("miller") == ["winter-S0001"], PATIENCE)
         self.assertEqual(self.data("office", "ledger settle winter --consignor 1 --preview"), [])
         self.gavel("office", "sale bill winter")
         self.gavel("office", "ledger settle winter")
@@ -160,7 +163,7 @@ class Parties(PeopleTest):
             self.gavel("office", f"lot add winter/{lot} --title Lamp --start 10")
             self.gavel("office", f"lot sell winter/{lot} --paddle {paddle} --price 10 --reason Sheet")
         self.assertRegex(self.gavel("office", "person merge 2 1"), "paddles 5 and 1 .* void the lower bid")
-        wait_until("the sale follows the merge", lambda: len(self.data("office", "sale bill winter --preview")) == 1, 60)
+        wait_until("the sale follows the merge", lambda: len(self.data("office", "sale bill winter --preview")) == 1, PATIENCE)
         self.gavel("office", "sale bill winter")
         for who in ("office", "joy"):
             for paddle in (1, 5):
@@ -175,16 +178,16 @@ class ErasureTest(PeopleTest):
 
     def wait_for_erasure(self, *nodes: Node) -> None:
         for node in nodes:
-            wait_until(f"{node.name} overwrites its log", lambda node=node: "overwrote the log" in node.log.read_text(), 90)
-            wait_until(f"{node.name} keeps no details", lambda node=node: not self.traces(node), 90, interval=0.5)
+            wait_until(f"{node.name} overwrites its log", lambda node=node: "overwrote the log" in node.log.read_text(), PATIENCE)
+            wait_until(f"{node.name} keeps no details", lambda node=node: not self.traces(node), PATIENCE, interval=0.5)
 
     def waits_for(self, text: str, person: int) -> None:
         wait_until(f"the deletion waits for {text}",
-                   lambda: text in (self.data("office", f"person show {person}")["waits_for"] or ""), 60, interval=0.3)
+                   lambda: text in (self.data("office", f"person show {person}")["waits_for"] or ""), PATIENCE, interval=0.3)
 
 
 class ShopErasureTest(ErasureTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
         payment = Service(self.directory)
@@ -194,6 +197,7 @@ class ShopErasureTest(ErasureTest):
         return cluster
 
 
+@no_faults
 class Orders(ShopErasureTest):
     def test_delivery(self) -> None:
         """an unsold lot is found in the shop, delivered and shipped, and its buyer's deletion erases the address"""
@@ -291,13 +295,13 @@ class Erasure(ErasureTest):
         self.sign_up("zeb")
         self.gavel("zeb", f"account details --name '{PLANTED['name']}'")
         drained = self.cluster.nodes[0]
-        wait_until("the node has the details", lambda: self.traces(drained), 30)
+        wait_until("the node has the details", lambda: self.traces(drained), PATIENCE)
         self.cluster.wait_serving([self.cluster.add_node() for _ in range(3)])  # One of five would keep its vote.
         self.cluster.wait_joined()
         self.gavel("ops", f"cluster drain {drained.name}")
         wait_until("the node no longer votes", lambda: not any(
             row["node"] == drained.name and row["role"] in ("leader", "voter")
-            for row in self.data("ops", "cluster members house/people")), 60, interval=0.3)
+            for row in self.data("ops", "cluster members house/people")), PATIENCE, interval=0.3)
         self.gavel("zeb", "account delete --yes")
         self.wait_for_erasure(*self.cluster.nodes)
 

@@ -8,7 +8,8 @@ import signal
 import subprocess
 from collections.abc import Callable
 
-from harness import NEWEST_LEVEL, ROOT
+from harness import NEWEST_LEVEL, ROOT, no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
 import upgrade_test
@@ -23,7 +24,7 @@ class PhotographTest(SaleTest):
         """Writes a small picture. Its width tells it from the others."""
         path = self.directory / name
         path.parent.mkdir(exist_ok=True)
-        subprocess.run(["vips", "black", path, str(width), "20"], check=True, timeout=60)
+        subprocess.run(["vips", "black", path, str(width), "20"], check=True, timeout=COMMAND_LIMIT)
         return path
 
     def photos(self, lot: str) -> list[tuple[str, int]]:
@@ -32,7 +33,8 @@ class PhotographTest(SaleTest):
     def run_with(self, line: str, code: int = 0, text: str = "", program: str = "", **environment: str) -> str:
         command = self.command(line)
         environment.setdefault("XDG_STATE_HOME", str(self.directory / "state"))
-        done = subprocess.run([program or command[0], *command[1:]], input=text, capture_output=True, text=True, timeout=90, check=False,
+        done = subprocess.run([program or command[0], *command[1:]], input=text, capture_output=True, text=True, timeout=COMMAND_LIMIT,
+                              check=False,
                               cwd=self.directory, env={**plain_environment(), **environment})
         self.say(f"$ gavel {line}\n{done.stdout[:1500]}{done.stderr}")
         self.assertEqual(done.returncode, code)
@@ -40,6 +42,7 @@ class PhotographTest(SaleTest):
 
 
 class Photographs(PhotographTest):
+    @no_faults
     def test_shared(self) -> None:
         """lots that share photographs each get the right one, under the name of their own file"""
         for name, width in (("0.jpg", 20), ("1.jpg", 21)):
@@ -82,6 +85,7 @@ class Photographs(PhotographTest):
         self.kill(self.cluster.node(self.client.wait_for_leader("winter")))
         self.assertEqual([width for _, width in self.photos("winter/1")], [26, 23])
 
+    @no_faults
     def test_changes_during_import(self) -> None:
         """an import keeps a colleague's upload, and gives nothing to a lot that took over another's number"""
         for width, name in enumerate(("1.jpg", "theirs.jpg", "photos/1.jpg", "photos/2.jpg", "photos/4.jpg"), 21):
@@ -101,12 +105,12 @@ class Photographs(PhotographTest):
         with subprocess.Popen(self.command("sale photos winter photos"), cwd=self.directory, env=environment,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as running:
             try:
-                wait_until("the import has read the lots", started.exists, 60)
+                wait_until("the import has read the lots", started.exists, PATIENCE)
                 for line in ("lot photos winter/1 theirs.jpg", "lot renumber winter/2 5", "lot renumber winter/3 2"):
                     self.typed(line)
             finally:
                 resumed.touch()
-            said = running.communicate(timeout=90)[0]
+            said = running.communicate(timeout=PATIENCE)[0]
         self.assertEqual([[width for _, width in self.photos(f"winter/{number}")] for number in "124"], [[21, 22], [], [25]])
         self.assertEqual(running.returncode, REJECTED)
         for words in ("lot 1: another user changed", "renumbered or deleted lot", "1 added, 0 unchanged, 2 failed"):
@@ -125,10 +129,10 @@ class Photographs(PhotographTest):
         environment.update(PATH=f"{stalling.parent}:{environment['PATH']}", TMPDIR=str(scratch))
         with subprocess.Popen(self.command(line), cwd=self.directory, env=environment, stderr=subprocess.PIPE, text=True) as running:
             try:
-                wait_until("the first lot is saved", first_is_saved, 60, 0.2)
+                wait_until("the first lot is saved", first_is_saved, PATIENCE, 0.2)
             finally:
                 running.send_signal(signal.SIGINT)
-            self.assertIn("1 added, 2 unchanged so far. Run the command again", running.communicate(timeout=30)[1])
+            self.assertIn("1 added, 2 unchanged so far. Run the command again", running.communicate(timeout=PATIENCE)[1])
         self.assertEqual(running.returncode, INTERRUPTED)
         self.assertEqual(list(scratch.iterdir()), [])
 
@@ -163,6 +167,7 @@ class Photographs(PhotographTest):
         self.assertIn("corrupt or incomplete", self.typed("lot correct spring/3 --picture cut.jpg", REJECTED))
         self.assertEqual(self.data("lot show spring/3")["picture"], "a.jpg")
 
+    @no_faults
     def test_house(self) -> None:
         """a draft and its photographs are hidden from bidders and from clients of 1.0.0, and profile, watchlist and shop pictures work"""
         old = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
@@ -223,14 +228,14 @@ class ReleasedColours(PhotographTest, upgrade_test.MixedClusterTest):
 
     def colour_error(self, lot: str) -> int:
         self.typed(f"lot picture {lot} saved.jpg")
-        pixel = subprocess.check_output(["vips", "getpoint", self.directory / "saved.jpg", "5", "5"], timeout=60).split()
+        pixel = subprocess.check_output(["vips", "getpoint", self.directory / "saved.jpg", "5", "5"], timeout=COMMAND_LIMIT).split()
         return max(abs(int(found) - wanted) for found, wanted in zip(pixel, self.COBALT))
 
     def test_import_again(self) -> None:
         """importing the same files again replaces the copies of 1.1.0 with true colours, before and after the upgrade"""
         self.picture("photos/1-2.jpg", 21)
         (self.directory / "blue.ppm").write_bytes(b"P6 32 32 255\n" + bytes(self.COBALT) * 32 * 32)
-        subprocess.run(["vips", "copy", "blue.ppm", "photos/1.jpg"], cwd=self.directory, check=True, timeout=60)
+        subprocess.run(["vips", "copy", "blue.ppm", "photos/1.jpg"], cwd=self.directory, check=True, timeout=COMMAND_LIMIT)
         shutil.copy(self.directory / "photos/1.jpg", self.directory / "photos/2.jpg")
         (self.directory / "lots.csv").write_text("Lot,Title,Start\n1,Vase,10\n2,Jug,10\n")
         line = "sale import winter lots.csv --pictures photos"
@@ -242,7 +247,7 @@ class ReleasedColours(PhotographTest, upgrade_test.MixedClusterTest):
         self.typed("sale start winter --duration 1h")
 
         self.upgrade(self.cluster.nodes[0])
-        wait_until("all groups are upgraded", lambda: min(row["level"] for row in self.client.ask("status")["groups"]) > 3, 30, 0.2)
+        wait_until("all groups are upgraded", lambda: min(row["level"] for row in self.client.status()["groups"]) > 3, PATIENCE, 0.2)
         self.assertIn("2 added (2 in place of outdated copies), 1 unchanged", self.typed(line))
         self.assertEqual(self.photos("winter/1"), [("1.jpg", 32), ("1-2.jpg", 21)])
         self.assertLessEqual(self.colour_error("winter/1"), 5)
@@ -276,7 +281,7 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
 
         self.upgrade(self.cluster.nodes[0])
         wait_until("all groups are upgraded", lambda: {row["level"] for row in self.client.status()["groups"]} == {NEWEST_LEVEL},
-                   30, 0.2)
+                   PATIENCE, 0.2)
         self.assertIn("0 added, 1 unchanged", self.typed("sale import winter lots.csv"))
         self.typed("lot photos winter/1 lamp.png")
         check_stored_as_is("winter/1", vase)

@@ -6,6 +6,7 @@ from typing import Any
 
 import mail_test
 from harness import ClusterTest
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment, wait_until
 
 IBAN = "DE89370400440532013000"
@@ -21,7 +22,8 @@ class Preparation(mail_test.MailTest):
         return self.typed("office", *shlex.split(line), code=code)
 
     def warnings(self, line: str) -> str:
-        return subprocess.run(self.client.command("--timeout", 30, *shlex.split(line)), capture_output=True, text=True, timeout=120,
+        return subprocess.run(self.client.command("--timeout", PATIENCE, *shlex.split(line)), capture_output=True, text=True,
+                              timeout=COMMAND_LIMIT,
                               check=True, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "office")}).stderr
 
     def test_from_stock_to_settlement(self) -> None:
@@ -54,7 +56,7 @@ class Preparation(mail_test.MailTest):
         self.office("sale reschedule winter --duration 2d --reason Storm")
         self.assertIn("The first lot closes on", self.inbox.wait_for("ann@example.org", "New times for Winter")["text"])
 
-        wait_until("the ledger knows of the merge", lambda: self.office("person terms 1")["commission"], 30)
+        wait_until("the ledger knows of the merge", lambda: self.office("person terms 1")["commission"], PATIENCE)
         self.office("sale end winter --reason Done --yes")
         self.assertIn("not settled in: winter.", self.warnings("person terms 1 --commission 10"))
         self.office("sale bill winter")
@@ -64,4 +66,4 @@ class Preparation(mail_test.MailTest):
 
         for line in ("person add --name 'Tom Gone'", f"person bank 4 --holder Tom --number {IBAN}", "person delete 4 --yes"):
             self.office(line)
-        wait_until("the bank account is deleted with the person", lambda: not self.office("person bank 4")["number"], 60)
+        wait_until("the bank account is deleted with the person", lambda: not self.office("person bank 4")["number"], PATIENCE)

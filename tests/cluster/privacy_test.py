@@ -11,7 +11,8 @@ import urllib.error
 import urllib.request
 
 import web_server
-from harness import ROOT, ClusterTest
+from harness import ROOT, ClusterTest, no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import Process, plain_environment, wait_until
 from visitor import Visitor
 
@@ -35,12 +36,12 @@ class Secrets(ClusterTest):
     RECORDS = False
 
     def command(self, who: str, line: str, program: pathlib.Path | None = None) -> tuple[list[str], dict[str, str]]:
-        command = self.client.command("--timeout", 20, *shlex.split(line))
+        command = self.client.command("--timeout", PATIENCE, *shlex.split(line))
         return [str(program or command[0]), *map(str, command[1:])], {**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)}
 
     def run_as(self, who: str, line: str, program: pathlib.Path | None = None) -> subprocess.CompletedProcess[str]:
         command, environment = self.command(who, line, program)
-        return subprocess.run(command, input="correct horse\n", capture_output=True, text=True, timeout=60, check=False,
+        return subprocess.run(command, input="correct horse\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                               cwd=self.directory, env=environment)
 
     def typed(self, who: str, line: str, code: int = 0, program: pathlib.Path | None = None) -> str:
@@ -88,7 +89,7 @@ class Secrets(ClusterTest):
         """Every GET route of a sale that the server's OpenAPI document lists."""
         def get(path: str) -> str:
             try:
-                with urllib.request.urlopen(urllib.request.Request(url.rstrip("/") + path, headers=headers), timeout=30) as response:
+                with urllib.request.urlopen(urllib.request.Request(url.rstrip("/") + path, headers=headers), timeout=PATIENCE) as response:
                     return response.read().decode()
             except urllib.error.HTTPError as refusal:
                 return refusal.read().decode().replace(WINNER, "")
@@ -107,7 +108,7 @@ class Secrets(ClusterTest):
         log = self.directory / ("released-web.log" if program else "web.log")
         server = Process.start([str(program or command[0]), *command[1:], "--listen", "127.0.0.1:0", "--rate", "99999"], log, tied=True)
         self.addCleanup(server.kill)
-        return wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), 20)[0]
+        return wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), PATIENCE)[0]
 
     def require_accounts(self) -> None:
         self.typed("office", "account add office --role house")
@@ -136,7 +137,7 @@ class Secrets(ClusterTest):
             for who, headers in (("stranger", {}), ("rival", rival.headers)):
                 self.assert_no_secret(f"the CLI of the {who}", self.by_cli(who), "2900.00 EUR")
                 self.assert_no_secret(f"HTTP for the {who}", self.by_http(url, headers), '"who":"Paddle 1"')
-        self.assert_no_secret("the CLI's events", watched + watcher.communicate(timeout=30)[0], '"state":"sold"')
+        self.assert_no_secret("the CLI's events", watched + watcher.communicate(timeout=PATIENCE)[0], '"state":"sold"')
         received = b""
         events.settimeout(20)
         while b'"offered_to":1' not in received:
@@ -170,6 +171,7 @@ class Secrets(ClusterTest):
         self.typed("office", "sale set winter --disclosure full --reason 'a public tender'")
         self.assertIn(MAXIMUM_BIDS["1"], self.typed("stranger", "audit winter/1"))
 
+    @no_faults
     def test_without_accounts(self) -> None:
         """where accounts are not required, the CLI counts as the house and a web server does not"""
         self.set_up_sale()
@@ -178,6 +180,7 @@ class Secrets(ClusterTest):
         self.assert_no_secret("HTTP", self.by_http(self.start_web(), {}), "290000")
         self.assertIn(MAXIMUM_BIDS["1"], self.typed("anyone", "audit winter/1"))
 
+    @no_faults
     def test_names_in_chat(self) -> None:
         """in a sale's chat, people appear by paddle, by alias or as guests, and staff can mute a paddle"""
         self.require_accounts()
@@ -201,6 +204,7 @@ class Secrets(ClusterTest):
         self.typed("office", "room mute winter 'Paddle 1'")
         self.assertEqual(winner.command("sales/winter", "room/say", text="again")["verdict"], "muted")
 
+    @no_faults
     def test_released_programs(self) -> None:
         """the client and the web server of 1.0.0 show, watch and bid, find no secret, and never report tampering"""
         old = released.programs(self.directory / "released", released.FORMAT_2)

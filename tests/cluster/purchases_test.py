@@ -9,6 +9,7 @@ import threading
 import time
 
 from harness import ClusterTest
+from patient_cluster import PATIENCE
 from payment_test import Service
 from processes import wait_until
 from zmtp import Gateway, Refused, pack, unpack
@@ -44,7 +45,7 @@ class Shopper:
                     return unpack(answer[3]) if answer[1] == OK else None
             except (OSError, Refused):
                 return None
-        return wait_until("a node answers", answered, 30)
+        return wait_until("a node answers", answered, PATIENCE)
 
     def log_in(self, customers, who):
         """A new account's caller: its name, and the id of a session."""
@@ -68,7 +69,7 @@ class Purchases(ClusterTest):
 
     def rows(self, group, question):
         """What one node's database of the group says, while the node runs."""
-        files = wait_until("the node has the database", lambda: list(self.cluster.live()[0].data.glob(f"group-{group}.*.db")), 30)
+        files = wait_until("the node has the database", lambda: list(self.cluster.live()[0].data.glob(f"group-{group}.*.db")), PATIENCE)
         file = max(files, key=lambda path: path.stat().st_mtime)
         with sqlite3.connect(f"file:{file}?mode=ro", uri=True) as database:
             return database.execute(question).fetchall()
@@ -84,8 +85,7 @@ class Purchases(ClusterTest):
         shopper.log_in(customers, b"ada")
 
         def won_by(bidder):
-            auction = self.client.start_auction(self.client.add_item("a lamp", "10.00", "0.50"), 4)["id"]
-            self.client.ask("bid", auction, "12.00", "--as", bidder)
+            auction = self.client.start_with_bid(self.client.add_item("a lamp", "10.00", "0.50"), 4, "12.00", bidder)
             return f"auction:{auction}", bidder, 1200
 
         def has(*orders):
@@ -94,10 +94,10 @@ class Purchases(ClusterTest):
             return found == list(orders)
         won_by("zoe")
         first = won_by("ada")
-        wait_until("the winner has an order", lambda: has(first), 15)
+        wait_until("the winner has an order", lambda: has(first), PATIENCE)
         self.kill(self.leader("shop/products"))
         second = won_by("ada")  # whoever makes an order of that has seen the others, too
-        wait_until("the winner has another order", lambda: has(first, second), 20)
+        wait_until("the winner has another order", lambda: has(first, second), PATIENCE)
 
     def test_deaths(self):
         """purchases go on when the products' leader and the payment service are killed: nothing is charged twice, lost or given away"""
@@ -117,7 +117,7 @@ class Purchases(ClusterTest):
 
         def more(count):
             upto = len(bought) + count
-            wait_until(f"{count} more purchases are made", lambda: len(bought) >= upto, 30)
+            wait_until(f"{count} more purchases are made", lambda: len(bought) >= upto, PATIENCE)
 
         buyer = threading.Thread(target=buy, daemon=True)
         buyer.start()
@@ -143,7 +143,7 @@ class Purchases(ClusterTest):
             over.problem = collections.Counter(states.values())
             return states if len(states) == len(bought) and set(states.values()) <= {DONE, DECLINED, EXPIRED} else None
         start = time.monotonic()
-        states = wait_until("every purchase is over", over, 30)
+        states = wait_until("every purchase is over", over, PATIENCE)
         done = {key for key, state in states.items() if state == DONE}
         self.say(f"{len(done)} of {len(states)} purchases are done, the others declined, after {time.monotonic() - start:.2f} s")
         self.assertEqual(set(states), set(bought))
@@ -151,5 +151,5 @@ class Purchases(ClusterTest):
         self.assertEqual(charged, done, "who is charged has bought, and who has bought is charged")
         self.assertEqual(self.rows(products, "SELECT units FROM items"), [(STOCK - len(done),)])
         recorded = wait_until("the customers have all",
-                              lambda: len(found := self.rows(customers, "SELECT key FROM purchases")) >= len(done) and found, 10)
+                              lambda: len(found := self.rows(customers, "SELECT key FROM purchases")) >= len(done) and found, PATIENCE)
         self.assertEqual(sorted(key for key, in recorded), sorted(done))

@@ -3,11 +3,11 @@
 import re
 import subprocess
 
-from harness import ROOT, ClusterTest
+from harness import ROOT, ClusterTest, no_faults
+from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 
 EXAMPLE = ROOT / "client/python/bid.py"
-PATIENCE = 90
 # Runs the example, but discards the first response to its bid, and waits until the test has killed the gateway.
 LOSES_RESPONSE = """
 import sys, bid
@@ -56,12 +56,13 @@ class PythonClient(ClusterTest):
         self.client.settled_replicas(auction, {"n1", "n2", "n3"}, PATIENCE)
         self.kill(gateway_after("bid 1"))
         for amount in (30, 40):
-            self.client.ask("--timeout", 25, "bid", auction, amount, "--as", "ben")
+            self.client.ask("bid", auction, amount, "--as", "ben")
         gateway_after("bid 3")
         self.assertEqual(re.findall(r"(?m)^(?:accepted|refused|bid).*", output.read_text()),
                          ["accepted: 25.50 EUR", "bid 1: 25.50 EUR by python", "bid 2: 30.00 EUR by ben", "bid 3: 40.00 EUR by ben"])
         self.assertEqual(self.client.ask("auction", "show", auction)["rejected"], {})
 
+    @no_faults
     def test_refusals(self) -> None:
         """the Python example explains a refusal, a wrong amount and an unknown auction, and watches until the close"""
         auction = self.auction()

@@ -14,6 +14,7 @@ import web_server
 from client import DIRECTORY, EXIT_NO_QUORUM, Client
 from harness import ClusterTest
 from local_cluster import LocalCluster, Node
+from patient_cluster import PATIENCE
 from processes import wait_until
 from readers import ANSWER, CALL, Readers, read_bids
 from tmux import Tmux
@@ -21,13 +22,12 @@ from upgrade_test import MixedCluster, MixedClusterTest, released
 from zmtp import Gateway, pack
 
 QUORUM_READS = 7  # The feature level.
-PATIENCE = 60
 # A read enters the log after an election timeout without a quorum, which a busy machine must not cause.
 PATIENT_NODES = (*ClusterTest.OPTIONS, "--suspect", "2000")
 
 
 def replicas(client: Client, group: str) -> list[dict]:
-    return [row for row in client.ask("status")["groups"] if row["group"] == group]
+    return [row for row in client.status()["groups"] if row["group"] == group]
 
 
 def last_index(client: Client, group: str) -> int:
@@ -95,7 +95,7 @@ class HangingDisks(ClusterTest):
         for node in self.cluster.nodes:
             self.assertEqual(len(self.cluster.client([node]).ask("history", auction)), 1)
         # This comes first, because the entries of `gavel health` would stall any kind of read.
-        wait_until("/api/health fails", lambda: web_health() == 503, 30, 0.5)
+        wait_until("/api/health fails", lambda: web_health() == 503, PATIENCE, 0.5)
         code, output, _ = self.client.run("health", "--timeout", "1s", timeout=PATIENCE)
         self.assertEqual(code, EXIT_NO_QUORUM, output)
 
@@ -158,7 +158,7 @@ class UpgradeWhileReading(MixedClusterTest):
             read_and_bid()
             self.upgrade(node)
         wait_until("all groups have the new level",
-                   lambda: all(row["level"] >= QUORUM_READS for row in self.client.ask("status")["groups"]), PATIENCE, 0.2)
+                   lambda: all(row["level"] >= QUORUM_READS for row in self.client.status()["groups"]), PATIENCE, 0.2)
         read_and_bid()
         for node in self.cluster.nodes:
             wait_until(f"{node.name} serves a read outside the log", lambda: not read_is_logged(node), PATIENCE)

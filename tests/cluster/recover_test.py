@@ -12,7 +12,8 @@ import urllib.request
 
 import web_server
 from harness import ROOT
-from local_cluster import LocalCluster, Node
+from local_cluster import Node
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from processes import Process, plain_environment, wait_until
 from sales_test import SaleTest
 
@@ -25,7 +26,7 @@ PHOTOGRAPH = ROOT / "tools/docs/sample/vase.jpg"
 
 
 class RecoveryTest(SaleTest):
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "1", "--metrics", "127.0.0.1")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "1", "--metrics", "127.0.0.1")
 
     def open_sale(self, sale: str = "winter") -> None:
         self.typed(f"sale add {sale} 'A sale'")
@@ -46,10 +47,10 @@ class RecoveryTest(SaleTest):
             self.assertNotEqual(code, CORRUPT, output)
             rows = json.loads(output) if code == 0 else []
             return sum(row["verdict"] == "agrees" and row["role"] in ("leader", "follower") for row in rows) >= count
-        wait_until(f"{count} voters of {group} agree", agree, 60, interval=0.3)
+        wait_until(f"{count} voters of {group} agree", agree, PATIENCE, interval=0.3)
 
     def has_recent_backup(self) -> bool:
-        with urllib.request.urlopen(self.cluster.live()[0].card()["metrics"], timeout=10) as response:
+        with urllib.request.urlopen(self.cluster.live()[0].card()["metrics"], timeout=PATIENCE) as response:
             age, = re.findall(r"^gavel_backup_age_seconds (\S+)$", response.read().decode(), re.MULTILINE)
         return float(age) < 600
 
@@ -60,12 +61,13 @@ class LostSale(RecoveryTest):
     def wait_for_web_health(self, plain: int, bidding: int) -> None:
         def status(query: str) -> int:
             try:
-                with urllib.request.urlopen(f"{url}/api/health{query}", timeout=30) as response:
+                with urllib.request.urlopen(f"{url}/api/health{query}", timeout=PATIENCE) as response:
                     return int(response.status)
             except urllib.error.HTTPError as error:
                 return error.code
-        url = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", (self.directory / "web.log").read_text()), 60)[0]
-        wait_until(f"/api/health?bidding returns {bidding}", lambda: (status(""), status("?bidding")) == (plain, bidding), 60, interval=0.3)
+        url = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", (self.directory / "web.log").read_text()), PATIENCE)[0]
+        wait_until(f"/api/health?bidding returns {bidding}", lambda: (status(""), status("?bidding")) == (plain, bidding), PATIENCE,
+                   interval=0.3)
 
     def test_sale(self) -> None:
         """a sale that lost two of four replicas is backed up as uncertain, and recovered with every bid and no restart"""
@@ -135,11 +137,11 @@ class LostCluster(RecoveryTest):
             self.wait_for_replicas(group, 3)
         survivor, *lost = self.cluster.nodes
         _, watched = self.background(f"watch {auction} --follow --no-chat", "watched.jsonl")
-        wait_until("the watcher shows the first bid", lambda: "20.00" in watched.read_text(), 60)
+        wait_until("the watcher shows the first bid", lambda: "20.00" in watched.read_text(), PATIENCE)
         self.kill(survivor)
         for where in ("winter/1", auction):
             self.typed(f"bid {where} 30 --as bob")  # The survivor never receives this.
-        wait_until("the watcher shows the second bid", lambda: "30.00" in watched.read_text(), 60)
+        wait_until("the watcher shows the second bid", lambda: "30.00" in watched.read_text(), PATIENCE)
         self.kill(*lost)
         self.restart(survivor)
 
@@ -157,7 +159,7 @@ class LostCluster(RecoveryTest):
         self.typed("bid winter/1 25 --as bob")
         self.sell("Lantern")
         self.typed(f"bid {auction} 25 --as bob")
-        wait_until("the watcher shows the new second bid", lambda: "25.00" in watched.read_text(), 60)
+        wait_until("the watcher shows the new second bid", lambda: "25.00" in watched.read_text(), PATIENCE)
         events = [json.loads(line) for line in watched.read_text().splitlines()]
         self.assertEqual([event["lost"] for event in events if event["event"] == "restored"], [1])
 
@@ -175,7 +177,7 @@ class LostCluster(RecoveryTest):
 def enter(test: SaleTest, name: str) -> None:
     """Creates an account and logs in."""
     for command in ("account create", "login"):
-        subprocess.run(test.command(f"{command} {name}"), input="secret-word\n", text=True, check=True, timeout=90,
+        subprocess.run(test.command(f"{command} {name}"), input="secret-word\n", text=True, check=True, timeout=COMMAND_LIMIT,
                        env={**plain_environment(), "XDG_STATE_HOME": str(test.directory / "state")})
 
 
@@ -188,7 +190,7 @@ class Backups(RecoveryTest):
         environment = {**plain_environment(), **self.cluster.environment(), "DIRECTORY": str(directory), "KEEP": "2",
                        "OPTIONS": "--timeout 20s", **settings}
         environment["PATH"] = f"{self.cluster.programs.resolve()}:{environment['PATH']}"
-        done = subprocess.run([ROOT / "tools/package/gavel-backup"], env=environment, capture_output=True, text=True, timeout=90,
+        done = subprocess.run([ROOT / "tools/package/gavel-backup"], env=environment, capture_output=True, text=True, timeout=COMMAND_LIMIT,
                               check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return sorted(path.name for path in directory.iterdir() if path.name != ".lock" and path.suffix != ".files")
@@ -219,7 +221,7 @@ class Backups(RecoveryTest):
     def old_backup(self, samples: pathlib.Path, works: bool) -> None:
         """A released client either writes a good backup, or reports that it is too old."""
         old = released.programs(self.directory / samples.name, samples) / "gavel"
-        done = subprocess.run([old, *self.command("backup --to old.gavel")[1:]], capture_output=True, text=True, timeout=90,
+        done = subprocess.run([old, *self.command("backup --to old.gavel")[1:]], capture_output=True, text=True, timeout=COMMAND_LIMIT,
                               check=False, cwd=self.directory)
         self.assertEqual((done.returncode, "too old" in done.stderr), (0, False) if works else (NO_QUORUM, True), done.stderr)
         self.assertNotIn("damaged", done.stderr)
@@ -239,10 +241,10 @@ class Backups(RecoveryTest):
         node = self.cluster.nodes[0]
         stored = sorted(pathlib.Path(f"{node.data}-files").glob("*/files/*/*"))
         self.assertFalse(self.has_recent_backup())
-        piped = subprocess.run(self.command("cluster backup --to -"), capture_output=True, timeout=90, check=True)
+        piped = subprocess.run(self.command("cluster backup --to -"), capture_output=True, timeout=COMMAND_LIMIT, check=True)
         self.assertIn(f"{len(stored)} file", piped.stderr.decode())
-        wait_until("the metric shows the backup", self.has_recent_backup, 20)
-        subprocess.run(self.command("cluster verify --file -"), input=piped.stdout, timeout=90, check=True)
+        wait_until("the metric shows the backup", self.has_recent_backup, PATIENCE)
+        subprocess.run(self.command("cluster verify --file -"), input=piped.stdout, timeout=COMMAND_LIMIT, check=True)
         backup = self.directory / "backup.gavel"
         backup.write_bytes(piped.stdout)
         damaged = bytearray(piped.stdout)
@@ -250,7 +252,8 @@ class Backups(RecoveryTest):
         (self.directory / "damaged.gavel").write_bytes(damaged)
         self.assertIn(stored[0].name, self.typed("cluster verify --file damaged.gavel", CORRUPT))
         with open("/dev/full", "wb") as full:
-            self.assertEqual(subprocess.run(self.command("cluster backup --to -"), stdout=full, timeout=90, check=False).returncode, 1)
+            self.assertEqual(subprocess.run(self.command("cluster backup --to -"), stdout=full, timeout=COMMAND_LIMIT,
+                                            check=False).returncode, 1)
         terminal = self.terminal("cluster backup --to -")
         terminal.wait_for("cannot write a backup to a terminal")
         self.assertEqual(terminal.wait_for_end(), USAGE)
@@ -264,7 +267,7 @@ class Backups(RecoveryTest):
         self.assertIn(f"{len(stored)} file", self.typed(f"cluster backup --data-dir {node.data} --to stopped.gavel"))
 
         shutil.rmtree(f"{node.data}-files")
-        self.cluster = LocalCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.OPTIONS)
+        self.cluster = PatientCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.OPTIONS)
         self.cluster.start_from(backup, 1)
         self.typed("health --wait 60s")
         self.assertIn(str(len(stored)), self.typed("files verify"))

@@ -8,6 +8,7 @@ import subprocess
 
 import web_server
 from harness import ClusterTest
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import Process, plain_environment, wait_until
 from upgrade_test import released
 from visitor import Visitor
@@ -33,8 +34,9 @@ class RefusalCodes(ClusterTest):
     LANE = "patient"
 
     def errors_of(self, who: str, line: str, code: int = 0, program: pathlib.Path | None = None) -> str:
-        command = self.client.command("--timeout", 20, "-o", "json", *shlex.split(line))
-        done = subprocess.run([program or command[0], *command[1:]], input="correct horse\n", capture_output=True, text=True, timeout=90,
+        command = self.client.command("--timeout", PATIENCE, "-o", "json", *shlex.split(line))
+        done = subprocess.run([program or command[0], *command[1:]], input="correct horse\n", capture_output=True, text=True,
+                              timeout=COMMAND_LIMIT,
                               check=False, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
         self.assertEqual(done.returncode, code, f"{line}: {done.stderr}")
         return done.stderr
@@ -56,7 +58,7 @@ class RefusalCodes(ClusterTest):
         log = self.directory / "web.log"
         server = Process.start([*web_server.command(self.cluster, False), "--listen", "127.0.0.1:0"], log, tied=True)
         self.addCleanup(server.kill)
-        return str(wait_until("gavel-web listens", lambda: re.search(r"http://([^/\s]+)", log.read_text()), 20)[1])
+        return str(wait_until("gavel-web listens", lambda: re.search(r"http://([^/\s]+)", log.read_text()), PATIENCE)[1])
 
     def test_codes(self) -> None:
         """the CLI and HTTP show the code of a refusal, and the clients of 1.0.0 and 1.1.0 still read it"""

@@ -9,7 +9,7 @@ import time
 from client import Client
 from file_store_test import UNAVAILABLE, FileStoreTest
 from harness import PATIENCE, ROOT
-from local_cluster import LocalCluster
+from patient_cluster import PatientCluster
 from processes import wait_until
 from upgrade_test import released
 
@@ -51,14 +51,14 @@ class ReleasedBackups(FileStoreTest):
         for line in ("person add --name 'Cy Cole'", "sale add may May", "lot add may/1 --title Desk --start 100",
                      "sale register may --person 1 --paddle 1", "lot sell may/1 --paddle 1 --price 100 --reason sheet", "sale bill may"):
             self.gavel(line)
-        self.assertIn('"booked"', self.client.run("--timeout", 20, "-o", "json", "ledger", "bank", "import", statement, "--yes")[1])
+        self.assertIn('"booked"', self.client.run("-o", "json", "ledger", "bank", "import", statement, "--yes")[1])
         backup = self.directory / "backup.gavel"
         clients = [self.client, self.released_client(released.FORMAT_7), self.released_client(released.FORMAT_6)]
         for maker in clients:
             self.gavel(f"cluster backup --to {backup}", client=maker)
             self.gavel(f"cluster verify --file {backup}", client=clients[1] if maker is clients[0] else clients[0])
 
-        restored = LocalCluster(self.directory / "restored", self.cluster.name, tied=True)
+        restored = PatientCluster(self.directory / "restored", self.cluster.name, tied=True)
         self.addCleanup(restored.kill_all)
         self.cluster.stop()
         restored.start_from(backup, 1)

@@ -5,8 +5,8 @@ import subprocess
 import sys
 
 import cards_test  # Importing its classes would run their tests here too.
-from harness import ROOT
-from local_cluster import LocalCluster
+from harness import ROOT, no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import PROGRAM, Service
 from sales_test import UNKNOWN
 from stripe_mock import WITHOUT_PROXY
@@ -15,8 +15,9 @@ sys.path.insert(0, str(ROOT / "tests" / "released"))
 import released  # noqa: E402
 
 
+@no_faults
 class ReleasedShop(cards_test.CardTest):
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.old = released.programs(self.directory / "released", released.FORMAT_2) / "gavel"
         self.payment = Service(released.unpack("data.tar.xz", self.directory / "data", released.FORMAT_2))
@@ -27,7 +28,7 @@ class ReleasedShop(cards_test.CardTest):
 
     def by_old_client(self, line: str, password: str = "") -> tuple[int, str]:
         done = subprocess.run([self.old, *self.command(line)[1:]], input=password + "\n", capture_output=True, text=True,
-                              env=self.environment(), timeout=90, check=False)
+                              env=self.environment(), timeout=COMMAND_LIMIT, check=False)
         self.say(f"$ gavel (1.0.0) {line}\n{done.stdout}{done.stderr}")
         return done.returncode, done.stdout + done.stderr
 
@@ -43,20 +44,20 @@ class ReleasedShop(cards_test.CardTest):
         self.addCleanup(buying.kill)
         checkout = self.until("the checkout opens", lambda: re.search(r"http://\S+", self.typed("shop purchases --as ada")))[0]
         self.assertEqual(self.by_old_client("buyer purchases --as ada")[0], 0)
-        WITHOUT_PROXY.open(checkout, b"do=pay", timeout=20).close()
-        self.assertEqual(buying.wait(60), 0)
+        WITHOUT_PROXY.open(checkout, b"do=pay", timeout=PATIENCE).close()
+        self.assertEqual(buying.wait(PATIENCE), 0)
         self.assertEqual(self.stock(), 2)
 
         invoice, = self.bill(1)
         self.assertEqual(self.by_old_client(f"sale pay {invoice} --as b1 --timeout 1")[0], UNKNOWN)
         paying = self.pay(invoice)
-        WITHOUT_PROXY.open(paying.checkout(), b"do=pay", timeout=20).close()
+        WITHOUT_PROXY.open(paying.checkout(), b"do=pay", timeout=PATIENCE).close()
         self.assertEqual(paying.result()[0], 0)
         self.typed(f"ledger card refund {invoice} 40")
         self.assertIn("40.00 EUR", self.by_old_client("sale invoices winter")[1])
 
         subprocess.run([PROGRAM, "--cluster", self.cluster.name, "simulate", str(self.payment.address()), "dispute", earlier],
-                       env=self.environment(), check=True, timeout=20)
+                       env=self.environment(), check=True, timeout=COMMAND_LIMIT)
         flagged, = self.until("the earlier payment is disputed", lambda: self.data("ledger card list --flagged"))
         self.assertEqual((flagged["key"], flagged["payer"], flagged["amount"]), (earlier, "ann", "272.48 EUR"))
 

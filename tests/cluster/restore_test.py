@@ -7,8 +7,9 @@ import threading
 
 import desk_test
 from client import EXIT_NOT_FOUND, EXIT_REJECTED
-from harness import ClusterTest
+from harness import ClusterTest, no_faults
 from local_cluster import LocalCluster
+from patient_cluster import PATIENCE
 from processes import Process, wait_until
 
 JOIN = 150
@@ -19,8 +20,8 @@ class Restore(ClusterTest):
     NODES = 7  # three may go, and the directory lives
     OPTIONS = ("--hold-down", "1000", "--replace-after", "1")
 
-    def gavel(self, *arguments, code=0, timeout=60):
-        got, output, message = self.client.run(*arguments, timeout=timeout)
+    def gavel(self, *arguments, code=0):
+        got, output, message = self.client.run(*arguments)
         self.say(f"gavel {' '.join(map(str, arguments))}: exit code {got}: {(message or output).strip().splitlines()[-1:]}")
         self.assertEqual(got, code, message)
         return output + message
@@ -52,7 +53,7 @@ class Restore(ClusterTest):
     def aside(self, node, name):
         """What a node had of the group that was given up."""
         return wait_until(f"{node.name} sets {name} aside",
-                          lambda: [path for path in node.data.glob("archive/*") if path.name == name], 15)[0]
+                          lambda: [path for path in node.data.glob("archive/*") if path.name == name], PATIENCE)[0]
 
     def test_restore(self):
         """an auction that lost three of its four members for good goes on from a backup, and ends with every bid in it"""
@@ -82,60 +83,59 @@ class Restore(ClusterTest):
 
         bidders = self.load(auction, client=self.client, seed=2)  # they go on by themselves, and so does a watcher
         told = self.watcher(auction)
-        wait_until("the watcher is told of bids", lambda: len(told) > len(kept), 10)
+        wait_until("the watcher is told of bids", lambda: len(told) > len(kept), PATIENCE)
         left, gone = self.lose(auction, returns=1)
         self.gavel("restore", file, auction, "--to", "n99", code=EXIT_NOT_FOUND)
 
         def restored():  # as soon as nobody believes in its leader any more
             code, output, restored.problem = self.client.run("restore", file, auction, "-o", "json")
             return json.loads(output) if code == 0 else None
-        row = wait_until(f"{auction} is restored", restored, 20, 0.2)
+        row = wait_until(f"{auction} is restored", restored, PATIENCE, 0.2)
         self.say(f"restored on {row['node']}: {row['bids']} bids, up to slot {row['slot']}")
         self.assertEqual((row["bids"], row["over"]), (len(kept), False))
         accepted = bidders.accepted()
-        wait_until("the bidders bid on in the new group", lambda: bidders.accepted() > accepted + 20, 30, 0.1)
+        wait_until("the bidders bid on in the new group", lambda: bidders.accepted() > accepted + 20, PATIENCE, 0.1)
         bidders.end()
         history = self.client.ask("history", auction)
         self.assertEqual(history[:len(kept)], kept)
         self.assertNotIn("late", {bid["bidder"] for bid in history})
         wait_until("the auction has four members again",
-                   lambda: len([r for r in self.client.members(auction).values() if len(r["voters"]) == 4]) == 4, 20, 0.1)
+                   lambda: len([r for r in self.client.members(auction).values() if len(r["voters"]) == 4]) == 4, PATIENCE, 0.1)
         name = f"{auction}.group-{row['former']}.gavel"
         self.assertIn("late", self.gavel("history", "--file", self.aside(left, name)))
         self.restart(gone[0])  # with what it had of the former group
         self.aside(gone[0], name)
         self.assertEqual([row["alarms"] for row in self.client.status()["nodes"] if row["alarms"]], [])
         self.assertEqual(self.client.run("verify", auction)[0], 0)
-        result = wait_until("it is closed", lambda: self.client.result(auction), 60, 0.2)
+        result = wait_until("it is closed", lambda: self.client.result(auction), PATIENCE, 0.2)
         history = self.client.ask("history", auction)
         self.assertEqual(result["bids"], len(history))
-        wait_until("the watcher is told of the close", lambda: told[-1]["event"] == "closed", 10)
+        wait_until("the watcher is told of the close", lambda: told[-1]["event"] == "closed", PATIENCE)
         again = [event["event"] for event in told].index("restored")
         self.assertEqual([event["amount"] for event in told[again + 1:-1]],
                          [bid["amount"] for bid in history[told[again]["bids"]:]])
-        wait_until("the directory has the outcome", lambda: not self.client.running_auction(), 10)
+        wait_until("the directory has the outcome", lambda: not self.client.running_auction(), PATIENCE)
         self.assertIn("final", self.gavel("restore", file, auction, code=EXIT_REJECTED))
 
     def test_overdue(self):
         """an auction that is restored after its end closes at once, with the bids of the backup"""
         item = self.client.add_item("a vase", "10.00", "0.50")
-        auction = self.client.start_auction(item, 8)["id"]
-        self.client.wait_for_leader(auction)
-        self.gavel("bid", auction, "12.00", "--as", "ann")
+        auction = self.client.start_with_bid(item, 8, "12.00", "ann")
         file = self.directory / "vase.gavel"
         self.gavel("backup", auction, "--to", file)
         self.gavel("bid", auction, "20.00", "--as", "bob")
         self.lose(auction)
         end = next(row["end"] for row in self.client.auctions() if row["id"] == auction)
-        wait_until("its end has passed", lambda: datetime.datetime.now(datetime.timezone.utc).isoformat() > end, 20, 0.1)
+        wait_until("its end has passed", lambda: datetime.datetime.now(datetime.timezone.utc).isoformat() > end, PATIENCE, 0.1)
 
         def restored():
             code, output, restored.problem = self.client.run("restore", file, auction)
             return output if code == 0 else None
-        self.say(wait_until(f"{auction} is restored", restored, 20, 0.2))
+        self.say(wait_until(f"{auction} is restored", restored, PATIENCE, 0.2))
         result = wait_until("it is closed", lambda: self.client.result(auction), 20, 0.2)
         self.assertEqual((result["winner"], result["bids"]), ("ann", 1))
 
+    @no_faults
     def test_large(self) -> None:
         """an auction whose state is larger than a client's frame is restored"""
         auction = self.auction()
@@ -157,6 +157,6 @@ class Restore(ClusterTest):
         file = self.directory / "cup.gavel"
         self.gavel("backup", auction, "--to", file)
         _, gone = self.lose(auction, returns=3)
-        wait_until(f"{auction} is restored", lambda: self.client.run("restore", file, auction)[0] == 0, 20, 0.2)
+        wait_until(f"{auction} is restored", lambda: self.client.run("restore", file, auction)[0] == 0, PATIENCE, 0.2)
         self.restart(*gone)
         self.say(self.gavel("health", "--wait", "20s"))

@@ -12,9 +12,17 @@ import pathlib
 import sys
 import unittest
 
+from ports import release_ports
+
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE), str(HERE.parents[1] / "tools" / "cluster")]
 SKIPPED = 77
+
+
+class Result(unittest.TextTestResult):
+    def stopTest(self, test):
+        super().stopTest(test)
+        release_ports()
 
 
 def cases(suite):
@@ -33,7 +41,8 @@ def main():
         for test in cases(loader.loadTestsFromNames(modules)):
             print(f"{test.id()}\t{getattr(test, 'LANE', 'timed')}\t{test._testMethodDoc.strip()}")
         return 0
-    result = unittest.TextTestRunner(stream=sys.stdout, verbosity=2).run(loader.loadTestsFromNames(modules if field else sys.argv[1:] or modules))
+    runner = unittest.TextTestRunner(stream=sys.stdout, verbosity=2, resultclass=Result)
+    result = runner.run(loader.loadTestsFromNames(modules if field else sys.argv[1:] or modules))
     if not result.wasSuccessful():
         return 1
     return SKIPPED if result.skipped and len(result.skipped) >= result.testsRun else 0

@@ -11,8 +11,8 @@ import time
 from decimal import Decimal
 from typing import Any
 
-from harness import ROOT, ClusterTest
-from local_cluster import LocalCluster
+from harness import ROOT, ClusterTest, no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from payment_test import Service
 from processes import plain_environment, wait_until
 from tmux import Tmux
@@ -36,10 +36,11 @@ class SaleTest(ClusterTest):
     NODES = 3
 
     def command(self, line: str) -> list[str]:
-        return self.client.command(*([] if "--timeout" in line else ["--timeout", 20]), *shlex.split(line))
+        return self.client.command(*([] if "--timeout" in line else ["--timeout", PATIENCE]), *shlex.split(line))
 
     def run_line(self, line: str, code: int = 0) -> subprocess.CompletedProcess[str]:
-        done = subprocess.run(self.command(line), input="", capture_output=True, text=True, timeout=90, check=False, cwd=self.directory,
+        done = subprocess.run(self.command(line), input="", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
+                              cwd=self.directory,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state"), "TZ": "Asia/Tokyo"})
         self.say(f"$ gavel {line}\n{'' if line.startswith('-o') else done.stdout[:1500]}{done.stderr}")
         self.assertEqual(done.returncode, code)
@@ -79,7 +80,7 @@ class SaleTest(ClusterTest):
 class Week(SaleTest):
     OPTIONS = (*SaleTest.OPTIONS, "--retain-closed", "1")
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         self.payment = Service(self.directory)
         self.payment.start("--cluster", cluster.name, "--approve", "100")
@@ -119,13 +120,13 @@ class Week(SaleTest):
         self.typed("sale pay winter-0003 --as bob --timeout 1", UNKNOWN)
         self.kill(self.leader("winter"))
         self.payment.start("--cluster", self.cluster.name, "--approve", "100", listen=self.paid_at)
-        wait_until("it is paid", lambda: self.data("sale invoices winter")[2]["state"] == "settled", 30, interval=0.2)
+        wait_until("it is paid", lambda: self.data("sale invoices winter")[2]["state"] == "settled", PATIENCE, interval=0.2)
         self.assertEqual(list(self.payment.journal().values()), ["approved"])
         self.assertEqual([(row["payout"], row["buyer_paid"]) for row in self.exported("settlements")],
                          [("246.45", "yes"), ("985.80", "yes"), ("", "")])
         self.typed("sale export winter invoices invoices.html")
         self.assertIn("Credit note winter-0002", (self.directory / "invoices.html").read_text())
-        wait_until("all are told", lambda: len(mail.read_text().splitlines()) == 8, 20)
+        wait_until("all are told", lambda: len(mail.read_text().splitlines()) == 8, PATIENCE)
         self.assertEqual([(row["bidder"], row["notice"]) for row in map(json.loads, mail.read_text().splitlines())],
                          [("ann", "outbid"), ("bob", "revoked"), ("ann", "leads"), ("ann", "won"), ("ann", "won"), ("ann", "revoked"),
                           ("bob", "offered"), ("bob", "won")])
@@ -133,7 +134,7 @@ class Week(SaleTest):
         self.assertIn("consignors are not settled", self.typed("sale archive winter", REJECTED))
         self.typed("sale archive winter --unsettled")
         archive = self.cluster.live()[0].data / "archive" / "winter.gavel"
-        wait_until("its archive is written", archive.exists, 20)
+        wait_until("its archive is written", archive.exists, PATIENCE)
         self.assertEqual(self.data("sale show winter")["state"], "archived")
         self.assertIn("a slip", self.typed(f"audit winter/7.1 --file {archive}"))
         self.assertIn("They include the receipt's bid", self.typed(f"audit winter/12A --file {archive} --receipt {receipt}"))
@@ -143,6 +144,7 @@ class Week(SaleTest):
 
 
 class Catalogues(SaleTest):
+    @no_faults
     def test_imports(self) -> None:
         """a catalogue is imported whole or not at all, and what was exported comes back the same"""
         self.winter()
@@ -184,6 +186,7 @@ class Catalogues(SaleTest):
         self.assertEqual(self.data("bid winter/7.10 60 --as bob")["price"], "70.00 EUR")
 
 
+@no_faults
 class Terminals(SaleTest):
     def test_live(self) -> None:
         """a clerk sells by single keys, while one bidder looks at the whole screen and another sits in a shell"""
@@ -246,7 +249,7 @@ class Terminals(SaleTest):
 class Large(SaleTest):
     LANE = "timed"
     NODES = 5
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "1")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "1")
 
     def test_deaths(self) -> None:
         """a sale of 300 lots and 50 bidders loses two leaders and no bid, and its invoices add up to its results"""
@@ -260,16 +263,16 @@ class Large(SaleTest):
 
         def more_bids() -> None:
             before = told.read_text().count('"accepted"')
-            wait_until("more bids are accepted", lambda: told.read_text().count('"accepted"') > before + 300, 60, interval=0.1)
+            wait_until("more bids are accepted", lambda: told.read_text().count('"accepted"') > before + 300, PATIENCE, interval=0.1)
 
         more_bids()
-        self.kill(self.cluster.node(self.client.wait_for_leader("winter", 60)))
-        self.client.wait_for_voters("winter", [node.name for node in self.cluster.live()], 60)
-        self.kill(self.cluster.node(self.client.wait_for_leader("winter", 60)))
+        self.kill(self.cluster.node(self.client.wait_for_leader("winter")))
+        self.client.wait_for_voters("winter", [node.name for node in self.cluster.live()])
+        self.kill(self.cluster.node(self.client.wait_for_leader("winter")))
         more_bids()
         self.typed("sale end winter --reason 'it is late'")
         bidders.terminate()
-        bidders.wait(30)
+        bidders.wait(PATIENCE)
 
         recorded = {(row["session"], row["number"]): row for row in self.data("sale export winter bids")}
         self.assertEqual(len(recorded), len(self.exported("bids")), "no bid is there twice")

@@ -1,9 +1,11 @@
 """A bidding limit reveals no sealed bid to a clerk."""
 
 import people_test
+from harness import no_faults
 from people_test import REJECTED
 
 
+@no_faults
 class SealedLimit(people_test.PeopleTest):
     RECORDS = False
 

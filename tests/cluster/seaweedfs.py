@@ -15,7 +15,7 @@ import time
 import unittest
 from typing import Any
 
-from fixed_ports import free_ports
+from ports import own_ports
 from processes import Failure, Process, wait_until
 
 HOST = "127.0.0.1"
@@ -38,7 +38,7 @@ def install(prefix: pathlib.Path) -> pathlib.Path:
 
 class SeaweedFS:
     def __init__(self, program: pathlib.Path, directory: pathlib.Path) -> None:
-        first = free_ports(8, HOST)
+        first = own_ports(8)
         master, master_rpc, volume, volume_rpc, filer, filer_rpc, self.port, s3_rpc = range(first, first + 8)
         data = directory / "seaweedfs"
         for part in ("master", "volume", "filer"):

@@ -12,14 +12,14 @@ import unittest
 from typing import Any, Callable, Sequence
 
 from corruption_reports import fail_on_corruption
-from fixed_ports import free_ports
+from patient_cluster import PATIENCE
+from ports import own_ports
 from local_cluster import programs_directory
 from processes import Process, plain_environment, wait_until
 
 PASSWORD = "seven green umbrellas"
 DOMAIN = "bid.example"
 PHOTO = pathlib.Path(__file__).resolve().parents[2] / "tools/docs/sample/clock.jpg"
-PATIENCE = 120
 ADVICE = {"no_off_site_copy", "no_monitor"}  # These findings fail no check.
 
 
@@ -160,7 +160,7 @@ class ServeTest(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.directory)
         self.corruption = fail_on_corruption(self, self.directory)
         self.programs = programs_directory()
-        self.first_port = free_ports(80, "127.0.0.1")
+        self.first_port = own_ports(80)
         self.houses: list[Served] = []
 
     def tearDown(self) -> None:

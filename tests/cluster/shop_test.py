@@ -12,6 +12,7 @@ import unittest
 import urllib.request
 
 from corruption_reports import fail_on_corruption
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import Failure, plain_environment, stat_of, wait_until
 from web_group import WebGroup
 
@@ -28,7 +29,7 @@ class Shop(unittest.TestCase):
     def cluster(self, *arguments: str) -> str:
         environment = {**plain_environment(), **{key: value for key, value in os.environ.items() if key == "GAVEL_BIN"}}
         done = subprocess.run([sys.executable, "-B", str(ROOT / "tools/cluster/cluster"), "--dir", str(self.directory / "cluster"),
-                               *arguments], env=environment, cwd=ROOT, capture_output=True, text=True, timeout=60, check=False)
+                               *arguments], env=environment, cwd=ROOT, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout + done.stderr
 
@@ -37,7 +38,7 @@ class Shop(unittest.TestCase):
         where other tests leave Argon2id little of a processor."""
         environment = {**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")}
         done = subprocess.run(["bash", "-ec", "gavel() { command gavel --timeout 60 \"$@\" <<< 'correct horse'; }\n" + lines],
-                              env=environment, cwd=ROOT, capture_output=True, text=True, timeout=120, check=False)
+                              env=environment, cwd=ROOT, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
         self.assertIn(done.returncode, (0, 3), done.stderr)  # 3: the payment was declined
         return done.stdout + done.stderr
 
@@ -73,7 +74,7 @@ class Shop(unittest.TestCase):
         before = self.web_servers()
         self.assertEqual(list(before), ["web1", "web2"])
         self.cluster("kill", "web2")
-        after = wait_until("web2 is up again", lambda: "web2" in (now := self.web_servers()) and now, 20)
+        after = wait_until("web2 is up again", lambda: "web2" in (now := self.web_servers()) and now, PATIENCE)
         self.assertEqual(after["web1"], before["web1"])
         self.assertNotEqual(after["web2"][0], before["web2"][0])
         for _, address in before.values():
@@ -102,7 +103,8 @@ class Shop(unittest.TestCase):
         broken.touch()
         began = time.monotonic()
         group.servers()[0].process.kill()
-        delays = wait_until("the fourth crash", lambda: (found := re.findall(r"in ([\d.]+) s", group.log.read_text()))[3:] and found, 20)
+        delays = wait_until("the fourth crash", lambda: (found := re.findall(r"in ([\d.]+) s", group.log.read_text()))[3:] and found,
+                            PATIENCE)
         self.assertEqual(delays[:4], ["0.25", "0.5", "1", "2"])
         self.assertGreater(time.monotonic() - began, 1.75)
         group.stop(5)

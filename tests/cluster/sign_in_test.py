@@ -14,6 +14,7 @@ from typing import Any
 
 import keys_test
 from live_files import contents_under
+from patient_cluster import PATIENCE
 from processes import Process, plain_environment, wait_until
 
 PASSWORD, NEXT_PASSWORD = "planted horse battery", "planted staple again"
@@ -31,14 +32,14 @@ class SignIn(keys_test.KeyedClusterTest):
 
     def start(self, who: str, line: str, stdin: int = subprocess.PIPE) -> subprocess.Popen[str]:
         """Each `who` is a machine with its own state directory."""
-        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", "30", *line.split())
+        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", PATIENCE, *line.split())
         self.say(f"{who}$ gavel {line}")
         return subprocess.Popen(command, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                                 env={**plain_environment(), "XDG_STATE_HOME": str(self.path("people") / who)})
 
     def typed(self, who: str, line: str, *stdin: str, code: int = 0) -> str:
         with self.start(who, line) as process:
-            out, errors = process.communicate("".join(one + "\n" for one in stdin), timeout=90)
+            out, errors = process.communicate("".join(one + "\n" for one in stdin), timeout=PATIENCE)
         self.say((out + errors)[:400])
         self.assertEqual(process.returncode, code)
         return errors if code else out
@@ -52,7 +53,7 @@ class SignIn(keys_test.KeyedClusterTest):
             process.stdin.write(PASSWORD + "\n")
             process.stdin.flush()
             secret = process.stderr.readline().split()[-1]
-            out, _ = process.communicate(totp_code(secret) + "\n", timeout=90)
+            out, _ = process.communicate(totp_code(secret) + "\n", timeout=PATIENCE)
         return secret, json.loads(out)["recovery_codes"]
 
     def link(self, path: str) -> str:
@@ -62,7 +63,7 @@ class SignIn(keys_test.KeyedClusterTest):
                 if body and (found := re.search(rf"http\S*{path}\?token=\w+", body.get_content())):
                     return found[0]
             return None
-        return wait_until(f"a message with a link to {path}", find, 60)
+        return wait_until(f"a message with a link to {path}", find, PATIENCE)
 
     def test_sign_in(self) -> None:
         """a bidder verifies an address and resets a password, and staff use a second factor and the clerk role"""
@@ -127,12 +128,12 @@ class SignIn(keys_test.KeyedClusterTest):
             os.write(keyboard, keys.encode())
             with self.start(who, line, terminal) as process:
                 try:
-                    self.assertIn("at least 15 characters", process.communicate(timeout=60)[1])
+                    self.assertIn("at least 15 characters", process.communicate(timeout=PATIENCE)[1])
                 finally:
                     process.kill()
             self.assertEqual(process.returncode, USAGE)
         with self.start("office", "account add script --role house") as process:
-            self.assertIn("warning: weak password", process.communicate("password\n", timeout=90)[1])
+            self.assertIn("warning: weak password", process.communicate("password\n", timeout=PATIENCE)[1])
         self.assertEqual(process.returncode, 0)
 
     def check_clerk(self) -> None:

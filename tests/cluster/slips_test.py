@@ -8,6 +8,7 @@ import time
 from typing import Any
 
 from harness import ROOT, ClusterTest
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment
 from serve_settings_test import paused
 from tmux import Tmux
@@ -26,10 +27,10 @@ class Slips(ClusterTest):
     RECORDS = False
 
     def command(self, line: str) -> list[str]:
-        return self.client.command("--timeout", 20, *shlex.split(line))
+        return self.client.command("--timeout", PATIENCE, *shlex.split(line))
 
     def script(self, line: str, code: int = 0, stdin: str = "") -> str:
-        done = subprocess.run(self.command(line), input=stdin, capture_output=True, text=True, timeout=90, check=False,
+        done = subprocess.run(self.command(line), input=stdin, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")})
         self.assertEqual(done.returncode, code, f"{line}: {done.stdout}{done.stderr}")
         return done.stdout + done.stderr

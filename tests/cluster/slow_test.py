@@ -9,6 +9,7 @@ import faults
 from bidders import Bidders
 from harness import AUCTION_SECONDS, ClusterTest
 from measures import answers_per_second
+from patient_cluster import PATIENCE
 from processes import wait_until
 from zmtp import Gateway
 
@@ -43,7 +44,7 @@ class Slow(ClusterTest):
 
     def fill_log(self, node, auction):
         """By some megabytes. How many entries the bids alone make in a given time depends on the disk."""
-        group = wait_until(f"{node.name} responds", lambda: self.client.members(auction).get(node.name), 20)["id"]
+        group = wait_until(f"{node.name} responds", lambda: self.client.members(auction).get(node.name), PATIENCE)["id"]
         with Gateway(node.address(), self.cluster.name, timeout=30) as gateway:
             for _ in range(64):
                 gateway.ask(CALL, ANSWER, group, MARK, 0, 0, bytes(60_000))
@@ -56,7 +57,7 @@ class Slow(ClusterTest):
         left = self.compare(load, lambda: self.pause(slow), lambda: self.resume(slow))
         self.assertGreater(left, LEAST)
         self.caught_up(slow, auction)
-        last = wait_until(f"{slow.name} responds", lambda: self.client.members(auction).get(slow.name), 20)["last"]
+        last = wait_until(f"{slow.name} responds", lambda: self.client.members(auction).get(slow.name), PATIENCE)["last"]
         self.pause(slow)
         leader = self.leader(auction)
 
@@ -65,7 +66,7 @@ class Slow(ClusterTest):
             first = self.client.members(auction).get(leader.name, {}).get("first", 0)
             cut.problem = f"the log begins at {first}, the stopped one ends at {last}"
             return first > last + 1
-        wait_until("the log that the stopped one needs is gone", cut, 120)
+        wait_until("the log that the stopped one needs is gone", cut, PATIENCE)
         start = time.monotonic()
         self.resume(slow)
         self.caught_up(slow, auction)
@@ -87,4 +88,4 @@ class Slow(ClusterTest):
         def done():
             done.problem = self.client.behind([node.name], [auction])
             return not done.problem
-        wait_until(f"{node.name} is caught up", done, 20, 0.05)
+        wait_until(f"{node.name} is caught up", done, PATIENCE, 0.05)

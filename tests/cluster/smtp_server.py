@@ -20,6 +20,7 @@ import ssl
 from typing import Any
 
 from aiosmtpd.smtp import SMTP, AuthResult  # type: ignore[import]
+from live_files import write_atomically
 
 
 def summary_of(content: bytes, recipient: str) -> dict[str, Any]:
@@ -64,8 +65,7 @@ class Mailbox:
         delay = {"hang": 3600, "slow": 2}.get(self.response_to(recipient) or "", 0)
         stem = self.directory / str(len(list(self.directory.glob("*.eml"))) + 1)
         stem.with_suffix(".eml").write_bytes(envelope.content)
-        stem.with_suffix(".part").write_text(json.dumps(summary_of(envelope.content, recipient) | {"ehlo": session.host_name}))
-        stem.with_suffix(".part").replace(stem.with_suffix(".json"))
+        write_atomically(stem.with_suffix(".json"), json.dumps(summary_of(envelope.content, recipient) | {"ehlo": session.host_name}))
         await asyncio.sleep(delay)
         return "250 OK"
 

@@ -1,18 +1,19 @@
 """Checks what gavel-sniff shows of a purchase on a running cluster."""
 
-from harness import ClusterTest
-from local_cluster import LocalCluster
+from harness import ClusterTest, no_faults
+from patient_cluster import PATIENCE, PatientCluster
 from payment_test import Service
 from processes import wait_until
 from purchases_test import BUY, CENTS, DIRECTORY_GROUP, OPEN_STANDING, REGISTER_ITEM, Shopper
 from sniffer_test import Sniffer
 
 
+@no_faults
 class SniffedPurchase(ClusterTest):
     NODES = 3
     LANE = "patient"
 
-    def make_cluster(self) -> LocalCluster:
+    def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         payment = Service(self.directory)
         payment.start("--cluster", cluster.name, "--approve", "100")
@@ -27,7 +28,7 @@ class SniffedPurchase(ClusterTest):
                                for name in (b"shop/products", b"shop/customers"))
         recording = self.directory / "own.gsniff"
         live = Sniffer(self, "live", "--record", recording, "-o", "jsonl")
-        wait_until("every node is heard", lambda: len({row["from"] for row in live.rows() if row["lane"] == "beat"}) >= 3, 20)
+        wait_until("every node is heard", lambda: len({row["from"] for row in live.rows() if row["lane"] == "beat"}) >= 3, PATIENCE)
         seller, buyer = shopper.log_in(customers, b"susanna"), shopper.log_in(customers, b"annabel")
         shopper.say(products, [REGISTER_ITEM, [seller, b"A lamp", b"Lamps", [], 0, [CENTS, b"EUR"], 5]])
         for key in (b"first-purchase", b"second-purchase"):
@@ -37,7 +38,7 @@ class SniffedPurchase(ClusterTest):
             entries = [row for row in live.rows() if row["type"] == "Entries" and row["group"] == products]
             slots = [row["last_slot"] for row in entries if "Recorded" in row["words"]]
             return len(set(slots)) >= 2 and any(row["body"]["commit"] >= max(slots) for row in entries)
-        wait_until("both purchases are recorded", is_recorded, 30)
+        wait_until("both purchases are recorded", is_recorded, PATIENCE)
         self.assertEqual(live.end(), 0, live.said())
         self.assertNotRegex(live.output.read_text(), r"susanna|annabel|-purchase|\d+ bytes \(session|propose: \d+ bytes")
 

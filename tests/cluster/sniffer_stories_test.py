@@ -1,6 +1,7 @@
 """What gavel-sniff makes of a living cluster's traffic: the way of a bid that is refused, and elections."""
 
 from harness import ClusterTest
+from patient_cluster import PATIENCE
 from processes import wait_until
 from sniffer_test import Sniffer
 
@@ -18,7 +19,7 @@ class Stories(ClusterTest):
         """a refused bid is told as refused, and each election is drawn from the last beat to the majority, without the dead"""
         sniffer = Sniffer(self, "live", "--record", self.directory / "own.gsniff", "--no-beats", "-o", "jsonl")
         everybody = {node.name for node in self.cluster.nodes}
-        wait_until("every node is heard", lambda: {row["from"] for row in sniffer.rows() if row["lane"] == "beat"} >= everybody, 10)
+        wait_until("every node is heard", lambda: {row["from"] for row in sniffer.rows() if row["lane"] == "beat"} >= everybody, PATIENCE)
         auction = self.auction()
         self.client.ask("bid", auction, "12.00", "--as", "ann")
         self.assertEqual(self.client.run("bid", auction, "11.00", "--as", "ben")[0], 3)
@@ -32,7 +33,7 @@ class Stories(ClusterTest):
                 rows = len(sniffer.rows())
                 self.restart(leader)
                 wait_until("it is heard again", lambda: any(row["from"] == leader.name and row["lane"] != "beacon"
-                                                            for row in sniffer.rows()[rows:]), 10)
+                                                            for row in sniffer.rows()[rows:]), PATIENCE)
         self.client.ask("bid", auction, "13.00", "--as", "ben")  # so the last election is over, too
         self.assertEqual(sniffer.end(), 0, sniffer.said())
 
@@ -62,9 +63,9 @@ class Stories(ClusterTest):
         """of an auction that is ordered by Raft each bid is followed from the call to the answer, and its elections are drawn"""
         sniffer = Sniffer(self, "live", "--record", self.directory / "own.gsniff", "-o", "jsonl")
         everybody = {node.name for node in self.cluster.nodes}
-        wait_until("every node is heard", lambda: {row["from"] for row in sniffer.rows() if row["lane"] == "beat"} >= everybody, 10)
+        wait_until("every node is heard", lambda: {row["from"] for row in sniffer.rows() if row["lane"] == "beat"} >= everybody, PATIENCE)
         auction = self.auction(order="raft")
-        wait_until("the sniffer has learned the auction's name", lambda: any(row["auction"] == auction for row in sniffer.rows()), 20)
+        wait_until("the sniffer has learned the auction's name", lambda: any(row["auction"] == auction for row in sniffer.rows()), PATIENCE)
         for price in (12, 14, 16):
             self.client.ask("bid", auction, f"{price}.00", "--as", "ann")
         leader = self.leader(auction)
@@ -77,7 +78,7 @@ class Stories(ClusterTest):
             own = {(row["client"], row["body"]["id"]) for row in rows
                    if row["body"]["session"] == last["session"] and row["body"]["number"]}
             return any(row["type"] == "Answer" and (row["client"], row["body"]["id"]) in own for row in rows)
-        wait_until("the sniffer has heard the last answer", is_answered, 10)
+        wait_until("the sniffer has heard the last answer", is_answered, PATIENCE)
         self.assertEqual(sniffer.end(), 0, sniffer.said())
 
         brought = [row["words"] for row in sniffer.rows() if row["type"] == "Entries" and "bid 12.00 EUR by ann" in row["words"]]

@@ -9,6 +9,7 @@ import time
 
 from harness import ClusterTest
 from local_cluster import programs_directory
+from patient_cluster import PATIENCE
 from processes import Process, plain_environment, wait_until
 
 LANES = {"batch", "order", "ack", "beat", "unicast", "client", "beacon"}
@@ -66,7 +67,7 @@ class Sniffers(ClusterTest):
         everybody = {node.name for node in self.cluster.nodes}
         for sniffer in (near, far):
             wait_until("every node is heard by its name",
-                       lambda one=sniffer: {row["from"] for row in one.rows() if row["lane"] == "beat"} >= everybody, 10)
+                       lambda one=sniffer: {row["from"] for row in one.rows() if row["lane"] == "beat"} >= everybody, PATIENCE)
         auction = self.auction()
         load = self.load(auction)
         leader = self.leader(auction)
@@ -82,7 +83,7 @@ class Sniffers(ClusterTest):
                 types = {row["type"] for row in seen if row["lane"] == "unicast" and row["group"] in groups}
                 all_seen.problem = f"seen: {sorted({row['lane'] for row in seen})}, of the auction: {sorted(types)}"
                 return {row["lane"] for row in seen} >= wanted and {"Token", "TokenAck"} <= types
-            wait_until("all lanes and the election are seen", all_seen, 10)
+            wait_until("all lanes and the election are seen", all_seen, PATIENCE)
             self.assertEqual(sniffer.end(), 0, sniffer.said())
             self.assertIn(" 0 missed", sniffer.said())
             self.assertIn(" 0 not understood", sniffer.said())
@@ -101,11 +102,11 @@ class Sniffers(ClusterTest):
         """a recording shows the messages that the same filters showed live, and a node that joins later is heard"""
         auction = self.auction()
         sniffer = self.sniffer("live", "--record", self.directory / "own.gsniff", "-o", "jsonl", "lane!=beacon")
-        wait_until("it sniffs", lambda: any(row["lane"] == "beat" for row in sniffer.rows()), 10)
+        wait_until("it sniffs", lambda: any(row["lane"] == "beat" for row in sniffer.rows()), PATIENCE)
         self.load(auction).end()
         late = self.cluster.add_node(["--priority", 1])
         self.cluster.wait_serving([late])
-        wait_until("the new node is heard", lambda: any(row["from"] == late.name for row in sniffer.rows()), 10)
+        wait_until("the new node is heard", lambda: any(row["from"] == late.name for row in sniffer.rows()), PATIENCE)
         self.assertEqual(sniffer.end(signal.SIGTERM), 0, sniffer.said())
         again = self.sniffer("again", "--read", self.directory / "own.gsniff", "-o", "jsonl", "lane!=beacon")
         self.assertEqual(again.wait(), 0, again.said())
@@ -146,7 +147,7 @@ class Sniffers(ClusterTest):
         auction = self.auction()
         load = self.load(auction, count=8)
         sniffer = self.sniffer("stopped", "-o", "jsonl", "lane=order")
-        wait_until("it sniffs", sniffer.rows, 10)
+        wait_until("it sniffs", sniffer.rows, PATIENCE)
         rate_before = self.rate(load, 100)
         before = [resident(node.process) for node in self.cluster.nodes]
         listeners = self.listeners()
@@ -164,9 +165,9 @@ class Sniffers(ClusterTest):
         self.assertGreater(rate, rate_before / 3)
         self.assertLess(max(grown), 64)
         sniffer.process.send(signal.SIGCONT)
-        wait_until("it tells what it missed", lambda: "missed" in sniffer.said(), 10)
+        wait_until("it tells what it missed", lambda: "missed" in sniffer.said(), PATIENCE)
         rows = len(sniffer.rows())
-        wait_until("it sees what comes now", lambda: len(sniffer.rows()) > rows, 10)
+        wait_until("it sees what comes now", lambda: len(sniffer.rows()) > rows, PATIENCE)
         load.end()
         self.assertEqual(sniffer.end(), 0, sniffer.said())
         summary = sniffer.said().strip().splitlines()[-1]

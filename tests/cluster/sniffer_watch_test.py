@@ -13,7 +13,9 @@ import time
 import unittest
 
 from harness import DIRECTORY, ClusterTest
-from local_cluster import free_beacon_port, programs_directory
+from local_cluster import programs_directory
+from patient_cluster import COMMAND_LIMIT, PATIENCE
+from ports import own_ports
 from processes import wait_until
 from recorder import Recorder
 from zmtp import Publisher, sealed
@@ -86,7 +88,7 @@ class Forged(unittest.TestCase):
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="gavel-sniffer-"))
         self.addCleanup(shutil.rmtree, self.directory, ignore_errors=True)
         self.program = programs_directory() / "gavel-sniff"
-        self.port = free_beacon_port()
+        self.port = own_ports()
         self.forger = Forger("forged", self.port)
         self.addCleanup(self.forger.publisher.close)
 
@@ -108,15 +110,15 @@ class Forged(unittest.TestCase):
                 except socket.timeout:
                     return False
                 return True
-            wait_until("the sniffer subscribes", finds, timeout=10)
+            wait_until("the sniffer subscribes", finds, timeout=PATIENCE)
             lies()
 
             def names_it():
                 names_it.problem = messages.read_text()
                 return all(word in names_it.problem for word in words)
-            wait_until(f"the sniffer says {words}", names_it, timeout=10)
+            wait_until(f"the sniffer says {words}", names_it, timeout=PATIENCE)
             process.send_signal(signal.SIGINT)
-            process.wait(timeout=10)
+            process.wait(timeout=PATIENCE)
         finally:
             if process.poll() is None:
                 process.kill()
@@ -239,7 +241,7 @@ class Watched(ClusterTest):
         load.close()
         self.assertEqual(sniffer.end(), "")
         again = subprocess.run([sniffer.program, "--read", sniffer.file, "--check", "-o", "jsonl"],
-                               capture_output=True, text=True, timeout=60)
+                               capture_output=True, text=True, timeout=COMMAND_LIMIT)
         self.assertEqual(again.returncode, 0, again.stderr)
         self.assertTrue(any(json.loads(line).get("type") == "Token" for line in again.stdout.splitlines()))
 

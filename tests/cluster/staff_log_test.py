@@ -6,6 +6,7 @@ import subprocess
 from typing import Any
 
 from harness import ClusterTest
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment, wait_until
 from sniffer_test import Sniffer
 
@@ -15,8 +16,8 @@ class StaffLog(ClusterTest):
     LANE = "patient"
 
     def gavel(self, line: str, succeeds: bool = True) -> Any:
-        command = self.cluster.client().command("--timeout", "30", "-o", "json", *shlex.split(line))
-        done = subprocess.run(command, input="correct horse battery\n", capture_output=True, text=True, timeout=90, check=False,
+        command = self.cluster.client().command("--timeout", PATIENCE, "-o", "json", *shlex.split(line))
+        done = subprocess.run(command, input="correct horse battery\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                               cwd=self.directory, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "user")})
         self.assertEqual(done.returncode == 0, succeeds, f"{line}: {done.stderr}")
         return json.loads(done.stdout) if succeeds else None
@@ -37,10 +38,10 @@ class StaffLog(ClusterTest):
         expected = [("(operator key)", "add_account", "office"), ("(operator key)", "change_log_level", "info"),
                     ("office", "add_account", "ann"), ("office", "reset_password", "ann"), ("office", "create_sale", "winter"),
                     ("office", "back_up", "")]
-        wait_until("every action is logged", lambda: len(self.entries()) >= len(expected), 30)
+        wait_until("every action is logged", lambda: len(self.entries()) >= len(expected), PATIENCE)
         self.assertCountEqual(self.entries(), expected)
 
         live = Sniffer(self, "live", "-o", "jsonl", "type=Call")
         wait_until("the sniffer names the query",
-                   lambda: self.entries() and any(row["words"].startswith("customers::AskChanges, ") for row in live.rows()), 30)
+                   lambda: self.entries() and any(row["words"].startswith("customers::AskChanges, ") for row in live.rows()), PATIENCE)
         self.assertEqual(live.end(), 0, live.said())

@@ -2,35 +2,37 @@
 
 import subprocess
 
-from harness import DIRECTORY, ClusterTest
+from harness import DIRECTORY, ClusterTest, no_faults
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import wait_until
 
 
 class Starts(ClusterTest):
     LANE = "idle"
     NODES = 3
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--retain-closed", "1")
+    OPTIONS = ("--hold-down", "600000", "--replace-after", "600", "--retain-closed", "1")
 
     def node_command(self, data: str, *options: object) -> list[str]:
         return [str(word) for word in (self.cluster.programs / "gavel-node", "--data-dir", self.directory / data, "--beacon-port",
                                        self.cluster.beacon_port, "--listen", "127.0.0.1", *options)]
 
+    @no_faults
     def test_refused(self) -> None:
         """a start that is refused leaves a new data directory free for another cluster"""
         refused = subprocess.run(self.node_command("new", "--bootstrap", "--cluster", self.cluster.name), capture_output=True, text=True,
-                                 timeout=20, check=False)
+                                 timeout=COMMAND_LIMIT, check=False)
         self.assertEqual(refused.returncode, 2, refused.stderr)
         self.assertIn("already exists", refused.stderr)
         missing = subprocess.run(self.node_command("new", "--bootstrap", "--cluster", "third", "--restore", self.directory / "no-file"),
-                                 capture_output=True, text=True, timeout=20, check=False)
+                                 capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
         self.assertEqual(missing.returncode, 1, missing.stderr)
         log = self.directory / "new.log"
         with log.open("w") as out, subprocess.Popen(self.node_command("new", "--bootstrap", "--cluster", "another"), stderr=out) as node:
             try:
-                wait_until("it founds another cluster", lambda: "ready: uid" in log.read_text(), 10)
+                wait_until("it founds another cluster", lambda: "ready: uid" in log.read_text(), PATIENCE)
             finally:
                 node.terminate()
-                node.wait(10)
+                node.wait(PATIENCE)
         self.assertEqual(node.returncode, 0, log.read_text())
 
     def test_health_of_a_joining_node(self) -> None:
@@ -54,11 +56,11 @@ class Starts(ClusterTest):
         log = self.directory / "again.log"
         with log.open("w") as out, subprocess.Popen(self.node_command(node.name, "--cluster", self.cluster.name), stderr=out) as again:
             try:
-                wait_until("it is back under its name", lambda: log.read_text().count(f" {node.name}: ready: uid"), 10)
+                wait_until("it is back under its name", lambda: log.read_text().count(f" {node.name}: ready: uid"), PATIENCE)
                 self.client.wait_for_voters(DIRECTORY, [each.name for each in self.cluster.nodes])
             finally:
                 again.terminate()
-                again.wait(10)
+                again.wait(PATIENCE)
 
     def test_committed(self) -> None:
         """the data of a node that was stopped say that all of it was committed"""
@@ -81,7 +83,8 @@ class Starts(ClusterTest):
         node = self.followers(auction)[0]
         self.kill(node)
         others = [each for each in self.cluster.nodes if each is not node]
-        wait_until("the others have archived it", lambda: all((each.data / "archive" / f"{auction}.gavel").exists() for each in others), 20)
+        wait_until("the others have archived it", lambda: all((each.data / "archive" / f"{auction}.gavel").exists() for each in others),
+                   PATIENCE)
         self.restart(node)
         code, output, problem = self.client.run("health", "--wait", "10s")
         self.assertEqual(code, 0, output + problem)

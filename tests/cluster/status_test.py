@@ -8,6 +8,7 @@ import threading
 
 from faults import inject
 from harness import DIRECTORY, ClusterTest
+from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 from tmux import Tmux
 from zmtp import Gateway
@@ -28,7 +29,7 @@ class Followed:
         for line in self.process.stdout:
             self.pictures.append(json.loads(line))
 
-    def wait_for(self, what, condition, timeout=15):
+    def wait_for(self, what, condition, timeout=PATIENCE):
         start = len(self.pictures)
         return wait_until(what, lambda: next((p for p in self.pictures[start:] if condition(p)), None), timeout)
 
@@ -36,7 +37,7 @@ class Followed:
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGINT)
         try:
-            return self.process.wait(10)
+            return self.process.wait(PATIENCE)
         finally:
             self.process.kill()
             self.reader.join()
@@ -46,7 +47,7 @@ class Followed:
 class Status(ClusterTest):
     def health(self, *options):
         """(exit code, what `gavel health -o json` prints)"""
-        code, output, _ = self.client.run("-o", "json", "--timeout", "1", "health", *options, timeout=60)
+        code, output, _ = self.client.run("-o", "json", "--timeout", "1", "health", *options)
         return code, json.loads(output)
 
     def test_health(self):
@@ -57,10 +58,10 @@ class Status(ClusterTest):
         dead = self.followers(auction)[:2]
         self.kill(dead[0])
         wait_until("that one is found, and nothing else", lambda: (h := self.health())[0] == 1 and
-                   {f["node"] for f in h[1]["findings"]} == {dead[0].name}, 15)
+                   {f["node"] for f in h[1]["findings"]} == {dead[0].name}, PATIENCE)
         self.check_small_terminals()
         self.kill(dead[1])
-        _, told = wait_until("the majority is missed", lambda: (h := self.health())[0] == 5 and h, 15)
+        _, told = wait_until("the majority is missed", lambda: (h := self.health())[0] == 5 and h, PATIENCE)
         self.assertIn(auction, {f["group"] for f in told["findings"] if f["health"] == "broken"})
         for node in dead:
             self.cluster.launch(node)
@@ -118,13 +119,13 @@ class Status(ClusterTest):
         self.enterContext(Gateway(leader.address(), self.cluster.name))._send(call, [1, group, mark, 0, 0, b""])
 
         def broken():
-            findings = self.client.ask("status")["findings"]
+            findings = self.client.status()["findings"]
             return next((f for f in findings if (f["finding"], f["group"]) == ("stalled", auction)), None)
-        self.say(wait_until("status finds it", broken, 10, 0.1)["what"])
+        self.say(wait_until("status finds it", broken, PATIENCE, 0.1)["what"])
         for node in self.cluster.nodes:
             inject(node, sync_delay=0)
         self.bids(load, 20)
-        wait_until("nobody says so any more", lambda: not broken(), 10, 0.1)
+        wait_until("nobody says so any more", lambda: not broken(), PATIENCE, 0.1)
         if self.recorder:
             self.assertIn(f"in {auction}: nothing has been committed", self.recorder.said())
         self.assert_nothing_lost(auction, load)
@@ -139,7 +140,7 @@ class Status(ClusterTest):
         def found():
             code, told = self.health()
             return code == 1 and next((f for f in told["findings"] if (f["node"], f["group"]) == (deaf.name, auction)), None)
-        finding = wait_until("it is found", found, 10)
+        finding = wait_until("it is found", found, PATIENCE)
         self.say(finding["what"])
         self.assertEqual(finding["finding"], "deaf")
         self.assertIn(f"restart {deaf.name}", finding["what"])
@@ -164,7 +165,7 @@ class Status(ClusterTest):
                                  p["summary"]["nodes_up"] == self.NODES - 2)
         self.assertIn(leader.name, next(r["suspects"] for r in then["rings"] if r["group"] == auction))
         self.restart(leader, gateway)
-        followed.wait_for("all is well again", lambda p: p["summary"]["health"] == "healthy", 20)
+        followed.wait_for("all is well again", lambda p: p["summary"]["health"] == "healthy")
         self.assertEqual(followed.end(), 130)
 
     def test_follow_nobody(self) -> None:
@@ -176,7 +177,7 @@ class Status(ClusterTest):
         blind = followed.wait_for("it says that nobody answers", lambda p: p["summary"]["health"] == "broken")
         self.assertEqual([finding["finding"] for finding in blind["findings"]], ["no_answer"])
         self.restart(*nodes)
-        followed.wait_for("all is well", lambda p: p["summary"]["health"] == "healthy", 30)
+        followed.wait_for("all is well", lambda p: p["summary"]["health"] == "healthy")
 
     def test_lag_and_ring(self):
         """status tells how far a stopped follower is behind, ring marks it, and the way of the next token leads past it"""
@@ -194,17 +195,17 @@ class Status(ClusterTest):
             """Returns None if another node misses the short timeout."""
             rows = self.client.try_ask("--timeout", "0.5", "ring", auction) or []
             return next((row for row in rows if row["leader"] and row["suspects"] == [node.name] and row["heard"] == 3), None)
-        ring = wait_until("only the stopped node is suspected", lambda: ring_without(follower), 20)
+        ring = wait_until("only the stopped node is suspected", lambda: ring_without(follower), PATIENCE)
         self.assertEqual((len(ring["ring"]), ring["heard"], ring["majority"]), (4, 3, 3))
         self.assertNotIn(follower.name, member())  # it says nothing
         self.resume(follower)
-        rows = wait_until("it has caught up", lambda: (m := member()).get(follower.name, {"lag": None})["lag"] in range(50) and m, 15)
+        rows = wait_until("it has caught up", lambda: (m := member()).get(follower.name, {"lag": None})["lag"] in range(50) and m, PATIENCE)
         self.assertLess(rows[follower.name]["durable_lag"], 1000)
 
         former = self.leader(auction)
         self.kill(former)
         leader = self.client.wait_for_leader(auction, other_than=[former.name])
-        ring = wait_until("only the killed node is suspected", lambda: ring_without(former), 20)
+        ring = wait_until("only the killed node is suspected", lambda: ring_without(former), PATIENCE)
         self.assertEqual((ring["leader"], ring["way"][0]), (leader, leader))
         self.assertEqual(set(ring["way"]), set(ring["ring"]) - {former.name})
         self.assert_nothing_lost(auction, load)

@@ -8,6 +8,7 @@ import urllib.parse
 import urllib.request
 from typing import Any
 
+from patient_cluster import PATIENCE
 from payment_test import ROOT, Service
 
 KEY, SECRET = "sk_test_mock", "whsec_mock"
@@ -44,7 +45,7 @@ class Stripe:
 
     def do(self, action: str, checkout: str = "", **arguments: Any) -> Any:
         body = json.dumps({"checkout": checkout, **arguments}).encode()
-        with WITHOUT_PROXY.open(f"{self.url}/mock/{urllib.parse.quote(action)}", body, timeout=60) as response:
+        with WITHOUT_PROXY.open(f"{self.url}/mock/{urllib.parse.quote(action)}", body, timeout=PATIENCE) as response:
             return json.load(response).get("result")
 
     def break_requests(self, *faults: tuple[str, str, str]) -> None:

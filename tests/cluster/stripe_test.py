@@ -8,6 +8,7 @@ import time
 import unittest
 from typing import Any
 
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from payment_test import PROGRAM, VERDICTS
 from processes import plain_environment, wait_until
 from stripe_mock import CREATE, EXPIRE, READ, REFUND, Stripe
@@ -53,7 +54,7 @@ class Adapter(unittest.TestCase):
         return []
 
     def until(self, expected: object, function: Any, *arguments: Any) -> None:
-        wait_until(f"{function.__name__}{arguments} is {expected}", lambda: function(*arguments) == expected, 60, interval=0.05)
+        wait_until(f"{function.__name__}{arguments} is {expected}", lambda: function(*arguments) == expected, PATIENCE, interval=0.05)
 
     def paid(self, key: str) -> str:
         checkout = self.charge(key)
@@ -143,7 +144,7 @@ class Adapter(unittest.TestCase):
             self.assertEqual(self.cancel(keys["expire", kind]), "unavailable")
             self.refund(keys["refund", kind], 300, kind.replace(" ", "-"))
             self.cancel(keys["cancel", kind])
-        wait_until("every step is reached", self.stripe.has_hit_all_faults, 60)
+        wait_until("every step is reached", self.stripe.has_hit_all_faults, PATIENCE)
 
         self.stripe.service.kill()
         paid_in_time = {kind: self.stripe.do("pay", checkouts[keys["expire", kind]]) for kind in kinds}
@@ -153,7 +154,7 @@ class Adapter(unittest.TestCase):
         self.stripe.start_service("--poll", "50ms", webhooks=False)
         for kind in kinds:
             key = keys["create", kind]
-            wait_until("the checkout opens", lambda key=key: self.charge(key).startswith("http"), 60, interval=0.05)
+            wait_until("the checkout opens", lambda key=key: self.charge(key).startswith("http"), PATIENCE, interval=0.05)
             self.paid(key)
             self.until("approved", self.charge, keys["read", kind])
             self.until("undone", self.cancel, keys["expire", kind])
@@ -255,7 +256,7 @@ class Adapter(unittest.TestCase):
         """a wrong key, a journal of another provider and missing options are reported without the secret"""
         def refusal(*options: str) -> tuple[int, str]:
             done = subprocess.run([PROGRAM, "--data-dir", self.stripe.service.data, "--listen", "127.0.0.1", *options],
-                                  env=plain_environment(), capture_output=True, text=True, timeout=30, check=False)
+                                  env=plain_environment(), capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
             return done.returncode, done.stderr
 
         key = self.directory / "stripe.key"

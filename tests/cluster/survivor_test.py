@@ -7,7 +7,7 @@ import shutil
 from checks import compare
 from client import EXIT_NOT_FOUND, bid_of
 from harness import ClusterTest
-from local_cluster import LocalCluster
+from patient_cluster import PATIENCE, PatientCluster
 from processes import wait_until
 
 EXIT_USAGE = 2
@@ -32,8 +32,7 @@ class Survivor(ClusterTest):
 
     def test_survivor(self) -> None:
         """the data of one node of three found a cluster with every acknowledged bid in it, once, and bidding goes on"""
-        ended = self.client.start_auction(self.client.add_item("a vase"), 4)["id"]
-        self.gavel("bid", ended, "11.00", "--as", "ann")
+        ended = self.client.start_with_bid(self.client.add_item("a vase"), 4, "11.00", "ann")
         auction = self.auction()
         load = self.load(auction)
         self.bids(load, 100)
@@ -41,7 +40,7 @@ class Survivor(ClusterTest):
         self.client.settled_replicas(auction, {node.name for node in self.cluster.nodes})
         survivor = self.followers(auction)[0]
         lost = [node for node in self.cluster.nodes if node is not survivor]
-        wait_until(f"{ended} is archived", (survivor.data / "archive" / f"{ended}.gavel").exists, 20)
+        wait_until(f"{ended} is archived", (survivor.data / "archive" / f"{ended}.gavel").exists, PATIENCE)
         refused = self.gavel("history", auction, "--data-dir", survivor.data, code=EXIT_USAGE)
         self.assertIn(f"process {survivor.process.pid}", refused)
 
@@ -65,7 +64,7 @@ class Survivor(ClusterTest):
         self.assertIn("UNSURE", self.gavel("backup", "--data-dir", survivor.data, "--to", file))
         self.assertEqual(digests(survivor.data), before, "reading has changed nothing")
 
-        founded = LocalCluster(self.directory / "founded", tied=True, options=self.OPTIONS)
+        founded = PatientCluster(self.directory / "founded", tied=True, options=self.OPTIONS)
         self.addCleanup(founded.kill_all)
         founded.start_from(file, 3)
         client = founded.client()
@@ -76,4 +75,4 @@ class Survivor(ClusterTest):
         self.assertEqual(code, 0, message)
         client.wait_for_voters(auction, [node.name for node in founded.nodes])
         wait_until("all replicas have the bid", lambda: len(client.replicas(auction)) == 3 and all(
-            [bid["bidder"] for bid in replica["bids"]][-1:] == ["eve"] for replica in client.replicas(auction)), 15, 0.1)
+            [bid["bidder"] for bid in replica["bids"]][-1:] == ["eve"] for replica in client.replicas(auction)), PATIENCE, 0.1)

@@ -4,6 +4,7 @@ import json
 
 from harness import ClusterTest
 from load_process import LoadProcess
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 
@@ -22,7 +23,7 @@ class Talk(ClusterTest):
         load = LoadProcess(self.client, "talkers", room, "--talkers", count, "--pause", "10ms", "--listen", "--timeout", 30,
                            seconds=seconds)
         self.loads.append(load)
-        wait_until("they talk", lambda: len(self.said(load)) >= 3 * count, 10)
+        wait_until("they talk", lambda: len(self.said(load)) >= 3 * count, PATIENCE)
         return load
 
     @staticmethod
@@ -35,7 +36,7 @@ class Talk(ClusterTest):
 
     def assert_heard_by_all(self, load, room):
         """Each text once, at the place that its author was told, in one order for everybody, gapless; returns the lines."""
-        load.wait(60)
+        load.wait(PATIENCE)
         rows = load.rows()
         said = self.said(load)
         self.assertTrue(all(row["acknowledged"] for row in said), [row for row in said if not row["acknowledged"]][:3])
@@ -99,7 +100,7 @@ class Talk(ClusterTest):
         bids = self.load(auction, count=2)
         self.kill(self.leader(auction))
         self.bids(bids, 10)
-        bids.wait(40)
+        bids.wait(PATIENCE)
         lines = [line for _, line in sorted(self.assert_heard_by_all(load, auction).items())]
         calls = [text for kind, _, text in lines if kind == "going"]
         self.assertEqual([call.split(" at")[0].split(",")[0] for call in calls], ["going once", "going twice"])

@@ -8,6 +8,7 @@ from typing import Any
 import past_sale
 import upgrade_test
 from harness import NEWEST_LEVEL
+from patient_cluster import COMMAND_LIMIT, PATIENCE
 from payment_test import Service
 from processes import plain_environment, wait_until
 from upgrade_test import MixedCluster, released
@@ -38,15 +39,15 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
     def gavel(self, line: str, who: str = "office", code: int = 0) -> Any:
         """Runs a command with that user's login, and returns its JSON."""
         client = self.cluster.released_client() if self.uses_released_client else self.client
-        done = subprocess.run(client.command("--timeout", 30, "-o", "json", *shlex.split(line)), input=f"{PASSWORD}\n" * 2,
-                              capture_output=True, text=True, timeout=90, check=False,
+        done = subprocess.run(client.command("--timeout", PATIENCE, "-o", "json", *shlex.split(line)), input=f"{PASSWORD}\n" * 2,
+                              capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
         self.say(f"{who}$ gavel {line}")
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return json.loads(done.stdout) if code == 0 else None
 
     def levels(self) -> set[int]:
-        return {row["level"] for row in self.client.ask("status")["groups"]}
+        return {row["level"] for row in self.client.status()["groups"]}
 
     def open_house(self) -> None:
         for name, role in (("office", "house"), ("ann", "bidder"), ("sue", "seller")):
@@ -90,7 +91,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.bill_sale(sale)
         self.gavel(f"sale paid {self.sales[0]}-0002 {len(self.sales)} --by bank")
         wait_until("the purchase is invoiced",
-                   lambda: f"SHOP-{len(self.sales):04}" in [row["document"] for row in self.gavel("ledger list")], 60, interval=0.3)
+                   lambda: f"SHOP-{len(self.sales):04}" in [row["document"] for row in self.gavel("ledger list")], PATIENCE, interval=0.3)
         for group in (*GROUPS, *self.sales):
             self.gavel(f"cluster verify {group}")
 
@@ -127,7 +128,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [22, 6, 3])
 
         self.upgrade(third)
-        wait_until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL}, 60)
+        wait_until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL}, PATIENCE)
         self.uses_released_client = False
         self.assertEqual(released.lost(before, self.books()), [])
         for sale in self.sales:

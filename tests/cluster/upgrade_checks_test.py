@@ -6,6 +6,7 @@ import subprocess
 
 import upgrade_test
 from harness import ROOT
+from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 from payment_test import Service
 from upgrade_test import MixedCluster, released
@@ -98,11 +99,11 @@ class DamagedRecords(upgrade_test.MixedClusterTest):
     def test_page(self) -> None:
         """the manual's commands find and repair the records that the faults of 1.1.0 damaged"""
         self.shell(DAMAGE)
-        wait_until("the purchase is invoiced", lambda: "SHOP-0001" in self.shell("gavel ledger list"), 60, interval=0.2)
+        wait_until("the purchase is invoiced", lambda: "SHOP-0001" in self.shell("gavel ledger list"), PATIENCE, interval=0.2)
         self.shell("gavel ledger card refund SHOP-0001 119")
         self.upgrade(self.cluster.nodes[0])
-        wait_until("the level has risen", lambda: all(row["level"] > 3 for row in self.client.ask("status")["groups"]), 60, interval=0.2)
-        wait_until("the ledger knows the merges", lambda: "feb-0001" in self.shell("gavel ledger list --person 2"), 60, interval=0.2)
+        wait_until("the level has risen", lambda: all(row["level"] > 3 for row in self.client.status()["groups"]), PATIENCE, interval=0.2)
+        wait_until("the ledger knows the merges", lambda: "feb-0001" in self.shell("gavel ledger list --person 2"), PATIENCE, interval=0.2)
         self.assertGreater(len(steps()), 25)
         for command, shown in steps():
             with self.subTest(command):

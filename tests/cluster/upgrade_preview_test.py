@@ -3,6 +3,7 @@
 import shlex
 
 import upgrade_test
+from patient_cluster import PATIENCE
 from sales_test import REJECTED, SaleTest
 from upgrade_test import MixedCluster, released
 
@@ -13,7 +14,7 @@ class PreviewDuringUpgrade(SaleTest, upgrade_test.MixedClusterTest):
 
     def command(self, line: str) -> list[str]:
         """The first node is the gateway."""
-        return self.cluster.client(self.cluster.nodes[:1]).command("--timeout", 20, *shlex.split(line))
+        return self.cluster.client(self.cluster.nodes[:1]).command("--timeout", PATIENCE, *shlex.split(line))
 
     def test_preview(self) -> None:
         """through an upgraded node of a 1.1.0 cluster, a preview equals the invoice, and new requests ask for the upgrade"""

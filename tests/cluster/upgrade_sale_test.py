@@ -2,6 +2,7 @@
 
 import past_sale
 from harness import NEWEST_LEVEL
+from patient_cluster import PATIENCE
 from processes import wait_until
 from sales_test import REJECTED, SaleTest
 import upgrade_test
@@ -15,7 +16,7 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
         return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_2)
 
     def levels(self) -> set[int]:
-        return {row["level"] for row in self.client.ask("status")["groups"]}
+        return {row["level"] for row in self.client.status()["groups"]}
 
     def office_work(self, lot: int) -> None:
         """Commands whose effects or replies differ at level 3. All replicas must still agree."""
@@ -54,7 +55,7 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
         before = self.data("sale export winter results"), self.data("audit winter")
 
         self.upgrade(third)
-        wait_until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL}, 20)
+        wait_until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL}, PATIENCE)
         self.assertEqual((self.data("sale export winter results"), self.data("audit winter")), before)
         self.office_work(5)
         self.typed("lot add winter/9 --title Jug --start 10 --maker Meissen")

@@ -7,7 +7,8 @@ import sys
 from client import DIRECTORY, Client
 from harness import NEWEST_LEVEL, ClusterTest
 from load_process import LoadProcess
-from local_cluster import LocalCluster, Node
+from local_cluster import Node
+from patient_cluster import PATIENCE, PatientCluster
 from processes import Process, wait_until
 from rolling import restart
 
@@ -16,7 +17,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released")
 import released  # noqa: E402
 
 
-class MixedCluster(LocalCluster):
+class MixedCluster(PatientCluster):
     """Its nodes are of the released program, but for the upgraded ones. `client()` is today's, as elsewhere."""
 
     def __init__(self, directory: pathlib.Path, options: tuple[str, ...], samples: pathlib.Path = released.FORMAT_1):
@@ -74,7 +75,7 @@ class Upgrade(MixedClusterTest):
 
     def levels(self) -> set[int]:
         """The feature levels of all groups, as all their replicas have it."""
-        return {row["level"] for row in self.client.ask("status")["groups"]}
+        return {row["level"] for row in self.client.status()["groups"]}
 
     @staticmethod
     def bids_told(told: pathlib.Path) -> list[tuple[int, int]]:
@@ -86,9 +87,8 @@ class Upgrade(MixedClusterTest):
         """nodes are upgraded one by one under load, one goes back and is upgraded again, and nothing acknowledged is lost"""
         before = self.cluster.released_client()
         before.ask("items", "add", "A vase", "--start", "10.00", "--id", "settled")
-        before.start_auction("settled", 2)
+        before.start_with_bid("settled", 4, "12.00", "ann")
         before.ask("like", "settled", "7")
-        before.run("bid", "settled", "12.00", "--as", "ann")
         before.run("watch", "settled", "-f")  # until it is over
         auction = self.auction()
         told = self.told()
@@ -113,16 +113,16 @@ class Upgrade(MixedClusterTest):
         findings = self.client.ask("health", "--wait", "25s", "--upgrading")["findings"]
         self.assertEqual([row["finding"] for row in findings], ["versions"])
         self.upgrade(third)
-        wait_until("all groups take what the new programs can", lambda: self.levels() == {NEWEST_LEVEL}, 15)
+        wait_until("all groups take what the new programs can", lambda: self.levels() == {NEWEST_LEVEL}, PATIENCE)
         newest = self.load(auction, count=1, seed=3)  # under a session of its own, which only level 2 keeps
         self.bids(load, 50)
         self.bids(later, 5)
 
         self.assertEqual(released.lost(told, self.told()), [])
         held = [(bid["session"], bid["number"]) for bid in self.assert_nothing_lost(auction, load, later, newest)[0]["bids"]]
-        wait_until("the watcher has heard of the last bid", lambda: held[-1] in self.bids_told(watcher), 10)
+        wait_until("the watcher has heard of the last bid", lambda: held[-1] in self.bids_told(watcher), PATIENCE)
         self.assertEqual(self.bids_told(watcher), held, "each bid once, in order")
-        likers.wait(40)
+        likers.wait(PATIENCE)
         self.assertEqual([row for row in likers.rows() if not row["acknowledged"]], [])
         liked = sum(row["count"] for row in likers.rows())
         self.assertEqual(self.client.ask("likes", auction)["total"], liked)

@@ -5,10 +5,10 @@ import pathlib
 import faults
 from client import Client
 from keys_test import KeyedClusterTest, KeyTest
+from patient_cluster import PATIENCE
 from processes import Process, wait_until
 
 LOST = "lost the connection, so what you see may be out of date"
-PATIENCE = 30
 
 
 class WatcherTest(KeyTest):

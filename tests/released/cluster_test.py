@@ -10,11 +10,12 @@ import unittest
 
 import released
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools" / "cluster"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
 
 from client import EXIT_NOT_FOUND  # noqa: E402
 from corruption_reports import fail_on_corruption  # noqa: E402
-from local_cluster import LocalCluster, Node  # noqa: E402
+from local_cluster import Node  # noqa: E402
+from patient_cluster import PATIENCE, PatientCluster  # noqa: E402
 from processes import wait_until  # noqa: E402
 
 A_YEAR = 366 * 86400  # the longest that a closed auction's log is kept
@@ -33,7 +34,7 @@ class ReleasedData(unittest.TestCase):
 
     def start(self) -> None:
         released.unpack("data.tar.xz", self.directory)
-        self.cluster = LocalCluster(self.directory, released.CLUSTER, tied=True, options=("--retain-closed", A_YEAR))
+        self.cluster = PatientCluster(self.directory, released.CLUSTER, tied=True, options=("--retain-closed", A_YEAR))
         self.addCleanup(self.cluster.kill_all)
         for number in (1, 2, 3):
             self.cluster.nodes.append(Node(self.cluster, number))
@@ -61,7 +62,7 @@ class ReleasedData(unittest.TestCase):
         self.start()
         items, rooms = released.answer("items"), released.answer("rooms")
         if not desk_runs():
-            result = wait_until("the desk is sold", lambda: self.client.result("desk"), 20)
+            result = wait_until("the desk is sold", lambda: self.client.result("desk"), PATIENCE)
             self.assertEqual((result["winner"], result["bids"]), ("Zoë Müller", 2))
             items = [{**row, "state": "sold"} if row["id"] == "desk" else row for row in items]
             rooms = [row for row in rooms if row["room"] != "desk"]  # it goes with its auction
@@ -84,7 +85,7 @@ class ReleasedData(unittest.TestCase):
             self.assertEqual([row["verdict"] for row in json.loads(output)], ["agrees"] * 3)
 
     def test_a_cluster_is_founded_from_a_backup(self):
-        self.cluster = LocalCluster(self.directory / "again", tied=True)
+        self.cluster = PatientCluster(self.directory / "again", tied=True)
         self.addCleanup(self.cluster.kill_all)
         self.cluster.start_from(released.FORMAT_1 / "house.gavel", 1)
         self.client = self.cluster.client()

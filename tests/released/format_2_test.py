@@ -12,10 +12,11 @@ from typing import Any
 
 import released
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools" / "cluster"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
 
 from corruption_reports import fail_on_corruption  # noqa: E402
-from local_cluster import LocalCluster, Node  # noqa: E402
+from local_cluster import Node  # noqa: E402
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster  # noqa: E402
 from processes import Process, wait_until  # noqa: E402
 
 
@@ -26,25 +27,28 @@ class Format2(unittest.TestCase):
     def setUp(self) -> None:
         self.directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="gavel-released-")))
         fail_on_corruption(self, self.directory)
+        self.is_restored = False
         released.unpack("data.tar.xz", self.directory, self.samples)
         for key in self.directory.glob("*.key"):
             key.chmod(0o600)
 
     def make_cluster(self, directory: pathlib.Path) -> None:
-        self.cluster = LocalCluster(directory, "samples", tied=True, options=("--key", str(self.directory / "house.key")))
+        self.cluster = PatientCluster(directory, "samples", tied=True, options=("--key", str(self.directory / "house.key")))
         # The data remembers ports on 127.0.0.1. If the nodes listened there, concurrent runs would join each other.
         self.cluster.host = "127." + ".".join(str(random.randint(1, 254)) for _ in range(3))
         self.cluster.operators_key = self.directory / "ops.key"
         self.addCleanup(self.cluster.kill_all)
 
     def gavel(self, *words: object, typed: str = "correct horse\n") -> Any:
-        done = subprocess.run(self.cluster.client().command("-o", "json", "--timeout", 20, *words), input=typed, text=True,
-                              capture_output=True, env={"HOME": str(self.directory)}, timeout=60, check=False)
+        done = subprocess.run(self.cluster.client().command("-o", "json", "--timeout", PATIENCE, *words), input=typed, text=True,
+                              capture_output=True, env={"HOME": str(self.directory)}, timeout=COMMAND_LIMIT, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         return json.loads(done.stdout)
 
     def answer_to(self, command: str) -> Any:
         answer = self.gavel(*command.split())
+        if not self.is_restored:
+            return answer
         # A restore adds a note to each unfinished sale, and warns its bidders.
         if command.startswith("sale show"):
             answer["notes"] = [note for note in answer["notes"] if note["what"] != "backed up"]
@@ -80,6 +84,7 @@ class Format2(unittest.TestCase):
     def test_a_cluster_is_founded_from_the_backup(self) -> None:
         self.make_cluster(self.directory / "again")
         self.cluster.start_from(self.backup(), 1)
+        self.is_restored = True
         self.assert_holds_what_it_held()
 
     def test_the_payment_service_opens_its_journal(self) -> None:
@@ -88,7 +93,7 @@ class Format2(unittest.TestCase):
         service = Process.start([str(self.cluster.programs / "gavel-payment"), "--data-dir", str(data), "--listen", "127.0.0.1",
                                  "--cluster", "samples"], self.directory / "payment.log", tied=True)
         self.addCleanup(service.kill)
-        wait_until("it listens", (data / "payment.json").exists, 10)
+        wait_until("it listens", (data / "payment.json").exists, PATIENCE)
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@ from typing import Any
 
 import format_2_test
 import released
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 
@@ -34,7 +35,7 @@ class Format3(format_2_test.Format2):
 
     def test_a_cluster_is_founded_from_the_backup(self) -> None:
         super().test_a_cluster_is_founded_from_the_backup()
-        wait_until("the backup's e-mail is held", lambda: self.gavel("mail", "status")["held"] > 0, 60)
+        wait_until("the backup's e-mail is held", lambda: self.gavel("mail", "status")["held"] > 0, PATIENCE)
         mail = [row for row in self.answer_to("mail list") if row["about"] not in self.timed_mail]
         self.assertEqual({row["kind"] for row in mail if not row["held"]}, self.mail_about_accounts)
 

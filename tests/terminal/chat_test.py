@@ -13,15 +13,14 @@ import unittest
 
 GAVEL = sys.argv.pop(1)
 os.environ["GAVEL_BIN"] = str(pathlib.Path(GAVEL).parent)
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/cluster"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
 sys.dont_write_bytecode = True
 
 from corruption_reports import fail_on_corruption  # noqa: E402
-from local_cluster import LocalCluster  # noqa: E402
+from patient_cluster import PATIENCE, PatientCluster  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
 PEOPLE = ("ann", "ben", "cid")
-PATIENCE = 60.0
 
 
 class Chat(unittest.TestCase):
@@ -30,7 +29,7 @@ class Chat(unittest.TestCase):
         self.addCleanup(place.cleanup)
         self.place = pathlib.Path(place.name)
         fail_on_corruption(self, self.place)
-        self.cluster = LocalCluster(self.place / "cluster", tied=True)
+        self.cluster = PatientCluster(self.place / "cluster", tied=True)
         self.cluster.start(5)
         self.addCleanup(self.cluster.stop)
         self.cluster.wait_joined(PATIENCE)

@@ -5,7 +5,6 @@ import json
 import os
 import pathlib
 import signal
-import socket
 import subprocess
 import sys
 import tempfile
@@ -14,19 +13,14 @@ import unittest
 
 from terminal import Terminal
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/cluster"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
 
 from corruption_reports import CorruptionReports  # noqa: E402
+from ports import own_ports  # noqa: E402
 from processes import Process, wait_until  # noqa: E402
 
 NODE = sys.argv.pop(2)
 GAVEL = sys.argv.pop(1)
-
-
-def a_free_port() -> str:
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-        probe.bind(("127.0.0.1", 0))
-        return str(probe.getsockname()[1])
 
 
 class Commands(unittest.TestCase):
@@ -36,7 +30,7 @@ class Commands(unittest.TestCase):
         cls.addClassCleanup(cls.place.cleanup)
         cls.addClassCleanup(CorruptionReports(pathlib.Path(cls.place.name)).check)
         cls.environment = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
-        cls.environment.update(GAVEL_CLUSTER="house", GAVEL_BEACON_PORT=a_free_port(), XDG_STATE_HOME=cls.place.name)
+        cls.environment.update(GAVEL_CLUSTER="house", GAVEL_BEACON_PORT=str(own_ports()), XDG_STATE_HOME=cls.place.name)
         cls.nodes = []
         for number in (1, 2, 3):
             node = Process.start(

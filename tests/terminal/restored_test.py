@@ -3,25 +3,20 @@
 
 import os
 import pathlib
-import socket
 import subprocess
 import sys
 import tempfile
 import time
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/cluster"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
 
 from corruption_reports import fail_on_corruption  # noqa: E402
+from patient_cluster import PATIENCE  # noqa: E402
+from ports import own_ports  # noqa: E402
 
 NODE = sys.argv.pop(2)
 GAVEL = sys.argv.pop(1)
-
-
-def a_free_port() -> str:
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-        probe.bind(("127.0.0.1", 0))
-        return str(probe.getsockname()[1])
 
 
 class Restored(unittest.TestCase):
@@ -31,7 +26,7 @@ class Restored(unittest.TestCase):
         self.place = pathlib.Path(place.name)
         fail_on_corruption(self, self.place)
         self.environment = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
-        self.environment.update(GAVEL_CLUSTER="restored", GAVEL_BEACON_PORT=a_free_port(), XDG_STATE_HOME=place.name)
+        self.environment.update(GAVEL_CLUSTER="restored", GAVEL_BEACON_PORT=str(own_ports()), XDG_STATE_HOME=place.name)
 
     def found(self, name: str, *options: str) -> subprocess.Popen:
         with open(self.place / f"{name}.log", "wb") as log:
@@ -50,7 +45,7 @@ class Restored(unittest.TestCase):
         return run.stdout
 
     def wait_for(self, *args: str):
-        deadline = time.monotonic() + 30
+        deadline = time.monotonic() + PATIENCE
         while (run := self.run_gavel(*args)).returncode != 0:
             self.assertLess(time.monotonic(), deadline, run.stderr)
             time.sleep(0.1)
@@ -62,7 +57,7 @@ class Restored(unittest.TestCase):
         self.gavel("start", "vase", "--for", "6s")
         self.wait_for("bid", "vase", "25.00", "--as", "ann")
         self.wait_for("result", "vase")
-        deadline = time.monotonic() + 30
+        deadline = time.monotonic() + PATIENCE
         while "sold" not in self.gavel("items", "show", "vase"):  # the directory has it as well
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.1)

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Gavel } from '../../client/js/src/gavel.js';
-import { browserFor, logIn, look, phone, placeBid, press, shows } from './browser.js';
+import { browserFor, logIn, look, openEarly, phone, placeBid, press, shows } from './browser.js';
 import { eur, inHouse, password, until } from './house.js';
 import { linkIn, mailboxFor } from './mailbox.js';
 import { codeOf } from './totp.js';
@@ -64,7 +64,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       let release;
       const clicked = new Promise(resolve => release = resolve);
       await page.route('**/api/account', route => clicked.then(() => route.continue()));
-      await page.goto(link);
+      await openEarly(page, link);
       await press(page, 'Verify my address');
       release();
       await shows(page, 'h1', heading);

@@ -17,9 +17,40 @@ const launchOptions = () => ({
   args: ['--disable-gpu', '--disable-software-rasterizer', '--disable-quic', '--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
 });
 
+/** A page of Gavel that has not called `markReady` yet. */
+const starting = 'html:not([data-ready]):has(> head > script#data)';
+
+/**
+ * Makes `goto` and `reload` wait until the page is ready. After any other navigation, clicks and taps wait, because
+ * Playwright repeats them until their target receives pointer events. @param {Page} page
+ */
+async function waitForEachPage(page) {
+  await page.addInitScript(selector => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(`${selector} { pointer-events: none }`);
+    document.adoptedStyleSheets = [sheet];
+  }, starting);
+  page.gotoWithoutWaiting = page.goto.bind(page);
+  for (const method of ['goto', 'reload']) {
+    const navigate = page[method].bind(page);
+    page[method] = async (...options) => {
+      const response = await navigate(...options);
+      await page.waitForFunction(selector => !document.querySelector(selector), starting);
+      return response;
+    };
+  }
+}
+
+/** Opens an address, and allows clicks before the page is ready. @param {Page} page @param {string} url */
+export async function openEarly(page, url) {
+  await page.gotoWithoutWaiting(url);
+  await page.evaluate(() => document.adoptedStyleSheets = []);
+}
+
 /** @param {Page} page @param {string} url */
 async function load(page, url) {
   page.setDefaultTimeout(patience);
+  await waitForEachPage(page);
   page.errors = [];
   page.on('pageerror', error => page.errors.push(error.stack));
   page.on('console', message => /Content Security/.test(message.text()) && page.errors.push(message.text()));

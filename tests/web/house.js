@@ -2,7 +2,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,10 +9,11 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import WebSocket from 'ws';
 import { Gavel } from '../../client/js/src/gavel.js';
+import { ownPorts } from './ports.js';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 export const programs = process.env.GAVEL_BIN ?? `${root}build/bin`;
-export const patience = Number(process.env.PATIENCE ?? 30000);
+export const patience = Number(process.env.PATIENCE ?? 120000);
 export const password = 'correct horse battery';
 export const eur = (/** @type {number} */ euros) => ({ minor: 100 * euros, currency: 'EUR' });
 
@@ -32,26 +32,28 @@ const corruptionReport = /: diverged: |"kind":"diverged"|\[(replica_corrupt|corr
 /** Its first true value. @template T @param {() => T} condition @returns {Promise<Awaited<T>>} */
 export async function until(condition) {
   let cause;
-  for (const deadline = Date.now() + patience; Date.now() < deadline; await sleep(30)) {
+  for (const start = Date.now(); Date.now() < start + patience; await sleep(Math.min(30 + (Date.now() - start) / 4, 500))) {
     const value = await Promise.resolve().then(condition).catch(error => void (cause = error));
     if (value) return value;
   }
   throw new Error(`waited in vain for ${condition}: ${cause}`);
 }
 
-let nextPort = randomInt(11000, 19000);
-/** Returns a free loopback address. Nodes and outgoing connections pick higher ports, so it stays free. @returns {Promise<string>} */
-export const freeAddress = () => until(() => new Promise((resolve, reject) => {
-  const port = nextPort++;
-  const server = createServer().on('error', reject).listen(port, '127.0.0.1', () => server.close(() => resolve(`127.0.0.1:${port}`)));
-}));
+/** Returns a loopback address that no other test uses. */
+export const freeAddress = async () => `127.0.0.1:${await ownPorts()}`;
+
+/** They prevent unplanned elections among unoptimized nodes. tests/cluster/patient_cluster.py has the same options. */
+export const slowHeartbeats = () => readFileSync(`${programs}/gavel-node`).includes('+quick') ? ['--heartbeat', '200', '--suspect', '1500'] : [];
+
+const [portsPerNode, mostNodes] = [6, 7];
+const beaconPort = await ownPorts();
 
 export class House {
   directory = mkdtempSync(`${tmpdir()}/gavel-web-test-`);
   env = {
     ...Object.fromEntries(Object.entries(process.env).filter(([name]) => name.endsWith('SAN_OPTIONS'))),
     PATH: process.env.PATH, HOME: this.directory,
-    GAVEL_CLUSTER: `web-${randomInt(1e9)}`, GAVEL_BEACON_PORT: randomInt(20000, 30000),
+    GAVEL_CLUSTER: `web-${randomInt(1e9)}`, GAVEL_BEACON_PORT: beaconPort,
   };
   /** @type {Record<string, import('node:child_process').ChildProcess>} */
   nodes = {};
@@ -62,9 +64,10 @@ export class House {
 
   /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean, nodeOptions?: string[], paymentOptions?: string[], withAdmin?: boolean}} options */
   async open({ nodes = 3, keyed = true, nodeOptions = [], paymentOptions = [], withAdmin = true } = {}) {
+    this.nodePorts = await ownPorts(portsPerNode * mostNodes);
     if (keyed) await this.gavel('keygen house.key --operator ops.key --web web.key --payment pay.key');
     this.key = (file, option = '--key') => keyed ? [option, file] : [];
-    this.payment = this.start('gavel-payment', '--data-dir', 'pay', '--listen', '127.0.0.1', '--approve', '100', ...this.key('pay.key'),
+    this.payment = this.start('gavel-payment', '--data-dir', 'pay', '--listen', await freeAddress(), '--approve', '100', ...this.key('pay.key'),
       ...paymentOptions);
     this.paymentAddress = (await this.card('pay/payment.json')).endpoint.slice('tcp://'.length);
     for (let n = 1; n <= nodes; ++n) {
@@ -81,7 +84,7 @@ export class House {
   /** @param {number} n @param {string[]} options */
   startNode(n, ...options) {
     this.nodes[`n${n}`] = this.start('gavel-node', '--data-dir', `n${n}`, '--name', `n${n}`, '--priority', n, '--payment', this.paymentAddress,
-      '--hold-down', '600000', '--allow-faults', ...this.key('house.key'), ...options);
+      '--listen', `127.0.0.1:${this.nodePorts + portsPerNode * (n - 1)}`, '--hold-down', '600000', '--allow-faults', ...this.key('house.key'), ...options);
   }
 
   /** @param {string} group */
@@ -113,7 +116,7 @@ export class House {
 
   /** As an operator. @param {string} line @param {string[]} words those with spaces */
   async gavel(line, ...words) {
-    const run = promisify(execFile)(`${programs}/gavel`, ['-o', 'json', '--timeout', '15', ...this.key?.('ops.key') ?? [], ...line.split(' '), ...words],
+    const run = promisify(execFile)(`${programs}/gavel`, ['-o', 'json', '--timeout', `${patience}ms`, ...this.key?.('ops.key') ?? [], ...line.split(' '), ...words],
       { cwd: this.directory, env: this.env, maxBuffer: 64 << 20 });
     run.child.stdin.on('error', () => {}).end(`${password}\n`);
     return JSON.parse((await run).stdout);
@@ -121,7 +124,7 @@ export class House {
 
   /** The text that a command prints, with its warnings. @param {string} line */
   async outputOf(line) {
-    const { stdout, stderr } = await promisify(execFile)(`${programs}/gavel`, ['--timeout', '15', ...line.split(' ')],
+    const { stdout, stderr } = await promisify(execFile)(`${programs}/gavel`, ['--timeout', `${patience}ms`, ...line.split(' ')],
       { cwd: this.directory, env: this.env });
     return stdout + stderr;
   }

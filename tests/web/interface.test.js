@@ -8,7 +8,7 @@ import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import WebSocket from 'ws';
 import { Gavel } from '../../client/js/src/gavel.js';
-import { eur, inHouse, password, root, until } from './house.js';
+import { eur, inHouse, password, root, slowHeartbeats, until } from './house.js';
 
 const winter = '/api/sales/winter';
 
@@ -27,7 +27,7 @@ async function refused(sent, status, words) {
   assert.match(`${response.status} ${response.body.message}`, RegExp(`^${status} .*${words.source}`));
 }
 
-await inHouse({}, async (house, claim) => {
+await inHouse({ nodeOptions: slowHeartbeats() }, async (house, claim) => {
   await house.sale('winter', 20);
   await house.gavel('sale start winter --for 1h');
   const [one, other] = [await house.web(), await house.web('--proxy', '127.0.0.1', '--origin', 'https://shop.example', '--per-address', '1')];

@@ -59,7 +59,7 @@ async function measureLoading(open, url) {
       const session = await page.context().newCDPSession(page);
       await session.send('Network.enable');
       await session.send('Network.emulateNetworkConditions', slowLine);
-      await page.goto(url, { waitUntil: 'commit' });
+      await page.gotoWithoutWaiting(url, { waitUntil: 'commit' });
       results.push(await page.evaluate(firstRowShown));
       await page.close();
     }

@@ -80,7 +80,7 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     await shows(page, 'main', 'winter-0001');
     await page.route('**/api/ledger/restore-check', route => route.fulfill({ status: 503, json: { verdict: 'unavailable', message: 'no quorum' } }));
     await press(page, 'Refund: winter-0001');
-    await page.getByText('did not say whether it was restored').waitFor({ timeout: 45_000 });
+    await page.getByText('did not say whether it was restored').waitFor();
     await look(page, 'office-refund-unsure');
   });
 });

@@ -1,15 +1,15 @@
 // One command and a browser give a house with HTTPS and a first bid. `make trials` runs this test.
 import assert from 'node:assert/strict';
-import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { test } from 'node:test';
 import { browserFor, fillIn, follow, look, placeBid, press, shows } from './browser.js';
 import { House, password, until } from './house.js';
+import { ownPorts } from './ports.js';
 
 await test('gavel serve prints a link that sets up the house, and a visitor bids through Caddy', async () => {
   const house = new House();
   try {
-    const port = randomInt(10000, 19000);
+    const port = await ownPorts(16);
     const settings = ['site.authority=internal', 'machine.bind=127.0.0.1', `machine.port=${port}`, `site.listen=127.0.0.1:${port + 13}`,
       `site.http-port=${port + 14}`, `site.https-port=${port + 15}`, 'machine.backup-command=false'];
     const serve = house.start('gavel', 'serve', 'house', '--domain', '127.0.0.1', ...settings.flatMap(one => ['--set', one]));

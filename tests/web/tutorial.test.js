@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { browserFor, fillIn, follow, press, read, shows, submit } from './browser.js';
 import { House, password, root, until } from './house.js';
+import { ownPorts } from './ports.js';
 import { screenshot } from './screenshots.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -50,7 +51,7 @@ async function mailToBo(subject) {
 
 const steps = {
   async 'Start the house'() {
-    const port = Number(python('from fixed_ports import free_ports; print(free_ports(14, "127.0.0.1"))'));
+    const port = await ownPorts(14);
     const serve = house.start(...quoted('gavel serve house').split(' '), '--listen', `127.0.0.1:${port + 13}`, '--set', `machine.port=${port}`,
       ...process.env.PAGES ? ['--set', `site.options=--pages ${process.env.PAGES}`] : []);
     house.atEnd.push(() => serve.kill('SIGINT') && once(serve, 'exit'));

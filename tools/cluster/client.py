@@ -52,7 +52,7 @@ class Client:
     def try_ask(self, *arguments):
         """The same, or None if it fails now and may succeed later."""
         try:
-            return self.ask(*arguments)
+            return self.ask(*arguments, timeout=30)
         except (ClientError, ValueError, subprocess.TimeoutExpired):
             return None
 
@@ -83,13 +83,12 @@ class Client:
 
     def members(self, group):
         """{name of a node that answers: its row for the group}, observers not included."""
-        status = self.try_ask("--timeout", 0.5, "status") or {"groups": []}  # dead nodes are not worth a longer wait
-        return {row["node"]: row for row in status["groups"] if row["group"] == group and row["role"] != "observer"}
+        return {row["node"]: row for row in self.status()["groups"] if row["group"] == group and row["role"] != "observer"}
 
     def leader(self, group):
         """The name of the node that says it leads the group, in the newest term if several do; None without one."""
-        leading = [(term_of(row), name) for name, row in self.members(group).items()
-                   if row["role"] == "leader"]
+        leading = [(term_of(row), row["node"]) for row in self.partial_status()["groups"]
+                   if row["group"] == group and row["role"] == "leader"]
         return max(leading)[1] if leading else None
 
     def wait_for_leader(self, group, timeout=30, other_than=()):
@@ -106,9 +105,13 @@ class Client:
             return leading and sorted(leading[0]["voters"]) == sorted(names)
         wait_until(f"the voters of {group} are {', '.join(names)}", joined, timeout, interval=0.05)
 
-    def status(self):
+    def partial_status(self):
         """{"nodes": [...], "groups": [...]} of all nodes that answer within half a second; both empty if none does."""
         return self.try_ask("--timeout", 0.5, "status") or {"nodes": [], "groups": []}
+
+    def status(self):
+        """The tests' client overrides this to wait for slow nodes."""
+        return self.partial_status()
 
     def behind(self, names, groups=None):
         """What the nodes of these names still lack in the groups whose leaders count them as members (all, or just those whose

@@ -109,6 +109,8 @@ class Node:
 
 
 class LocalCluster:
+    CLIENT_TYPE = Client
+
     def __init__(self, directory, name=None, beacon_port=None, tied=False, options=(), host="127.0.0.1", prefix=None):
         """`tied`: its nodes die with this process. `options`: further ones of gavel-node, for every node. `prefix(node)`:
         a command that starts another one, such as `ip netns exec`."""
@@ -211,7 +213,7 @@ class LocalCluster:
         """Starts the payment service, a new one if the cluster has none. Nodes that are launched from then on know of it."""
         self.directory.mkdir(parents=True, exist_ok=True)
         known = self.payment is not None
-        self.payment = self.payment or PaymentService(self.directory)
+        self.payment = self.payment or PaymentService(self.directory, self.payment_address())
         self.payment.launch(self.programs, self.name, self.tied)
         if not known:
             self.options += ["--payment", self.payment.address]
@@ -251,6 +253,9 @@ class LocalCluster:
 
     def listen_address(self, _node):
         return self.host
+
+    def payment_address(self):
+        return "127.0.0.1"
 
     def program_of(self, _node):
         return self.programs / "gavel-node"
@@ -327,7 +332,7 @@ class LocalCluster:
     def client(self, nodes=None, prefix=()):
         """A client that is told of these nodes (all that live, if not given)."""
         addresses = [node.address() for node in (self.live() if nodes is None else nodes)]
-        client = Client(self.programs / "gavel", self.name, [a for a in addresses if a], self.beacon_port, prefix)
+        client = self.CLIENT_TYPE(self.programs / "gavel", self.name, [a for a in addresses if a], self.beacon_port, prefix)
         if self.operators_key:
             client.options += ["--key", str(self.operators_key)]
         return client

@@ -12,6 +12,7 @@ import subprocess
 import time
 
 PR_SET_PDEATHSIG = 1
+POLL_INTERVAL, LONGEST_PAUSE = 0.02, 0.5  # seconds
 _libc = ctypes.CDLL(None, use_errno=True)
 
 
@@ -19,17 +20,24 @@ class Failure(Exception):
     """Something that a person has to be told, in the words of the exception."""
 
 
-def wait_until(what, condition, timeout, interval=0.02):
-    """The first true value of `condition()`; a Failure that says `what` was waited for when `timeout` seconds pass."""
-    deadline = time.monotonic() + timeout
+def wait_until(what, condition, timeout, interval=POLL_INTERVAL):
+    """The first true value of `condition()`; a Failure that says `what` was waited for when `timeout` seconds pass.
+
+    A costly condition, such as one that starts a process, is polled less often as the wait grows. An `interval` below the
+    default never grows, so that it catches a passing state."""
+    start = time.monotonic()
+    deadline = start + timeout
     while True:
+        polled = time.monotonic()
         value = condition()
         if value:
             return value
         if time.monotonic() >= deadline:
             reason = f" ({condition.problem})" if getattr(condition, "problem", None) else ""
             raise Failure(f"timed out after {timeout:g} s waiting until {what}{reason}")
-        time.sleep(interval)
+        now = time.monotonic()
+        backoff = min((now - start) / 2, 10 * (now - polled), LONGEST_PAUSE, deadline - now)
+        time.sleep(interval if interval < POLL_INTERVAL else max(interval, backoff))
 
 
 def plain_environment():

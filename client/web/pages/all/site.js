@@ -79,12 +79,15 @@ export async function hasLogin() {
   return Boolean(account.me);
 }
 
+/** Every page calls this once it knows its user and has drawn that user's data. Browser tests wait for it. */
+export const markReady = () => document.documentElement.toggleAttribute('data-ready', true);
+
 /** Finds out who is logged in, and notices when that changes. */
 export async function recognise() {
   setInterval(() => account.me && checkLogin(), 100000);
   // Another tab may have logged in or out, or the device may have slept.
   document.addEventListener('visibilitychange', () => document.hidden || checkLogin());
-  await checkLogin();
+  await checkLogin().finally(markReady);
 }
 
 /** As wordsFor, and a login that has ended is forgotten. @param {unknown} error */

@@ -16,6 +16,7 @@ import {
   views,
   watch,
 } from '../all/sale.js';
+import { markReady } from '../all/site.js';
 import { t, translatePage } from '../all/words.js';
 
 translatePage();
@@ -51,3 +52,4 @@ follow(() => {
     view.state !== 'passed' && (view.bids || view.leader ? bidderOf(view.leader) : estimateOf(view.number)),
   );
 });
+markReady();

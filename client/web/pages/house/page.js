@@ -2,7 +2,7 @@
 import { $, el, fill, input, set } from '../all/dom.js';
 import { homeLink, setTitle } from '../all/frame.js';
 import { logIn } from '../all/login.js';
-import { complain, gavel, recognise, tellConnection, verdictOf } from '../all/site.js';
+import { complain, gavel, markReady, recognise, tellConnection, verdictOf } from '../all/site.js';
 import { date, number, time } from '../all/words.js';
 import { chooseNode, drawFaults } from './faults.js';
 import { drawFailovers, drawFlight, drawHearing, drawLogs } from './meters.js';
@@ -184,4 +184,5 @@ wide.onchange = unfold;
 unfold();
 draw();
 requestAnimationFrame(animate);
-if (!recorded) void recognise();
+if (recorded) markReady();
+else void recognise();
