@@ -28,7 +28,7 @@ SIZES = 3  # The files that make up one photograph.
 
 
 class FileStoreTest(ClusterTest):
-    LANE = "idle"  # SeaweedFS uses fixed_ports.py, which requires this lane.
+    LANE = "idle"
     NODES = 3
     RECORDS = False
 

@@ -15,7 +15,7 @@ const tutorial = String(readFileSync(`${root}tools/docs/tutorials/run-a-sale-in-
 const sections = tutorial.split(/^## /m).slice(1);
 const inDays = (/** @type {number} */ days) => new Date(Date.now() + days * 86400000).toISOString().slice(0, 16);
 const python = (/** @type {string} */ code, /** @type {string} */ input = '') =>
-  String(execFileSync('python3', ['-Bc', code], { input, env: { ...process.env, PYTHONPATH: `${root}tests/cluster:${root}tools/cluster` } }));
+  String(execFileSync('python3', ['-Bc', code], { input }));
 
 const house = new House();
 /** @type {Page} */
