@@ -10,7 +10,10 @@ import time
 from harness import ClusterTest
 from local_cluster import programs_directory
 from patient_cluster import PATIENCE
+from ports import own_ports
 from processes import Process, plain_environment, wait_until
+from slow_test import ANSWER, CALL, MARK
+from zmtp import Gateway
 
 LANES = {"batch", "order", "ack", "beat", "unicast", "client", "beacon"}
 
@@ -28,7 +31,7 @@ class Sniffer:
 
     def __init__(self, test, name, *arguments, beacons=True):
         cluster = test.cluster
-        port = cluster.beacon_port if beacons else cluster.beacon_port + 10000  # there nobody sends any
+        port = cluster.beacon_port if beacons else own_ports()  # there nobody sends any
         self.output = test.directory / f"{name}.out"
         self.messages = test.directory / f"{name}.err"
         command = [str(programs_directory() / "gavel-sniff"), "--cluster", cluster.name, "--beacon-port", str(port),
@@ -156,6 +159,8 @@ class Sniffers(ClusterTest):
         rates = [self.rate(load, 100)]
         grown = [0.0]
         while self.listeners() > listeners - self.NODES:
+            if len(rates) <= 4:
+                self.fill_socket_buffers(auction)
             rates.append(self.rate(load, 100))
             grown += [(resident(node.process) - was) / 2**20 for node, was in zip(self.cluster.nodes, before)]
             self.assertLess(len(rates), 100, "the nodes hold on to the stopped sniffer")
@@ -173,6 +178,14 @@ class Sniffers(ClusterTest):
         summary = sniffer.said().strip().splitlines()[-1]
         self.assertRegex(summary, r" [1-9]\d* missed \(n\d ")
         self.say(summary)
+
+    def fill_socket_buffers(self, auction):
+        """Each node publishes 1 MB. With bids alone, filling the kernel's buffers takes minutes."""
+        group = self.replica_statuses(auction, self.NODES)["n1"]["id"]
+        for node in self.cluster.nodes:
+            with Gateway(node.address(), self.cluster.name, timeout=PATIENCE) as gateway:
+                for _ in range(18):
+                    gateway.ask(CALL, ANSWER, group, MARK, 0, 0, bytes(60_000))
 
     def rate(self, load, count):
         start, accepted = time.monotonic(), load.accepted()
