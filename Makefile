@@ -32,7 +32,8 @@ compiler_quick = $(if $(chosen_cxx),,CXX=$$(command -v clang++ || echo c++))
 compilers = $(if $(filter-out file,$(origin JOBS))$(filter quick,$(1)),$(JOBS),$(shell tools/cmake/default-jobs 2500))
 
 # $(call configure,PRESET,OPTIONS) and $(call compile,PRESET,OPTIONS)
-configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) >/dev/null \
+configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) \
+            $(if $(and $(OPTIMIZE_CORE),$(filter quick,$(1))),-D GAVEL_OPTIMIZE_CORE=$(OPTIMIZE_CORE)) >/dev/null \
             || { echo 'If this system lacks what Gavel needs, run "make image". See tools/docs/how-to/install.md.' >&2; exit 1; }
 compile   = $(configure) && $(progress) cmake --build --preset $(1) -j $(compilers)
 

@@ -62,10 +62,10 @@ function(gavel_always_optimize)
   endif()
 endfunction()
 
-# The tests of `make asan` spend more time in these targets than it takes to optimize them.
-function(gavel_optimize_under_asan)
+# The tests of `make asan` and of CI spend more time in these targets than it takes to optimize them.
+function(gavel_optimize_for_long_runs)
   foreach(target IN LISTS ARGN)
-    if(GAVEL_SANITIZE STREQUAL "asan" AND TARGET ${target})
+    if((GAVEL_SANITIZE STREQUAL "asan" OR GAVEL_OPTIMIZE_CORE) AND TARGET ${target})
       target_compile_options(${target} PRIVATE -O1 -fno-omit-frame-pointer)
       set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
     endif()
