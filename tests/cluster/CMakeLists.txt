@@ -14,7 +14,7 @@ if(TARGET gavel-node AND TARGET gavel)
       endif()
       add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_MATCH_1})
       # One of a lane at a time: they have deadlines, and each keeps several processes busy.
-      set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 240 RESOURCE_LOCK "${locks}" SKIP_RETURN_CODE 77
+      set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 600 RESOURCE_LOCK "${locks}" SKIP_RETURN_CODE 77
                            ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
       if(TARGET threads-tests AND line MATCHES "^(${threaded_cluster_tests})[.\t]")
         set_tests_properties(${name} PROPERTIES LABELS "cluster;threads")

@@ -40,7 +40,7 @@ class Groups(NodeAdviceTest):
         self.assertIn("check the disks", self.wait_for("stalled", group=auction, finding="stalled")["what"])
         heal(self.cluster)
         self.assert_healthy()
-        self.assert_nothing_lost(auction, load, timeout=PATIENCE)
+        self.assert_nothing_lost(auction, load)
 
     def test_new_replica_is_cut_off(self) -> None:
         """the advice for replica_moving leads to a healthy cluster"""

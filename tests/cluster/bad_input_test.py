@@ -51,7 +51,7 @@ class BadInput(ClusterTest):
     def test_garbage_bytes(self):
         """garbage bytes on every socket of a node cost it nothing but the connection"""
         auction = self.auction()
-        load = self.load(auction, extra=PACED)
+        load = self.load(auction)
         noise = random.Random(1)
         node = self.leader(auction)
         for name in ("client", "peer", "pub"):
@@ -94,7 +94,7 @@ class BadInput(ClusterTest):
     def test_garbage_frames(self):
         """frames that are no messages, or of another cluster or version, cost a counter, and clients are told why"""
         auction = self.auction()
-        load = self.load(auction, extra=PACED)
+        load = self.load(auction)
         node = self.leader(auction)
         before = self.counters(node)
         sent = 0
@@ -149,7 +149,7 @@ class BadInput(ClusterTest):
     def test_beacons(self):
         """beacons of another cluster or version, and garbage datagrams, bring nobody in and nobody down"""
         auction = self.auction()
-        load = self.load(auction, extra=PACED)
+        load = self.load(auction)
         noise = random.Random(3)
         name = self.cluster.name.encode()
         body = [4711, 1, b"stranger", b"tcp://127.0.0.1:9", b"tcp://127.0.0.1:9", b"tcp://127.0.0.1:9", True, 0, b""]
@@ -169,7 +169,7 @@ class BadInput(ClusterTest):
     def test_neighbours(self):
         """two clusters on one beacon port stay apart"""
         auction = self.auction()
-        load = self.load(auction, extra=PACED)
+        load = self.load(auction)
         other = PatientCluster(self.directory / "other", name="neighbours", beacon_port=self.cluster.beacon_port, tied=True)
         self.addCleanup(other.kill_all)
         other.start(2)

@@ -2,8 +2,9 @@
 
 import json
 import subprocess
+import time
 
-from harness import DIRECTORY, ClusterTest
+from harness import DIRECTORY, SET_UP, ClusterTest
 from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 
@@ -44,9 +45,11 @@ class Growth(ClusterTest):
     def test_close_after_death(self):
         """an auction whose auctioneer dies shortly before its end is closed on time, and its result stays"""
         item = self.client.add_item("a lamp")
-        auction = self.client.start_auction(item, 6)["id"]
+        auction = self.client.start_auction(item, SET_UP + 6)["id"]
+        end = time.monotonic() + SET_UP + 6
         self.client.wait_for_leader(auction)
         load = self.load(auction)
+        wait_until("five seconds are left", lambda: end - time.monotonic() < 5, PATIENCE)
         dead = self.leader(auction)
         self.kill(dead)
         result = wait_until("the auction is closed", lambda: self.client.result(auction), 15)
@@ -60,7 +63,7 @@ class Growth(ClusterTest):
     def test_watchers(self):
         """watchers hear of each accepted bid once and in order, and of the close, although auctioneer and gateways die"""
         item = self.client.add_item("a lamp")
-        auction = self.client.start_auction(item, 12)["id"]
+        auction = self.client.start_auction(item, SET_UP + 12)["id"]
         auctioneer = self.cluster.node(self.client.wait_for_leader(auction))
         gateway = self.outsiders(auction)[0]
         command = ["-o", "jsonl", "watch", auction, "-f"]

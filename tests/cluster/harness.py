@@ -27,6 +27,8 @@ from recorder import Recorder  # noqa: E402
 
 NEWEST_LEVEL = 8  # The feature level that a cluster reaches after an upgrade.
 AUCTION_SECONDS = 300  # longer than any test
+# A single auction's end cannot move. If a test's set-up needs the running auction, it adds these seconds to the length.
+SET_UP = 8
 FAILOVER_LIMIT = 10    # seconds; the figures proper are `measure`'s business
 # Where the logs and the recording of a test that failed are kept.
 ARTIFACTS = pathlib.Path(os.environ.get("GAVEL_ARTIFACTS", ROOT / "build" / "artifacts"))

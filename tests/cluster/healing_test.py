@@ -7,7 +7,7 @@ import time
 
 import faults
 from patient_cluster import PATIENCE
-from harness import DIRECTORY, PACED, ClusterTest, no_faults
+from harness import DIRECTORY, PACED, SET_UP, ClusterTest, no_faults
 from processes import wait_until
 
 REPLACE_AFTER = 1  # seconds
@@ -174,7 +174,7 @@ class OneSlot(ClusterTest):
     def test_one_node_one_auction(self):
         """with --slots 1 a node serves one auction, and returns to the pool when that one ends"""
         first, second, third = (self.client.add_item(title) for title in ("a lamp", "a vase", "a clock"))
-        rows = self.client.start_auction(first, 8), self.client.start_auction(second, 11)
+        rows = self.client.start_auction(first, 8), self.client.start_auction(second, SET_UP + 11)
         of_first, of_second = ({node.name for node in self.cluster.nodes if node.uid in row["members"]} for row in rows)
         self.say(f"{first} on {' '.join(sorted(of_first))}, {second} on {' '.join(sorted(of_second))}")
         self.assertEqual((len(of_first), len(of_second), of_first & of_second), (4, 2, set()))

@@ -8,7 +8,7 @@ import socket
 import subprocess
 import urllib.parse
 
-from harness import PACED, ClusterTest
+from harness import ClusterTest
 from local_cluster import DIRECTORY
 from patient_cluster import COMMAND_LIMIT
 from processes import wait_until
@@ -140,7 +140,7 @@ class Metrics(ClusterTest):
     def test_siege(self):
         """HTTP clients that are wrong, silent, slow or too many harm nobody, and a node ends without waiting for them"""
         node = self.cluster.nodes[0]
-        load = self.load(self.auction(), extra=PACED)
+        load = self.load(self.auction())
         for path, method, body, status in (("/", "GET", None, 404), ("/metricsx", "GET", None, 404), ("/metrics", "POST", "x", 405),
                                            ("/metrics", "HEAD", None, 200), ("/metrics?x=1", "GET", None, 200)):
             self.assertEqual(self.request(node, path, method, body)[0], status, f"{method} {path}")

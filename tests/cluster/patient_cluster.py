@@ -27,7 +27,7 @@ def is_quick_build(programs: pathlib.Path) -> bool:
 
 
 class PatientClient(Client):
-    cluster: LocalCluster
+    cluster: "PatientCluster"
 
     def run(self, *arguments: Any, timeout: float | None = None) -> tuple[int, str, str]:
         """To test the client's default timeout, pass a `timeout` for the process."""
@@ -61,7 +61,7 @@ class PatientClient(Client):
         return wait_until("the running nodes report their status", complete, PATIENCE)
 
     def silent_nodes(self, rows: list[dict[str, Any]]) -> list[Node]:
-        running = [node for node in self.cluster.live() if node.card() and not node.process.stopped() and not node.faults]
+        running = self.cluster.reachable()
         if not rows:
             return [node for node in running if node.address() in self.addresses]
         # Without the list of members, a row has only an address.
@@ -90,6 +90,9 @@ class PatientCluster(LocalCluster):
         """Prevents unplanned elections among unoptimized nodes. Optimized nodes keep the product's defaults."""
         if is_quick_build(self.programs) and "--suspect" not in self.options:
             self.options += SLOW_HEARTBEATS
+
+    def reachable(self) -> list[Node]:
+        return [node for node in self.live() if node.card() and not node.process.stopped() and not node.faults]
 
     def listen_address(self, node: Node) -> str:
         if self.host != "127.0.0.1":

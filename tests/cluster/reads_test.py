@@ -23,6 +23,7 @@ from zmtp import Gateway, pack
 
 QUORUM_READS = 7  # The feature level.
 # A read enters the log after an election timeout without a quorum, which a busy machine must not cause.
+REPORT_LIMIT = 30  # Seconds. The failure must show while the disks still hang.
 PATIENT_NODES = (*ClusterTest.OPTIONS, "--suspect", "2000")
 
 
@@ -95,7 +96,7 @@ class HangingDisks(ClusterTest):
         for node in self.cluster.nodes:
             self.assertEqual(len(self.cluster.client([node]).ask("history", auction)), 1)
         # This comes first, because the entries of `gavel health` would stall any kind of read.
-        wait_until("/api/health fails", lambda: web_health() == 503, PATIENCE, 0.5)
+        wait_until("/api/health fails", lambda: web_health() == 503, REPORT_LIMIT, 0.5)
         code, output, _ = self.client.run("health", "--timeout", "1s", timeout=PATIENCE)
         self.assertEqual(code, EXIT_NO_QUORUM, output)
 

@@ -7,7 +7,7 @@ import threading
 
 import desk_test
 from client import EXIT_NOT_FOUND, EXIT_REJECTED
-from harness import ClusterTest, no_faults
+from harness import SET_UP, ClusterTest, no_faults
 from local_cluster import LocalCluster
 from patient_cluster import PATIENCE
 from processes import Process, wait_until
@@ -120,7 +120,7 @@ class Restore(ClusterTest):
     def test_overdue(self):
         """an auction that is restored after its end closes at once, with the bids of the backup"""
         item = self.client.add_item("a vase", "10.00", "0.50")
-        auction = self.client.start_with_bid(item, 8, "12.00", "ann")
+        auction = self.client.start_with_bid(item, SET_UP + 8, "12.00", "ann")
         file = self.directory / "vase.gavel"
         self.gavel("backup", auction, "--to", file)
         self.gavel("bid", auction, "20.00", "--as", "bob")

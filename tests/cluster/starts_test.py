@@ -2,7 +2,7 @@
 
 import subprocess
 
-from harness import DIRECTORY, ClusterTest, no_faults
+from harness import DIRECTORY, SET_UP, ClusterTest, no_faults
 from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import wait_until
 
@@ -78,7 +78,7 @@ class Starts(ClusterTest):
 
     def test_late(self) -> None:
         """a node that was away while an auction ended and was archived is well again soon after it is back"""
-        auction = self.client.start_auction(self.client.add_item("a vase", "10.00"), 3)["id"]
+        auction = self.client.start_auction(self.client.add_item("a vase", "10.00"), SET_UP + 3)["id"]
         self.client.wait_for_leader(auction)
         node = self.followers(auction)[0]
         self.kill(node)

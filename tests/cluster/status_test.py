@@ -119,7 +119,7 @@ class Status(ClusterTest):
         self.enterContext(Gateway(leader.address(), self.cluster.name))._send(call, [1, group, mark, 0, 0, b""])
 
         def broken():
-            findings = self.client.status()["findings"]
+            findings = self.client.ask("status")["findings"]
             return next((f for f in findings if (f["finding"], f["group"]) == ("stalled", auction)), None)
         self.say(wait_until("status finds it", broken, PATIENCE, 0.1)["what"])
         for node in self.cluster.nodes:

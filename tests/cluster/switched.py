@@ -5,7 +5,7 @@ purpose, by address, direction or port. Needs root.
 import os
 import subprocess
 
-from local_cluster import LocalCluster
+from patient_cluster import PatientCluster
 
 SUBNET = "10.213.77"
 
@@ -27,7 +27,7 @@ def may_make_namespaces():
         return False
 
 
-class SwitchedCluster(LocalCluster):
+class SwitchedCluster(PatientCluster):
     """Each node, and the client, in a namespace of its own, joined by a namespace that holds two switches, left and right.
     At first all are on the left one."""
 
@@ -43,6 +43,10 @@ class SwitchedCluster(LocalCluster):
 
     def enter(self, node):
         return ["ip", "netns", "exec", self.namespace(node.number)]
+
+    def reachable(self):
+        """A test can cut the client off from any node."""
+        return []
 
     def listen_address(self, node):
         return f"{SUBNET}.{node.number}"

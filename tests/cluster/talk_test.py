@@ -2,7 +2,7 @@
 
 import json
 
-from harness import ClusterTest
+from harness import SET_UP, ClusterTest
 from load_process import LoadProcess
 from patient_cluster import PATIENCE
 from processes import wait_until
@@ -93,10 +93,10 @@ class Talk(ClusterTest):
     def test_auctioneers_calls(self):
         """an auction's room has the bids, both calls and the sale in one order with what people say, its leader killed or not"""
         item = self.client.add_item("a lamp", "10.00", "0.50", "--seller", "the-host")
-        auction = self.client.start_auction(item, 10)["id"]
+        auction = self.client.start_auction(item, SET_UP + 10)["id"]
         self.client.ask("say", auction, "welcome", "--as", "the-host")
         self.free_of_pace(auction)
-        load = self.talkers(auction, count=3, seconds=13)
+        load = self.talkers(auction, count=3, seconds=SET_UP + 13)
         bids = self.load(auction, count=2)
         self.kill(self.leader(auction))
         self.bids(bids, 10)

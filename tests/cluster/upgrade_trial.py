@@ -67,7 +67,7 @@ class Machine(Served):
         return f"serve {self.folder} {options}" if self.process else super().arguments(options)
 
     def levels(self) -> set[int]:
-        return {group["level"] for group in self.status()["groups"]}
+        return {group["level"] for group in self.ask("status")["groups"]}
 
     def wait_for_new_level(self) -> None:
         until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL})
@@ -168,7 +168,7 @@ class UpgradeTest(ServeTest):
         machine.ask("login ann", "ann")
         machine.ask("sale pay april-0001", "ann")
         self.assertEqual(machine.ask("ledger show april-0001", "office")["open_minor"], 0)
-        for group in machine.status()["groups"]:
+        for group in machine.ask("status")["groups"]:
             machine.ask(f"cluster verify {group['group']}")
 
     def use_upgraded_site(self, machine: Machine) -> None:

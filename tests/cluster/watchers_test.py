@@ -8,6 +8,7 @@ from keys_test import KeyedClusterTest, KeyTest
 from patient_cluster import PATIENCE
 from processes import Process, wait_until
 
+NOTICE_LIMIT = 30  # Seconds until a watcher leaves a node that is cut off, or reports an outage.
 LOST = "lost the connection, so what you see may be out of date"
 
 
@@ -25,7 +26,7 @@ class WatcherTest(KeyTest):
         return list(self.client.try_ask("cluster", "clients", *options) or [])
 
     def shows(self, output: pathlib.Path, text: str) -> None:
-        wait_until(f"{output.name} shows '{text}'", lambda: text in output.read_text(), PATIENCE)
+        wait_until(f"{output.name} shows '{text}'", lambda: text in output.read_text(), NOTICE_LIMIT)
 
 
 class WithdrawnKey(WatcherTest, KeyedClusterTest):
@@ -68,7 +69,7 @@ class Outage(WatcherTest):
         wait_until("the watcher is connected", lambda: output.read_text().count(LOST) == output.read_text().count("is restored"), PATIENCE)
         outages = output.read_text().count(LOST)
         self.kill(*others)
-        wait_until("the watcher reports the outage", lambda: output.read_text().count(LOST) > outages, PATIENCE)
+        wait_until("the watcher reports the outage", lambda: output.read_text().count(LOST) > outages, NOTICE_LIMIT)
         self.say(output.read_text())
         self.assertIn("no quorum", output.read_text())
         self.restart(*others)
