@@ -63,7 +63,8 @@ namespace gavel::order {
   X(fixed_limits, "an election has a fixed time, however slow the voters are")                           \
   X(read_without_quorum, "a leader serves a read without a quorum, although it may have been deposed")   \
   X(read_before_applying, "a follower serves a read before it has applied the quorum's last index")      \
-  X(read_trusts_leader, "a leader serves a read at its own last index, behind a rotating owner")
+  X(read_trusts_leader, "a leader serves a read at its own last index, behind a rotating owner")         \
+  X(changes_go_first, "a request waits behind a whole series of membership changes")
 
 enum class Mistake {
 #define X(name, text) name,

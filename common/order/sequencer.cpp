@@ -37,7 +37,9 @@ void Sequencer::see_commit(std::size_t orderable) {
 bool Sequencer::gathers(const Streams::Orderable& orderable) {
   const auto& options = core_.options;
   if (orderable.batches >= options.batches_per_entry || orderable.bytes >= options.bytes_per_entry) return false;
-  const auto under_way = core_.log.last().since(core_.commit);
+  // The next membership change starts as soon as this one commits, so a request would wait for the whole series.
+  const bool only_a_change = core_.log.derived().config_slot > core_.commit && !core_.has_uncommitted_requests();
+  const auto under_way = only_a_change && !broken(Mistake::changes_go_first) ? 0 : core_.log.last().since(core_.commit);
   const auto usual = options.slots_before_gathering * core_.log.derived().view.rotation.size();
   if (under_way >= usual) return under_way > usual || orderable.bytes < options.bytes_worth_a_round;
   const bool waits = under_way == 0 && gathering_.expects_more(core_.now.at, orderable.batches);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/check.hpp"
+#include "tests/sim/checkers/overtaking.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/group_world.hpp"
 #include "tests/sim/message_filter.hpp"
@@ -37,6 +38,12 @@ class Player {
             statistics) {
     for (auto& node : world_.nodes) node.skew = {};
     world_.on_answer = [this](SimNode& node, const order::Answered& answer) { on_answer(node, answer); };
+    world_.on_moment = [this](SimNode& node, Moment moment) {
+      if (!overtaking_ || moment != Moment::config) return;
+      Slot slot = node.replica->last();
+      while (!node.replica->entry(slot).config) slot = slot.prev();
+      overtaking_->change_appended(slot);
+    };
   }
 
   Result<void> play(const std::string& script) {
@@ -155,6 +162,19 @@ class Player {
     world_.submit(*one, request);
     return true;
   }
+  bool prompt_bid(Words& words) {
+    overtaking_.emplace();
+    if (!submit(words, wire::RequestKind::command)) return false;
+    for (const TimePoint limit = world_.timeline.now() + 10s; overtaking_; world_.timeline.step())
+      if (world_.timeline.next_at() > limit) throw Violation(Invariant::liveness, "a bid has no response after 10 s");
+    return true;
+  }
+  bool slow_disks(Words& words) {
+    const auto span = time(words);
+    if (!span) return false;
+    for (auto& one : world_.nodes) one.extra_sync = {*span, *span};
+    return true;
+  }
   bool until(Words& words) {
     const auto* one = node(words);
     std::string text;
@@ -197,6 +217,8 @@ class Player {
     return true;
   }
   void on_answer(SimNode& node, const order::Answered& answer) {
+    if (overtaking_) overtaking_->answered(answer.slot);
+    overtaking_.reset();
     if (answer.session) session_ = answer.session;
     world_.narrator.say(node.uid, "answers " + std::string(answer.status == wire::AnswerStatus::ok ? "ok" : "no") +
                                       (answer.body.empty() ? "" : ", '" + answer.body + "'") + ", slot " +
@@ -207,6 +229,7 @@ class Player {
   bool telling_ = true;
   GroupWorld world_;
   MessageFilter filter_{world_};
+  std::optional<Overtaking> overtaking_;  ///< Set while `prompt_bid` waits.
   SessionId session_;
   std::uint64_t number_ = 0;
   std::map<std::string, Command> commands_ = {
@@ -276,6 +299,8 @@ class Player {
       {"want", [this](Words& w) { return want(w); }},
       {"drain", [this](Words& w) { return draining(w, true); }},
       {"undrain", [this](Words& w) { return draining(w, false); }},
+      {"slow_disks", [this](Words& w) { return slow_disks(w); }},
+      {"prompt_bid", [this](Words& w) { return prompt_bid(w); }},
       {"open", [this](Words& w) { return submit(w, wire::RequestKind::open); }},
       {"read", [this](Words& w) { return submit(w, wire::RequestKind::query); }},
       {"bid", [this](Words& w) { return submit(w, wire::RequestKind::command); }},

@@ -25,6 +25,8 @@
 //   pass 1 2 token         ends the `lose` or `hold` with the same arguments, and sends what was held
 //   set compact_entries 4  sets that option, `retained_entries` or `bytes_per_entry`; before `nodes`
 //   state_file             keeps each replica's state in a file next to the log; before `nodes`
+//   slow_disks 450 ms      adds this time to each sync of every node
+//   prompt_bid via 1       bids, and requires a response with at most one later membership change ahead of the bid
 //   settle                 ends all faults, and requires that the group comes to rest
 //   serve 1 2 3            keeps the cuts, and requires that this quorum serves clients as in the mode `partial`
 #pragma once

@@ -45,6 +45,14 @@ TEST_CASE("each scenario is told as it is written") {
   }
 }
 
+TEST_CASE("under each policy, bids are ordered between membership changes") {
+  const std::string policy = GENERATE("sequencer", "rotating", "raft");
+  const auto script = "order " + policy + "\n" + contents(GAVEL_TRACES "/../sim/scripts/changes_go_first.script");
+  const auto played = play_scenario(script);
+  INFO((played ? "" : played.error().message));
+  CHECK(played);
+}
+
 TEST_CASE("a scenario that is not understood names its line") {
   const auto played = play_scenario("nodes 1 2 3\nfly 3\n");
   REQUIRE_FALSE(played);
