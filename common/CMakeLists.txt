@@ -1,9 +1,15 @@
 # The library: what nodes, clients and tools share, and what stands under a service that is not ours.
 # Installed, it is found with find_package(Gavel) and linked as gavel::base, gavel::wire, gavel::order, ...
 set(layers base wire order store bus hosting group)
+# Only gavel::keys needs libsodium, so the library builds without both.
+find_path(GAVEL_SODIUM_HEADERS sodium.h)
+mark_as_advanced(GAVEL_SODIUM_HEADERS)
+if(GAVEL_PROGRAMS OR GAVEL_SODIUM_HEADERS)
+  list(APPEND layers keys)
+endif()
 gavel_add_directories(${layers})
 if(GAVEL_PROGRAMS)
-  gavel_add_directories(args database keys ledger requests sale text threads totp unicode)
+  gavel_add_directories(args database ledger requests sale text threads totp unicode)
 endif()
 if(NOT GAVEL_INSTALL)
   return()

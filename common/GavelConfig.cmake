@@ -18,4 +18,17 @@ cmake_path(GET GAVEL_ZMQ PARENT_PATH directory)
 target_link_directories(gavel::bus INTERFACE ${directory})
 cmake_path(GET GAVEL_URING PARENT_PATH directory)
 target_link_directories(gavel::store INTERFACE ${directory})
+
+# Only a program that links gavel::keys needs libsodium.
+find_library(GAVEL_SODIUM sodium)
+mark_as_advanced(GAVEL_SODIUM)
+if(TARGET gavel::keys AND GAVEL_SODIUM)
+  set(${CMAKE_FIND_PACKAGE_NAME}_keys_FOUND TRUE)
+  cmake_path(GET GAVEL_SODIUM PARENT_PATH directory)
+  target_link_directories(gavel::keys INTERFACE ${directory})
+elseif(${CMAKE_FIND_PACKAGE_NAME}_FIND_REQUIRED_keys)
+  set(${CMAKE_FIND_PACKAGE_NAME}_FOUND FALSE)
+  set(${CMAKE_FIND_PACKAGE_NAME}_NOT_FOUND_MESSAGE
+      "gavel::keys needs libsodium. Install it (on Debian: apt install libsodium-dev), and then install Gavel's library again.")
+endif()
 unset(directory)

@@ -14,12 +14,27 @@ namespace {
 /// Between two looks at who is there: while something waits for it, and otherwise.
 constexpr Duration kSoon = 100ms;
 constexpr Duration kLater = 1s;
+/// The sockets to an address are closed after this long without use.
+constexpr Duration kUnusedAddress = 10s;
 
 }  // namespace
 
 Attendance::Attendance(Seats seats, const wire::Member& self, Lives lives, std::string name, Log log)
     : seats_(std::move(seats)), self_(self), lives_(std::move(lives)), name_(std::move(name)), log_(std::move(log)) {
   seats_.take_own(self);
+}
+
+void Attendance::use(bus::Bus& bus) {
+  bus_ = &bus;
+  if (group_) bus_->subscribe(hosting::topic_prefix(group_));
+}
+
+void Attendance::set_seats(Seats seats) {
+  for (const Seat& seat : seats.all())
+    if (seat.resolved() && !seats_.has(seat.at.peer)) log_("looking for " + seat.name + " at " + seat.at.client);
+  seats_ = std::move(seats);
+  if (founding_) ask_whether_it_lives();  // The former first member may have founded the group since it responded.
+  look_at_ = kLongAgo;
 }
 
 void Attendance::join(GroupId group, bool forms) {
@@ -36,7 +51,13 @@ void Attendance::ask_whether_current(const order::Replica& replica, Duration pat
 
 template <class Message>
 void Attendance::tell(const std::string& peer, const Message& message) {
+  told_[peer] = bus::steady_now();
   bus_->send_seed(peer, wire::seal(wire::Envelope{name_, {}, self_.uid, self_.incarnation}, message));
+}
+
+void Attendance::ask(const std::string& peer, wire::Returning question) {
+  question.peer = seats_.own().at.peer;  // It may have changed since the start.
+  tell(peer, question);
 }
 
 wire::Beacon Attendance::card(const order::Replica* replica, bool parts) const {
@@ -75,13 +96,16 @@ Result<void> Attendance::hear(const wire::Beacon& beacon, const order::Replica* 
   if (heard != Seats::Heard::stranger) parting_ = parting_ || other.parts;
   const bool leaving = heard == Seats::Heard::stranger && is_leaving(beacon.uid, replica);
   if (leaving) {  // nothing else tells it of this one, which may need its word
-    tell(beacon.peer, card(replica, true));
-    if (admission_ && !admission_->has_answered(beacon.uid)) tell(beacon.peer, admission_->question());
+    if (!other.parts) tell(beacon.peer, card(replica, true));  // Two members must not reply to each other endlessly.
+    if (admission_ && !admission_->has_answered(beacon.uid)) ask(beacon.peer, admission_->question());
   }
   const auto known = linked_.find(beacon.uid);
-  const bool later = known == linked_.end() || known->second < beacon.incarnation;
+  const bool later = known == linked_.end() || known->second.incarnation < beacon.incarnation;
+  const bus::Endpoints at{.client = beacon.client, .peer = beacon.peer, .pub = beacon.pub};
+  // Either member may have moved without a restart. Otherwise this does nothing.
+  if (heard == Seats::Heard::again) (void)bus_->connect(beacon.uid, at);
   if (heard != Seats::Heard::anew && !(leaving && later)) return {};
-  link({beacon.uid, beacon.incarnation}, {.client = beacon.client, .peer = beacon.peer, .pub = beacon.pub});
+  link({beacon.uid, beacon.incarnation}, at);
   unlink(replica);
   look_at_ = kLongAgo;  // it may not know this one
   return {};
@@ -107,7 +131,7 @@ bool Attendance::is_leaving(Uid uid, const order::Replica* replica) const {
 void Attendance::link(const wire::Member& member, const bus::Endpoints& at) {
   bus_->disconnect(member.uid);
   if (!bus_->connect(member.uid, at)) return;
-  linked_[member.uid] = member.incarnation;
+  linked_[member.uid] = {.incarnation = member.incarnation, .address = at.client.substr(at.client.rfind('/') + 1)};
   log_("member " + print(member.uid) + " is at " + at.client);
 }
 
@@ -157,15 +181,20 @@ Result<void> Attendance::hear(const wire::Member& from, const wire::Remembered& 
 void Attendance::look_around(const order::Replica* replica) {
   const auto follow_up = admission_ ? admission_->follow_up(bus::steady_now()) : std::nullopt;
   for (const auto& seat : seats_.all()) {
-    if (&seat == &seats_.own()) continue;
+    if (&seat == &seats_.own() || !seat.resolved()) continue;
     tell(seat.at.peer, card(replica));
-    if (founding_) tell(seat.at.peer, founding_->question());
+    if (founding_) ask(seat.at.peer, founding_->question());
     if (admission_ && !admission_->has_answered(seat.member.uid))
-      tell(seat.at.peer, admission_->question());
+      ask(seat.at.peer, admission_->question());
     else if (follow_up)
-      tell(seat.at.peer, *follow_up);
+      ask(seat.at.peer, *follow_up);
   }
   unlink(replica);
+  std::erase_if(told_, [this](const auto& told) {
+    const bool unused = told.second + kUnusedAddress < bus::steady_now();
+    if (unused) bus_->forget_seed(told.first);
+    return unused;
+  });
   const auto everybody = seats_.everybody();
   const bool settled = everybody && replica && !replica->held() && replica->config() == *everybody;
   look_at_ = bus::steady_now() + (settled ? kLater : kSoon);
@@ -174,8 +203,10 @@ void Attendance::look_around(const order::Replica* replica) {
 Attendance::Verdict Attendance::verdict() {
   if (admission_ && admission_->waits())
     return admission_->admitted(bus::steady_now()).empty() ? Verdict::none : Verdict::take_part;
-  if (!founding_ || (!founding_->lives() && !founding_->is_due(seats_))) return Verdict::none;
+  if (!founding_) return Verdict::none;
   const bool lives = founding_->lives();
+  const bool may_found = !group_ && &seats_.own() == &seats_.all().front();
+  if (!lives && !(may_found && founding_->is_due(seats_))) return Verdict::none;
   founding_.reset();
   return lives ? Verdict::join : Verdict::found;
 }
@@ -193,6 +224,54 @@ std::string Attendance::trouble() const {
   const std::string missing = seats_.missing();
   return "the group bootstraps once all members are up at the same time; waiting for " +
          (missing.empty() ? "responses" : missing);
+}
+
+std::string Attendance::absence() const {
+  for (const Seat& seat : seats_.all()) {
+    if (!seat.resolved()) return "the name " + seat.name + " does not resolve yet";
+    if (&seat != &seats_.own() && !seat.responds(bus::steady_now()))
+      return "check that " + seat.name + " is running and reachable, and has the same key, group name and list";
+  }
+  return {};
+}
+
+HostStatus Attendance::status(const order::Replica* replica) const {
+  using Role = HostStatus::Role;
+  const TimePoint now = bus::steady_now();
+  const auto known = replica ? replica->status(now) : wire::GroupStatus{};
+  Slot newest = known.applied;
+  for (const auto& member : known.members) newest = std::max(newest, member.applied);
+
+  HostStatus out{.leader = {},
+                 .leads = known.leader == self_.uid,
+                 .term = known.promised.round,
+                 .applied = known.applied,
+                 .members = {}};
+  for (const Seat& seat : seats_.all())
+    out.members.push_back({.address = seat.name,
+                           .id = seat.member.uid,
+                           .alive = &seat == &seats_.own() || seat.responds(now),
+                           .lag = newest.value});
+  if (!replica) return out;
+  const auto row_of = [&](Uid uid) -> HostStatus::Member& {
+    if (const auto row = std::ranges::find(out.members, uid, &HostStatus::Member::id); row != out.members.end())
+      return *row;
+    return out.members.emplace_back(
+        HostStatus::Member{.address = linked_.contains(uid) ? linked_.at(uid).address : "", .id = uid});
+  };
+  for (const auto& member : known.members) {
+    auto& row = row_of(member.uid);
+    row.role = member.voter ? Role::follower : Role::learner;
+    if (!replica->held()) row.alive = member.heard;  // A held replica ignores heartbeats.
+    row.lag = newest.since(member.applied);
+    row.diverged = member.uid == self_.uid ? known.repairing || replica->disputed()
+                                           : !known.repairing && replica->differs_from(member.uid);
+  }
+  if (known.leader) {
+    row_of(known.leader).role = Role::leader;
+    out.leader = row_of(known.leader).address;
+  }
+  return out;
 }
 
 }  // namespace gavel::group

@@ -13,6 +13,7 @@
 #include "common/group/founding.hpp"
 #include "common/group/seats.hpp"
 #include "common/group/standing.hpp"
+#include "common/group/status.hpp"
 #include "common/order/admission.hpp"
 
 namespace gavel::group {
@@ -23,8 +24,10 @@ class Attendance {
   /// `name`: of the group, for its envelopes. `lives`: Life::former().
   Attendance(Seats seats, const wire::Member& self, Lives lives, std::string name, Log log);
 
-  /// Before anything else is called.
-  void use(bus::Bus& bus) { bus_ = &bus; }
+  /// Call this before anything else, and again if the bus is replaced.
+  void use(bus::Bus& bus);
+  /// The list or an address on it has changed.
+  void set_seats(Seats seats);
   /// The group that this member belongs to from now on. Whoever kept nothing learns it from one that takes part.
   void join(GroupId group, bool forms = false);
   /// The group is new, and not all members have joined it yet.
@@ -32,7 +35,7 @@ class Attendance {
   void has_formed() { forms_ = false; }
   /// 0: it belongs to none yet.
   GroupId group() const { return group_; }
-  /// This member kept nothing, and is the one to found the group.
+  /// This member kept nothing, so it joins the group or founds it.
   void ask_whether_it_lives() { founding_.emplace(self_, lives_, seats_.own().at.peer); }
   /// It starts from what it kept: that replica holds still.
   void ask_whether_current(const order::Replica& replica, Duration patience);
@@ -62,12 +65,21 @@ class Attendance {
   /// Whether it is a member, in the life that spoke.
   bool knows(const wire::Member& member) const {
     const auto link = linked_.find(member.uid);
-    return link != linked_.end() && link->second == member.incarnation;
+    return link != linked_.end() && link->second.incarnation == member.incarnation;
   }
   /// Why this member takes no part yet, or who doubts that it should; empty: it does, and nobody objects.
   std::string trouble() const;
+  /// Names a member that does not respond, with the likely causes. Empty if all respond.
+  std::string absence() const;
+  HostStatus status(const order::Replica* replica) const;
 
  private:
+  struct Link {
+    Incarnation incarnation;
+    std::string address;
+  };
+
+  void ask(const std::string& peer, wire::Returning question);
   /// `parts`: see Standing.
   wire::Beacon card(const order::Replica* replica, bool parts = false) const;
   template <class Message>
@@ -96,7 +108,8 @@ class Attendance {
   std::optional<order::Admission> admission_;  ///< it started from what it kept
   bool overtaken_ = false;
   bool parting_ = false;
-  std::map<Uid, Incarnation> linked_;
+  std::map<Uid, Link> linked_;
+  std::map<std::string, TimePoint> told_;  ///< When tell() last used each endpoint.
   TimePoint look_at_ = kLongAgo;
 };
 

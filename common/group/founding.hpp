@@ -1,6 +1,6 @@
 // Whether a group is to be founded. The first member on the list founds it, and must not if it lives already: this
 // member may have lost its disk. So it asks the others, and founds only when all of them have said that they hold
-// nothing.
+// nothing. Every member without data asks, because a new address can make any of them the first.
 #pragma once
 
 #include <set>

@@ -2,16 +2,19 @@
 
 #include <algorithm>
 #include <atomic>
-#include <iterator>
+#include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "common/base/check.hpp"
 #include "common/group/attendance.hpp"
 #include "common/group/life.hpp"
+#include "common/group/names.hpp"
 #include "common/hosting/records.hpp"
 #include "common/hosting/topics.hpp"
+#include "common/order/transfer.hpp"
 #include "common/store/durable_store.hpp"
 #include "common/store/identity.hpp"
 #include "common/store/storage.hpp"
@@ -22,6 +25,34 @@ namespace {
 
 /// For another member to take the lead over, and to take this one off.
 constexpr Duration kHandOver = 1s;
+constexpr const char* kStopped = "this member has stopped";
+
+Error not_serving(const std::string& why) { return fail("unavailable"_code, why + ": nothing was done").value(); }
+
+TimePoint deadline_after(Duration timeout) {
+  return bus::steady_now() + std::clamp<Duration>(timeout, Duration{}, std::chrono::years(100));
+}
+
+Result<void> check_keys(const std::vector<bus::Lock>& keys) {
+  constexpr std::size_t kKeyBytes = 32;
+  std::set<std::uint16_t> doors;
+  for (const bus::Lock& key : keys) {
+    if (key.nodes.open.size() != kKeyBytes || key.nodes.secret.size() != kKeyBytes || key.door < 3)
+      return fail(
+          "a key is not valid: it needs two parts of 32 bytes, and a port offset of at least 3; read it with "
+          "keys::read_lock");
+    if (!doors.insert(key.door).second)
+      return fail("two keys use the same ports; generate the new key with `gavel cluster keygen --after OLD-KEY`");
+  }
+  return {};
+}
+
+template <class Item>
+Item pop_first(std::deque<Item>& queue) {
+  Item first = std::move(queue.front());
+  queue.pop_front();
+  return first;
+}
 
 }  // namespace
 
@@ -37,14 +68,19 @@ class Host::Impl final : private bus::Sink {
                     [this](const std::string& note) { say(note); }),
         machine_(std::move(machine)),
         state_(machine_.get()),
-        calls_(settings_.options.reply_window) {}
+        calls_(Calls::for_host(settings_.options)) {}
 
   Result<void> start();
   void turn(TimePoint until);
   void hand_over();
+  void wind_up();
+  bool deliver();
+  Result<void> set_members(const std::vector<std::string>& members);
   std::string trouble() const;
 
-  bool leads() const { return replica_ && replica_->leads(); }
+  bool leads() const { return !failure_ && replica_ && replica_->leads(); }
+  HostStatus status() const { return attendance_.status(failure_ ? nullptr : replica_.get()); }
+  Result<void> health() const { return failure_ ? tl::unexpected<Error>(*failure_) : Result<void>(); }
 
   const Settings settings_;
   const store::NodeIdentity identity_;
@@ -54,13 +90,22 @@ class Host::Impl final : private bus::Sink {
   std::unique_ptr<order::StateMachine> machine_;  ///< until there is a replica
   const order::StateMachine* state_;
   Calls calls_;
+  TaskInbox inbox_;
   std::map<int, std::function<void()>> watched_;
   std::unique_ptr<bus::Bus> bus_;
   std::optional<Error> failure_;
   std::atomic<bool> stopped_ = false;
 
  private:
-  Result<void> open_bus();
+  Result<void> open_bus(const Seat& own);
+  void restart_resolver();
+  void on_addresses();
+  std::string obstacle() const;
+  template <class Function>
+  void guarded(Function function);
+  void wait(TimePoint until);
+  bool advance();
+  bool run_tasks(const Result<void>& serving);
   void begin(order::Recovered recovered, bool held);
   void begin_again();
   void found();
@@ -79,8 +124,10 @@ class Host::Impl final : private bus::Sink {
   void take_part();
   void carry_out();
   void write();
-  void say(const std::string& note) const {
-    if (settings_.log) settings_.log(note);
+  void collect();
+  void check_snapshot_size(std::uint64_t bytes);
+  void say(const std::string& note) {
+    if (settings_.log) notices_.emplace_back([this, note] { settings_.log(note); });
   }
   wire::Envelope envelope() const { return {settings_.name, attendance_.group(), self_.uid, self_.incarnation}; }
 
@@ -90,27 +137,42 @@ class Host::Impl final : private bus::Sink {
   order::Effects effects_;
   std::vector<store::Operation> unwritten_;
   store::Ticket last_ticket_ = 0;
+  std::unique_ptr<bus::Resolver> resolver_;
+  std::string oversize_;  ///< Set while the last snapshot is too large to transfer.
+  wire::Term announced_;  ///< The leader's term that on_leader last reported.
+
+  // Callbacks never run inside the protocol's code, so their exceptions cannot interrupt it. A turn empties these
+  // queues before it receives anything more.
+  std::deque<std::function<void()>> notices_;
+  std::deque<PostedTask> tasks_;
+  std::set<int> readable_;
 };
 
 // ---- life -------------------------------------------------------------------------------------------------------
 
-Result<void> Host::Impl::open_bus() {
+Result<void> Host::Impl::open_bus(const Seat& own) {
   bus::BusOptions options;
   options.self = self_.uid;
   options.incarnation = self_.incarnation;
-  const std::string& client = attendance_.seats().own().at.client;
-  const std::string own = client.substr(client.rfind('/') + 1);
-  options.listen = settings_.listen.empty() ? own : settings_.listen;
-  if (!settings_.listen.empty()) options.advertise = own;
+  const std::string address = own.at.client.substr(own.at.client.rfind('/') + 1);
+  options.listen = settings_.listen.empty() ? address : settings_.listen;
+  if (!settings_.listen.empty()) options.advertise = address;
+  options.locks = settings_.keys;
+  options.plain = settings_.keys.empty() || settings_.allow_plaintext;
   options.beacon.enabled = false;
   auto opened = bus::Bus::open(options);
   if (!opened) return tl::unexpected<Error>(opened.error());
   bus_ = *std::move(opened);
   attendance_.use(*bus_);
+  bus_->watch_fd(storage_->readable_fd());
+  bus_->watch_fd(inbox_.fd());
+  if (resolver_) bus_->watch_fd(resolver_->fd());
+  for (const auto& [fd, callback] : watched_) bus_->watch_fd(fd);
   return {};
 }
 
 Result<void> Host::Impl::start() {
+  if (inbox_.fd() < 0) return fail("cannot open a file descriptor; raise the limit with ulimit -n");
   store::DurableOptions options;
   options.must_exist = identity_.starts() > 1;
   auto store = std::make_unique<store::DurableStore>(identity_.log_directory(), options);
@@ -120,9 +182,10 @@ Result<void> Host::Impl::start() {
                 "\nThis member may have lost votes or acknowledged entries. Start it with an empty directory.");
   if (!image) return tl::unexpected<Error>(image.error());
   for (const auto& note : store->take_notes()) say(note);
-  if (auto opened = open_bus(); !opened) return opened;
   storage_ = std::make_unique<store::Storage>(std::move(store));
-  bus_->watch_fd(storage_->readable_fd());
+  if (auto opened = open_bus(attendance_.seats().own()); !opened) return opened;
+  if (auto kept = remember_names(attendance_.seats(), settings_.data); !kept) return kept;
+  restart_resolver();
 
   if (!image->empty()) {
     const auto& [group, kept] = *image->begin();  // there is one
@@ -134,15 +197,8 @@ Result<void> Host::Impl::start() {
     attendance_.join(group);
     begin(*std::move(recovered), true);
     attendance_.ask_whether_current(*replica_, settings_.options.suspicion);
-  } else if (&attendance_.seats().own() == &attendance_.seats().all().front()) {
-    attendance_.ask_whether_it_lives();
   } else {
-    if (identity_.starts() > 1)
-      begin_again();
-    else if (auto kept = life_.take_part(); !kept)
-      return kept;
-    else
-      begin({}, false);
+    attendance_.ask_whether_it_lives();
   }
   return {};
 }
@@ -150,6 +206,7 @@ Result<void> Host::Impl::start() {
 void Host::Impl::begin(order::Recovered recovered, bool held) {
   order::Setup setup;
   setup.options = settings_.options;
+  setup.options.reply_window = std::max(setup.options.reply_window, kSessionWindow);
   setup.group = attendance_.group();
   setup.self = self_;
   setup.seed = bus::random_seed();
@@ -176,8 +233,8 @@ void Host::Impl::found() {
 
 /// Who is on the others' new list no more stays until it is taken off: of two members, the other cannot do that alone.
 void Host::Impl::hand_over() {
-  if (!replica_ || replica_->config().voters.size() < 2) return;
-  step(order::SetDraining{true});
+  if (failure_ || !replica_ || replica_->config().voters.size() < 2) return;
+  guarded([this] { step(order::SetDraining{true}); });
   const auto is_wanted = [this] {
     return leads() || (attendance_.is_parting() && replica_->config().is_member(self_.uid));
   };
@@ -185,7 +242,63 @@ void Host::Impl::hand_over() {
   while (!failure_ && is_wanted() && bus::steady_now() < end) turn(end);
 }
 
+/// Releases every thread that waits for this host, after a stop or a failure.
+void Host::Impl::wind_up() {
+  const std::string why = failure_ ? "this member has failed (" + failure_->message + ")" : kStopped;
+  inbox_.close(not_serving(why));
+  while (run_tasks(tl::unexpected<Error>(not_serving(why)))) {
+  }
+  // A callback can make another call. The limit ends a callback that always retries.
+  constexpr int kRounds = 16;
+  for (int round = 0; round < kRounds; ++round) {
+    if (!calls_.abandon(why)) return;
+  }
+}
+
+void Host::Impl::restart_resolver() {
+  if (resolver_) bus_->unwatch_fd(resolver_->fd());
+  resolver_ = follow_names(attendance_.seats());
+  if (resolver_) bus_->watch_fd(resolver_->fd());
+}
+
+void Host::Impl::on_addresses() {
+  for (const auto& news : resolver_->take()) {
+    if (!news.trouble.empty()) say(news.trouble + "; retrying");
+    Seats seats = attendance_.seats();
+    if (!seats.move(news.host, news.addresses)) continue;
+    if (seats.own().at != attendance_.seats().own().at && settings_.listen.empty()) {
+      if (const auto opened = open_bus(seats.own()); !opened) {
+        say("cannot follow this member's name to its new address: " + opened.error().message +
+            "; restart the member there");
+        continue;
+      }
+    }
+    if (const auto kept = remember_names(seats, settings_.data); !kept) say(kept.error().message);
+    attendance_.set_seats(std::move(seats));
+  }
+}
+
+Result<void> Host::Impl::set_members(const std::vector<std::string>& members) {
+  if (failure_) return health();
+  if (members.size() > settings_.options.most_voters)
+    return fail("the list has " + std::to_string(members.size()) + " members, but options.most_voters is " +
+                std::to_string(settings_.options.most_voters) + "; shorten the list, or raise the option");
+  auto seats = attendance_.seats().with_members(members);
+  if (!seats) return tl::unexpected<Error>(seats.error());
+  attendance_.set_seats(*std::move(seats));
+  restart_resolver();
+  return {};
+}
+
 std::string Host::Impl::trouble() const {
+  if (failure_) return failure_->message;
+  if (!oversize_.empty()) return oversize_;
+  const std::string what = obstacle();
+  const std::string cause = what.empty() ? "" : attendance_.absence();
+  return cause.empty() ? what : what + "; " + cause;
+}
+
+std::string Host::Impl::obstacle() const {
   if (auto trouble = attendance_.trouble(); !trouble.empty()) return trouble;
   if (!replica_->leader(bus::steady_now()))
     return "no leader: the group needs a quorum of its members, and all of them for the first start";
@@ -196,26 +309,77 @@ std::string Host::Impl::trouble() const {
 
 // ---- events -----------------------------------------------------------------------------------------------------
 
+/// Runs code that can reach the state machine. An exception leaves the replica in the middle of a step.
+template <class Function>
+void Host::Impl::guarded(Function function) {
+  if (failure_) return;
+  const auto fail_on = [this](const std::string& exception) {
+    failure_ = Error{"the state machine was interrupted by " + exception +
+                     ", so its state may be inconsistent; fix the cause, and restart this member"};
+    std::erase_if(effects_.events, [this](const order::Happened& event) { return event.slot > replica_->commit(); });
+    collect();
+  };
+  try {
+    function();
+  } catch (const std::exception& exception) {
+    fail_on(std::string("the exception '") + exception.what() + "'");
+    throw;
+  } catch (...) {
+    fail_on("an exception");
+    throw;
+  }
+  collect();
+}
+
 void Host::Impl::turn(TimePoint until) {
-  calls_.tell_refused();
-  submit_calls();
-  if (!effects_.answers.empty()) until = kLongAgo;  // A sole voter serves a read without waiting for any event.
-  carry_out();
-  until = std::min(until, attendance_.next_deadline());
+  if (advance()) until = kLongAgo;  // The program may be waiting for just that callback.
+  guarded([&] { wait(until); });
+  for (const int fd : std::exchange(readable_, {}))
+    if (const auto it = watched_.find(fd); it != watched_.end())
+      std::function<void()>(it->second)();  // It may unwatch.
+  advance();
+}
+
+/// Does everything that needs no waiting. Returns whether a callback has run.
+bool Host::Impl::advance() {
+  const bool ran = !failure_ && !stopped_ && run_tasks({});
+  guarded([this] {
+    calls_.on_time(bus::steady_now());
+    submit_calls();
+    carry_out();
+  });
+  return deliver() || ran;
+}
+
+bool Host::Impl::run_tasks(const Result<void>& serving) {
+  if (tasks_.empty()) tasks_ = inbox_.take();
+  const bool any = !tasks_.empty();
+  while (!tasks_.empty()) calls_.run_awaited([&] { pop_first(tasks_)(serving); });
+  return any;
+}
+
+bool Host::Impl::deliver() {
+  const bool any = !notices_.empty() || calls_.has_due();
+  while (!notices_.empty()) pop_first(notices_)();
+  calls_.deliver();
+  return any;
+}
+
+void Host::Impl::wait(TimePoint until) {
+  until = std::min({until, attendance_.next_deadline(), calls_.next_deadline()});
   if (replica_) until = std::min(until, replica_->next_deadline());
-  if (calls_.has_refused()) until = kLongAgo;  // they asked again
   bus_->poll(until, *this);
   if (!lost_.empty()) bus_->poll(kLongAgo, *this);  // what a dead member said last would count as a sign of life
   for (const Uid peer : std::exchange(lost_, {})) step(order::PeerLost{peer});
+  if (resolver_ && readable_.erase(resolver_->fd()) > 0) on_addresses();
   take_part();
   if (replica_ && replica_->next_deadline() <= bus::steady_now()) step(order::Tick{});
-  submit_calls();
-  carry_out();
 }
 
 void Host::Impl::on_fd(int fd) {
   if (fd == storage_->readable_fd()) return on_storage();
-  if (const auto it = watched_.find(fd); it != watched_.end()) std::function<void()>(it->second)();  // it may unwatch
+  if (fd != inbox_.fd()) return void(readable_.insert(fd));
+  if (stopped_) bus_->unwatch_fd(fd);  // Its tasks wait for wind_up().
 }
 
 void Host::Impl::on_storage() {
@@ -241,7 +405,10 @@ void Host::Impl::on_frame(BytesView frame) {
     return;
   }
   if (opened->envelope.group != attendance_.group() || !attendance_.knows(from)) return;
-  if (auto message = opened->body<wire::OrderMessage>()) step(order::Received{from, *std::move(message)});
+  auto message = opened->body<wire::OrderMessage>();
+  if (!message) return;
+  if (const auto* chunk = std::get_if<wire::SnapshotChunk>(&*message)) check_snapshot_size(chunk->size - chunk->file);
+  step(order::Received{from, *std::move(message)});
   if (failure_ || !replica_ || !replica_->outlived()) return;
   const std::string why =
       "this member's data is stale: the group's log has entries that the member wrote after this data; start it with "
@@ -267,7 +434,8 @@ void Host::Impl::submit_calls() {
 void Host::Impl::take_part() {
   if (attendance_.next_look() <= bus::steady_now()) {
     attendance_.look_around(replica_.get());
-    if (leads()) step(order::SetGoal{attendance_.seats().goal(replica_->config())});
+    // A former leader must not keep a goal, because the list can change before it leads again.
+    step(order::SetGoal{leads() ? attendance_.seats().goal(replica_->config()) : wire::Config{}});
   }
   if (failure_) return;
   const auto verdict = attendance_.verdict();
@@ -291,15 +459,36 @@ void Host::Impl::carry_out() {
     bus_->publish({topic.data(), topic.size()}, wire::seal(envelope(), cast.message));
   }
   for (const auto& unicast : effects_.unicasts) bus_->send(unicast.to, wire::seal(envelope(), unicast.message));
-  auto done = std::exchange(effects_, {});  // whoever is told of it may ask for more
-  for (const auto& note : done.notes) {
+  effects_.multicasts.clear();
+  effects_.unicasts.clear();
+}
+
+/// Queues the callbacks for what has happened.
+void Host::Impl::collect() {
+  for (const auto& note : std::exchange(effects_.notes, {})) {
     if (note.kind == order::NoteKind::snapshot_installed) calls_.covered();
     say(note.text);
   }
-  if (settings_.on_event)
-    for (const auto& event : done.events)
-      if (event.slot > settings_.events_seen) settings_.on_event(event);
-  for (auto& answer : done.answers) calls_.answered(std::move(answer));
+  for (auto& event : effects_.events)
+    if (settings_.on_event && event.slot > settings_.events_seen)
+      notices_.emplace_back([this, happened = std::move(event)] { settings_.on_event(happened); });
+  effects_.events.clear();
+  for (auto& answer : effects_.answers) calls_.record(std::move(answer));
+  effects_.answers.clear();
+
+  if (!settings_.on_leader || !replica_) return;
+  const auto term = !failure_ && replica_->leader(bus::steady_now()) ? replica_->promised() : wire::Term{};
+  if (std::exchange(announced_, term) != term)
+    notices_.emplace_back([this, now = status()] { settings_.on_leader(now); });
+}
+
+void Host::Impl::check_snapshot_size(std::uint64_t bytes) {
+  if (bytes <= order::kMaxSnapshotBytes) return oversize_.clear();
+  if (!oversize_.empty()) return;
+  oversize_ = "a snapshot of " + std::to_string(bytes >> 20U) +
+              " MiB exceeds the limit of 4 GiB, so a new or lagging member cannot catch up; shrink the state, or keep "
+              "it in an order::StateFile";
+  say(oversize_);
 }
 
 /// One sync for all that waits.
@@ -309,7 +498,9 @@ void Host::Impl::write() {
   for (const auto& persist : effects_.persists) {
     unwritten_.push_back(hosting::operation_for(attendance_.group(), persist));
     last_ticket_ = persist.ticket.value;
+    if (persist.kind == order::PersistKind::snapshot) check_snapshot_size(persist.bytes.size());
   }
+  effects_.persists.clear();
   if (!unwritten_.empty() && storage_->submit(last_ticket_, unwritten_)) unwritten_.clear();
 }
 
@@ -319,7 +510,8 @@ Result<std::unique_ptr<Host>> Host::open(Settings settings, std::unique_ptr<orde
   GAVEL_CHECK(machine, "a host has a state machine");
   if (settings.members.empty()) settings.members = {settings.self};
   if (auto name = wire::checked_cluster_name(settings.name); !name) return tl::unexpected<Error>(name.error());
-  auto seats = Seats::at(settings.members, settings.self);
+  if (auto checked = check_keys(settings.keys); !checked) return tl::unexpected<Error>(checked.error());
+  auto seats = resolve_members(settings.members, settings.self, settings.data, settings.wait_for_names);
   if (!seats) return tl::unexpected<Error>(seats.error());
   auto identity = store::NodeIdentity::open(settings.data, settings.name);
   if (!identity) return tl::unexpected<Error>(identity.error());
@@ -327,15 +519,38 @@ Result<std::unique_ptr<Host>> Host::open(Settings settings, std::unique_ptr<orde
   if (!life) return tl::unexpected<Error>(life.error());
   auto impl = std::make_unique<Impl>(std::move(settings), *std::move(seats), *std::move(identity), *std::move(life),
                                      std::move(machine));
-  if (auto started = impl->start(); !started) return tl::unexpected<Error>(started.error());
+  const auto started = impl->start();
+  impl->deliver();
+  if (!started) return tl::unexpected<Error>(started.error());
   return std::unique_ptr<Host>(new Host(std::move(impl)));
 }
 
 Host::Host(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
-Host::~Host() = default;
+
+Host::~Host() {
+  for (std::size_t tries = unanswered() + 2 * TaskInbox::kCapacity; tries > 0; --tries) {
+    try {
+      impl_->wind_up();
+      return;
+    } catch (...) {  // A destructor cannot pass it on, and other threads still wait for their callbacks.
+    }
+  }
+}
 
 void Host::command(Bytes command, Then then) { impl_->calls_.command(std::move(command), std::move(then)); }
 void Host::query(Bytes question, Then then) { impl_->calls_.query(std::move(question), std::move(then)); }
+void Host::command_within(Duration timeout, Bytes command, Then then) {
+  impl_->calls_.call(wire::RequestKind::command, std::move(command), std::move(then), deadline_after(timeout));
+}
+void Host::query_within(Duration timeout, Bytes question, Then then) {
+  impl_->calls_.call(wire::RequestKind::query, std::move(question), std::move(then), deadline_after(timeout));
+}
+Result<void> Host::post(PostedTask task) {
+  GAVEL_CHECK(task, "a posted task is not empty");
+  if (impl_->stopped_) return tl::unexpected<Error>(not_serving(kStopped));
+  return impl_->inbox_.push(std::move(task));
+}
+Result<void> Host::set_members(const std::vector<std::string>& members) { return impl_->set_members(members); }
 const order::StateMachine& Host::machine() const { return *impl_->state_; }
 
 void Host::watch_fd(int fd, std::function<void()> readable) {
@@ -346,21 +561,26 @@ void Host::unwatch_fd(int fd) {
 }
 
 Result<void> Host::poll(Duration at_most) {
-  if (!impl_->failure_) impl_->turn(bus::steady_now() + at_most);
-  if (impl_->failure_) return tl::unexpected<Error>(*impl_->failure_);
-  return {};
+  impl_->turn(bus::steady_now() + at_most);
+  if (impl_->failure_ || impl_->stopped_) impl_->wind_up();
+  return impl_->health();
 }
 
 Result<void> Host::run() {
-  while (!impl_->stopped_)
-    if (auto polled = poll(1s); !polled) return polled;
-  impl_->hand_over();
-  return {};
+  while (!impl_->stopped_ && !impl_->failure_) impl_->turn(bus::steady_now() + 1s);
+  const auto ended = impl_->health();
+  if (ended)
+    impl_->hand_over();
+  else
+    impl_->deliver();
+  impl_->wind_up();
+  return ended;
 }
 
 void Host::stop() { impl_->stopped_ = true; }
 std::size_t Host::unanswered() const { return impl_->calls_.open(); }
 bool Host::leads() const { return impl_->leads(); }
+HostStatus Host::status() const { return impl_->status(); }
 std::string Host::trouble() const { return impl_->trouble(); }
 
 }  // namespace gavel::group

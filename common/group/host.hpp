@@ -12,9 +12,8 @@
 // Members whose data come from groups that began apart do not mix: who has the smaller claim to the list ends with an
 // error.
 //
-// To add, move or remove members, start those that stay again with the new list, one after the other; then the new
-// ones; and last stop() those that leave, one after the other. A member that starts needs the word of a majority of the
-// old list, and so does the change itself: take off a minority at once, and kill none that leaves.
+// To add or remove members, start the new ones with the new list, call set_members() on all that stay, and then stop()
+// those that leave, one at a time. The change needs a quorum of the old list, so kill none that leaves.
 #pragma once
 
 #include <functional>
@@ -23,7 +22,10 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "common/bus/lock.hpp"
 #include "common/group/calls.hpp"
+#include "common/group/inbox.hpp"
+#include "common/group/status.hpp"
 #include "common/order/options.hpp"
 #include "common/order/state_machine.hpp"
 
@@ -51,9 +53,21 @@ struct Settings {
   std::function<void(const order::Happened& event)> on_event = {};
   /// Those up to this slot are not told: the last one whose events the program has dealt with.
   Slot events_seen = {};
+  /// Encrypts and authenticates all traffic. keys::read_lock() reads one from a file. Each key needs three more ports.
+  /// A second key is for a rotation, and the member prefers the first.
+  std::vector<bus::Lock> keys = {};
+  /// Also talks to members without a key, while a running group moves to one.
+  bool allow_plaintext = false;
+  /// If this is positive, the member starts although other members' names do not resolve yet, and open() waits this
+  /// long for its own name.
+  Duration wait_for_names = {};
+  /// Is called when this member gets a new leader, or loses it. Leadership is not a lock: for a moment, two members can
+  /// both believe that they lead.
+  std::function<void(const HostStatus& status)> on_leader = {};
 };
 
-/// Not thread-safe: one thread opens and uses it. Whatever it calls may call any of its functions but poll() and run().
+/// One thread uses a host, and all callbacks run on it. Other threads may call only post() and stop(). A callback may
+/// call any function but poll() and run().
 class Host {
  public:
   /// Error, for the operator: the data are damaged or in use, a port is taken, a name is not known.
@@ -68,6 +82,16 @@ class Host {
   void command(Bytes command, Then then = {});
   /// A linearizable read. It usually needs no disk, unless it is empty or the group was created below level 7.
   void query(Bytes question, Then then);
+  /// The same two with a timeout. failure_of() tells whether a command that failed may have run.
+  void command_within(Duration timeout, Bytes command, Then then);
+  void query_within(Duration timeout, Bytes question, Then then);
+  /// Queues a task for the host's thread, from any thread. The task runs exactly once, unless this returns an error
+  /// because 4,096 tasks are queued or the host has stopped.
+  Result<void> post(PostedTask task);
+  /// Replaces the list of members, which must include this one. The leader's list decides, so call this on every
+  /// member, and restart them with the same list. The change happens in the background, and status() shows its
+  /// progress.
+  Result<void> set_members(const std::vector<std::string>& members);
   /// This member's own state. It may be behind.
   const order::StateMachine& machine() const;
 
@@ -77,16 +101,20 @@ class Host {
 
   /// Waits until something happens, `at_most` that long, and does what follows. Error: this member can go on no more
   /// (its disk failed, or its data are an old copy or of another group); the others can.
+  /// A callback's exception leaves poll(), and the next poll() continues with the other callbacks. The state machine's
+  /// exception leaves it too, but then the member has failed.
   Result<void> poll(Duration at_most);
   /// Polls until stop(). Before it returns, it lets another member lead, and take this one off if it is on the new list
   /// no more; a second at most.
   Result<void> run();
-  /// Also from a signal handler. Who waits for a reply then hears nothing.
+  /// Is safe in a signal handler, and runs no callback. Afterwards, run(), poll() or the destructor gives an error to
+  /// each posted task, to the calls that such tasks have made, and to calls with a timeout. Other calls get no error.
   void stop();
   /// Commands and questions that wait for their replies.
   std::size_t unanswered() const;
 
   bool leads() const;
+  HostStatus status() const;
   /// Why nothing goes on, as far as it knows: "waits for tcp://10.0.0.3:7501"; empty: it does.
   std::string trouble() const;
 

@@ -12,42 +12,96 @@ namespace {
 /// Who was silent for longer may have moved to another address.
 constexpr Duration kGone = 3s;
 
+const std::string& address_of(const Seat& seat) { return seat.resolved() ? seat.at.client : seat.name; }
+
 }  // namespace
 
+bool Seat::responds(TimePoint now) const { return now < heard + kGone; }
+
 Result<Seats> Seats::at(const std::vector<std::string>& members, const std::string& self) {
+  return resolve(members, self, {});
+}
+
+Result<Seats> Seats::resolve(const std::vector<std::string>& members, const std::string& self,
+                             const std::set<std::string>& optional) {
   Seats out;
-  std::string own, own_machine, elsewhere;
   for (const auto& member : members) {
     const auto address = bus::resolve(member);
-    if (!address) return tl::unexpected<Error>(address.error());
-    const bool loopback = address->host.starts_with("127.") || address->host == "::1";
-    (loopback ? own_machine : elsewhere) = member + " is " + address->host;
-    auto endpoints = bus::endpoints_at(*address);
-    if (!endpoints) return fail(member + ": " + endpoints.error().message);
-    if (member == self) own = endpoints->peer;
-    out.seats_.push_back({*std::move(endpoints)});
+    if (!address && (member == self || !optional.contains(member))) return tl::unexpected<Error>(address.error());
+    if (const auto added = out.add(member, address); !added) return tl::unexpected<Error>(added.error());
   }
-  if (own.empty())
-    return fail("'" + self + "' is not in the list of member addresses; start every member with the same list");
-  if (!own_machine.empty() && !elsewhere.empty())
-    return fail(own_machine + ", which other machines cannot reach, but " + elsewhere +
-                "; use IP addresses, or correct this machine's host name in /etc/hosts");
-  auto& seats = out.seats_;
-  std::sort(seats.begin(), seats.end(), [](const Seat& a, const Seat& b) { return a.at.peer < b.at.peer; });
-  Digest digest;
-  for (std::size_t i = 0; i < seats.size(); ++i) {
-    if (i > 0 && seats[i].at == seats[i - 1].at)
-      return fail("two members have the same address: " + seats[i].at.client);
-    if (seats[i].at.peer == own) out.own_ = i;
-    digest = digest_of(digest, seats[i].at.peer);
-  }
-  seats[out.own_].list = {digest.value};
+  if (const auto checked = out.check(self); !checked) return tl::unexpected<Error>(checked.error());
+  out.arrange(self);
   return out;
 }
 
+Result<Seats> Seats::with_members(const std::vector<std::string>& members) const {
+  if (std::ranges::count(members, own().name) == 0)
+    return fail("the new list omits this member, '" + own().name +
+                "'; to remove it, set the list on the other members, and then stop it");
+  Seats out;
+  for (const auto& member : members) {
+    if (const auto known = std::ranges::find(seats_, member, &Seat::name); known != seats_.end())
+      out.seats_.push_back(*known);
+    else if (const auto added = out.add(member, bus::parse_address(member)); !added)
+      return tl::unexpected<Error>(added.error());
+  }
+  if (const auto checked = out.check(own().name); !checked) return tl::unexpected<Error>(checked.error());
+  out.arrange(own().name);
+  return out;
+}
+
+Result<void> Seats::add(const std::string& name, const Result<bus::Address>& address) {
+  const auto parts = address ? bus::HostAndPort{address->host, address->port} : bus::parse_host(name);
+  if (!parts) return tl::unexpected<Error>(parts.error());
+  const auto endpoints = bus::endpoints_at({parts->host, parts->port});
+  if (!endpoints) return fail(name + ": " + endpoints.error().message);
+  seats_.push_back({.at = address ? *endpoints : bus::Endpoints{}, .name = name});
+  return {};
+}
+
+Result<void> Seats::check(const std::string& self) const {
+  if (std::ranges::count(seats_, self, &Seat::name) == 0)
+    return fail("'" + self + "' is not in the list of member addresses; start every member with the same list");
+  std::string own_machine, elsewhere;
+  std::set<std::string> taken;
+  for (const Seat& seat : seats_) {
+    if (!taken.insert(address_of(seat)).second) return fail("two members have the same address: " + address_of(seat));
+    if (const auto address = bus::parse_endpoint(seat.at.client))
+      (bus::is_loopback(address->host) ? own_machine : elsewhere) = seat.name + " is " + address->host;
+  }
+  if (own_machine.empty() || elsewhere.empty()) return {};
+  return fail(own_machine + ", which other machines cannot reach, but " + elsewhere +
+              "; use IP addresses, or correct this machine's host name in /etc/hosts");
+}
+
+void Seats::arrange(const std::string& self) {
+  std::sort(seats_.begin(), seats_.end(), [](const Seat& a, const Seat& b) { return a.at.peer < b.at.peer; });
+  Digest digest;
+  for (std::size_t i = 0; i < seats_.size(); ++i) {
+    if (seats_[i].name == self) own_ = i;
+    digest = digest_of(digest, seats_[i].at.peer);
+  }
+  seats_[own_].list = {digest.value};
+}
+
+bool Seats::move(const std::string& host, const std::vector<std::string>& addresses) {
+  bool moved = false;
+  for (Seat& seat : seats_) {
+    const auto name = bus::parse_host(seat.name);
+    if (!name || name->host != host || addresses.empty()) continue;
+    const auto current = bus::parse_endpoint(seat.at.client);
+    if (current && std::ranges::count(addresses, current->host) > 0) continue;
+    seat.at = *bus::endpoints_at({addresses.front(), name->port});
+    moved = true;
+  }
+  if (moved) arrange(std::string(own().name));
+  return moved;
+}
+
 Seats::Heard Seats::hear(TimePoint now, const wire::Beacon& beacon) {
-  const auto seat =
-      std::find_if(seats_.begin(), seats_.end(), [&](const Seat& each) { return each.at.peer == beacon.peer; });
+  const auto seat = std::find_if(seats_.begin(), seats_.end(),
+                                 [&](const Seat& each) { return each.resolved() && each.at.peer == beacon.peer; });
   if (seat == seats_.end() || &*seat == &own()) return Heard::stranger;  // a late word of who was here before
   if (!beacon.uid || is_elsewhere(now, beacon.uid, beacon.peer)) return Heard::stranger;
   const wire::Member member{beacon.uid, beacon.incarnation};
@@ -61,7 +115,8 @@ Seats::Heard Seats::hear(TimePoint now, const wire::Beacon& beacon) {
 }
 
 bool Seats::has(const std::string& peer) const {
-  return std::any_of(seats_.begin(), seats_.end(), [&](const Seat& seat) { return seat.at.peer == peer; });
+  return std::any_of(seats_.begin(), seats_.end(),
+                     [&](const Seat& seat) { return seat.resolved() && seat.at.peer == peer; });
 }
 
 const Seat* Seats::find(Uid uid) const {
@@ -72,7 +127,7 @@ const Seat* Seats::find(Uid uid) const {
 
 bool Seats::is_elsewhere(TimePoint now, Uid uid, const std::string& peer) const {
   const Seat* seat = find(uid);
-  return seat && seat->at.peer != peer && (seat == &own() || now < seat->heard + kGone);
+  return seat && seat->at.peer != peer && (seat == &own() || seat->responds(now));
 }
 
 std::optional<wire::Config> Seats::everybody() const {
@@ -97,13 +152,13 @@ wire::Config Seats::goal(const wire::Config& now) const {
 
 std::string Seats::silent() const {
   for (const auto& seat : seats_)
-    if (!seat.member.uid) return seat.at.client;
+    if (!seat.member.uid) return address_of(seat);
   return {};
 }
 
 std::string Seats::missing() const {
   for (const auto& seat : seats_)
-    if (!seat.member.uid || seat.list != list()) return seat.at.client;
+    if (!seat.member.uid || seat.list != list()) return address_of(seat);
   return {};
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,12 +18,25 @@ struct Seat {
   wire::Member member = {};  ///< who said last that it is there; nobody yet if its uid is 0
   ClusterId list = {};       ///< as it knows it, see Seats::list()
   TimePoint heard = kLongAgo;
+  std::string name = {};  ///< "host:port", as on the list.
+
+  /// `at` is empty until the name resolves.
+  bool resolved() const { return !at.peer.empty(); }
+  /// Whether a member has responded here in the last few seconds.
+  bool responds(TimePoint now) const;
 };
 
 class Seats {
  public:
   /// `members`: "host:port" each; `self` is one of them. Asks the system's resolver.
   static Result<Seats> at(const std::vector<std::string>& members, const std::string& self);
+  /// The same, but the other members' names need not resolve if they are in `optional`.
+  static Result<Seats> resolve(const std::vector<std::string>& members, const std::string& self,
+                               const std::set<std::string>& optional);
+  /// Returns the seats of a new list, with what is known of the members that stay. New names are not resolved yet.
+  Result<Seats> with_members(const std::vector<std::string>& members) const;
+  /// Gives each seat of this host one of these addresses, and keeps its member. Returns whether any has changed.
+  bool move(const std::string& host, const std::vector<std::string>& addresses);
 
   /// By their addresses, so in the same order at each member.
   const std::vector<Seat>& all() const { return seats_; }
@@ -56,6 +70,11 @@ class Seats {
   std::string missing() const;
 
  private:
+  Result<void> add(const std::string& name, const Result<bus::Address>& address);
+  Result<void> check(const std::string& self) const;
+  /// Sorts the seats, and computes the list's digest.
+  void arrange(const std::string& self);
+
   std::vector<Seat> seats_;
   std::size_t own_ = 0;
 };

@@ -42,6 +42,14 @@ Result<KeyFile> read_key(const std::string& path) {
   return KeyFile{*std::move(key), others_can_read && secret};
 }
 
+Result<bus::Lock> read_lock(const std::string& path) {
+  const auto file = read_key(path);
+  if (!file) return tl::unexpected<Error>(file.error());
+  if (file->key.holder != Holder::nodes)
+    return fail(path + " is a public or derived key, which members cannot use; give them the cluster key itself");
+  return lock_of(file->key);
+}
+
 Result<void> write_key(const std::string& path, const Key& key) {
   const mode_t mode = key.holder == Holder::everybody ? 0644 : 0600;
   const int fd = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);

@@ -15,6 +15,8 @@ struct KeyFile {
 
 /// An error's message names the file and what is wrong.
 Result<KeyFile> read_key(const std::string& path);
+/// Reads a cluster key for group::Settings::keys.
+Result<bus::Lock> read_lock(const std::string& path);
 /// Never overwrites a file. If the key has a secret, only the file's owner can read it.
 Result<void> write_key(const std::string& path, const Key& key);
 

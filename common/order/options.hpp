@@ -1,6 +1,7 @@
 // Every time and bound of the ordering protocol, in one place. The defaults are those of `gavel-node`, but for
-// `beat_slack` and `ack_delay`; the simulator and the tests set others. All of a group's members should agree on them,
-// but nothing unsafe happens if they do not.
+// `beat_slack` and `ack_delay`; the simulator and the tests set others. All of a group's members should agree on them.
+// They must agree on the three options for sessions, which decide whether a command runs. group::Host makes different
+// values of `reply_window` safe.
 #pragma once
 
 #include <cstddef>

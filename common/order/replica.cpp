@@ -420,6 +420,13 @@ Uid Replica::leader(TimePoint at) const {
 
 bool Replica::retakes_state() const { return parts_->core.diverged; }
 bool Replica::disputed() const { return parts_->core.disputed; }
+bool Replica::differs_from(Uid member) const {
+  const auto* peer = parts_->core.peers.find(member);
+  if (peer == nullptr || !peer->ack.digest_slot) return false;
+  const auto& own = parts_->core.applier.marks();
+  const auto mark = own.find(peer->ack.digest_slot);
+  return mark != own.end() && mark->second != peer->ack.digest;
+}
 bool Replica::accepts_requests() const { return !parts_->core.diverged && !parts_->core.reads.full(); }
 
 std::vector<Persist> Replica::durable_state() const {

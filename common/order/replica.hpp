@@ -133,6 +133,8 @@ class Replica {
   bool retakes_state() const;
   /// Its digest differs from another voter's, and too few replicas agree to tell which is right.
   bool disputed() const;
+  /// Whether that member's last digest differs from this replica's at the same log index.
+  bool differs_from(Uid member) const;
   /// The writes that replace everything that the disk holds of this replica: its promise, snapshot and entries. Their
   /// tickets mean nothing, and they must become durable together.
   std::vector<Persist> durable_state() const;

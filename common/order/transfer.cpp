@@ -10,7 +10,6 @@ namespace gavel::order {
 namespace {
 
 constexpr Duration kServedFor = 10s;  // a snapshot under transfer is kept so long after the last piece
-constexpr std::uint64_t kMaxSnapshotBytes = 4ULL << 30U;  // in memory: the file is not counted
 
 Digest digest_of_both(Digest record, Digest file) {
   return digest_of(record, BytesView(reinterpret_cast<const char*>(&file.value), sizeof file.value));

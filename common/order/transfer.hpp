@@ -10,6 +10,9 @@
 
 namespace gavel::order {
 
+/// A replica accepts no larger snapshot. A state machine's file does not count.
+inline constexpr std::uint64_t kMaxSnapshotBytes = 4ULL << 30U;
+
 class Transfer {
  public:
   explicit Transfer(Core& core) : core_(core), ask_(core.alarms) {}

@@ -23,6 +23,14 @@ set_tests_properties("install: projects elsewhere build on the installed library
 set_tests_properties("install: the example's store outlives the death of its leader"
                      PROPERTIES LABELS install TIMEOUT 120 FIXTURES_REQUIRED examples)
 
+add_executable(example_service ${PROJECT_SOURCE_DIR}/common/examples/service.cpp hosts_file.cpp)
+target_link_libraries(example_service PRIVATE gavel::group gavel::keys)
+set_target_properties(example_service PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+add_dependencies(quick-tests example_service)
+set(name "install: the example service applies each acknowledged command once")
+add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/service_test.py $<TARGET_FILE:example_service>)
+set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 300)
+
 # This is a long test, because it needs Prometheus, zsh and fish. It waits for a terminal, so it runs with the cluster tests.
 set(name "install: examples, alerts, man pages and completions of the packages work")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/package_files_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

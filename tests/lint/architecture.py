@@ -69,7 +69,7 @@ MAY_INCLUDE = {
     DATABASE: [THREADS, BASE, WIRE, ORDER, STORE],
     HOSTING: [BASE, WIRE, ORDER, STORE],
     GROUP: [BASE, WIRE, ORDER, STORE, BUS, HOSTING],
-    EXAMPLES: [BASE, WIRE, ORDER, GROUP],
+    EXAMPLES: [BASE, WIRE, ORDER, BUS, KEYS, GROUP],
     TEXT: [BASE, MESSAGES, PEOPLE_MESSAGES],
     SERVICES: [BASE, WIRE, MESSAGES, TEXT],
     DIRECTORY: [BASE, WIRE, MESSAGES, TEXT, SERVICES, SALE_RULES],
@@ -127,13 +127,13 @@ MAY_INCLUDE = {
            CORE, PRINT, REMOTE, OFFICE, DOCUMENTS, BUS, KEYS, TOOLS, UNICODE],
     SIM: NODE + [ARGS, CORE, "tests/sim"],
     TOOLS: [ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS,
-            PEOPLE_MESSAGES, LEDGER_MESSAGES],
+            PEOPLE_MESSAGES, LEDGER_MESSAGES, GROUP],
     "tests/sim": NODE + [CORE, SIM, TOOLS],
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
     "tests/property": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, "tests"],
     "tests/property/house": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, OFFICE, "tests", "tests/property"],
     "tests/property/office_reads": NODE + [OFFICE, REMOTE, STAFF, "tests", "tests/property/house"],
-    "tests": EVERYTHING + [SERVE, STAFF, THREADS, FILE_STORE, FILE_CLIENT, "tests/sim"],
+    "tests": EVERYTHING + [SERVE, STAFF, THREADS, FILE_STORE, FILE_CLIENT, EXAMPLES, "tests/sim"],
 }
 for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB, MAIL, TOOLS):
     MAY_INCLUDE[reader].append(REQUESTS)
@@ -203,6 +203,8 @@ def check_includes(path, text, files):
         there = directory_of(target)
         if target.endswith(".inc") and target not in files:
             continue  # The build generates it from data files.
+        if here == EXAMPLES and f"{EXAMPLES}/{target}" in files:
+            continue  # Users copy this folder out of the tree.
         if there is None:
             yield Violation(path, line, "include-from-root", f'write "{target}" as a path from the root of the tree')
         elif here and there != here and there not in MAY_INCLUDE[here]:

@@ -1,0 +1,148 @@
+// A replicated service with a key, worker threads and timeouts. The main thread runs the host, and four workers handle
+// requests. They read them from standard input, where your service would use its RPC server. See README.md.
+#include <poll.h>
+#include <unistd.h>
+
+#include <array>
+#include <atomic>
+#include <csignal>
+#include <future>
+#include <iostream>
+#include <mutex>
+#include <optional>
+#include <thread>
+
+#include "bucket_store.hpp"
+#include "common/bus/clock.hpp"
+#include "common/group/host.hpp"
+#include "common/keys/key_file.hpp"
+
+using namespace gavel;
+using example::take_until;
+
+namespace {
+
+constexpr int kWorkers = 4;
+constexpr Duration kTimeout = 5s;
+
+/// Runs `start` on the host's thread, and blocks until it has a result. A stop or a failure of the host is a result
+/// too.
+Result<Bytes> call(group::Host& host, const std::function<void(const group::Then&)>& start) {
+  const auto promise = std::make_shared<std::promise<Result<Bytes>>>();
+  auto result = promise->get_future();
+  const auto posted = host.post([promise, start](const Result<void>& serving) {
+    if (!serving) return promise->set_value(tl::unexpected<Error>(serving.error()));
+    start([promise](Result<Bytes> reply) { promise->set_value(std::move(reply)); });
+  });
+  return posted ? result.get() : tl::unexpected<Error>(posted.error());
+}
+
+Bytes describe(const group::Host& host) {
+  constexpr std::array kRoles{"leader", "follower", "learner", "outside"};
+  const auto status = host.status();
+  Bytes text = "term " + std::to_string(status.term);
+  for (const auto& member : status.members)
+    text += "; " + member.address + " " + kRoles.at(static_cast<std::size_t>(member.role)) +
+            (member.alive ? " up" : " down") + " lag " + std::to_string(member.lag) +
+            (member.diverged ? " diverged" : "");
+  const auto trouble = host.trouble();
+  return trouble.empty() ? text : text + "; " + trouble;
+}
+
+Bytes handle(group::Host& host, BytesView request) {
+  const auto reply = call(host, [&host, request](const group::Then& then) {
+    BytesView rest = request;
+    const BytesView verb = take_until(rest, ' ');
+    if (verb == "get") return host.query_within(kTimeout, Bytes(rest), then);
+    if (verb == "status") return then(describe(host));
+    if (verb != "members") return host.command_within(kTimeout, Bytes(request), then);
+    std::vector<std::string> members;
+    while (!rest.empty()) members.emplace_back(take_until(rest, ' '));
+    then(host.set_members(members).map([] { return Bytes("ok"); }));
+  });
+  if (reply) return *reply;
+  // A client may repeat only a request that has not run.
+  const bool not_run = group::failure_of(reply.error()) == group::CallFailure::not_run;
+  return (not_run ? "FAILED " : "UNKNOWN ") + reply.error().message;
+}
+
+/// Standard input and output, shared by the workers.
+class Console {
+ public:
+  /// Returns nothing at the end of the input, or after a stop.
+  std::optional<Bytes> read_line(const std::stop_token& stop) {
+    const std::lock_guard lock(reading_);
+    while (buffer_.find('\n') == Bytes::npos) {
+      if (stop.stop_requested()) return std::nullopt;
+      pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+      if (::poll(&input, 1, 100) <= 0) continue;
+      std::array<char, 16'384> piece{};
+      const auto length = ::read(STDIN_FILENO, piece.data(), piece.size());
+      if (length <= 0) return std::nullopt;
+      buffer_.append(piece.data(), static_cast<std::size_t>(length));
+    }
+    Bytes line = buffer_.substr(0, buffer_.find('\n'));
+    buffer_.erase(0, line.size() + 1);
+    return line;
+  }
+
+  void respond(BytesView id, BytesView response) {
+    const std::lock_guard lock(writing_);
+    std::cout << id << ' ' << response << std::endl;
+  }
+
+ private:
+  std::mutex reading_;
+  std::mutex writing_;
+  Bytes buffer_;
+};
+
+std::atomic<group::Host*> running = nullptr;
+
+Result<void> serve(const std::string& key_file, group::Settings settings) {
+  const auto key = keys::read_lock(key_file);
+  if (!key) return tl::unexpected<Error>(key.error());
+  settings.keys = {*key};
+  settings.wait_for_names = 60s;
+  settings.options.stagger_snapshots = true;
+  settings.log = [](const std::string& note) { std::clog << note << std::endl; };
+  settings.on_leader = [](const group::HostStatus& status) {
+    std::clog << "leader: " << (status.leader.empty() ? "none" : status.leader) << std::endl;
+  };
+  const auto opened = group::Host::open(std::move(settings), std::make_unique<example::BucketStore>());
+  if (!opened) return tl::unexpected<Error>(opened.error());
+  group::Host& host = **opened;
+
+  // The workers are declared after the host, so they are joined before it is destroyed.
+  Console console;
+  std::vector<std::jthread> workers;
+  for (int i = 0; i < kWorkers; ++i)
+    workers.emplace_back([&](const std::stop_token& stop) {
+      while (const auto line = console.read_line(stop)) {
+        BytesView request = *line;
+        if (const BytesView id = take_until(request, ' '); !id.empty()) console.respond(id, handle(host, request));
+      }
+    });
+
+  running = &host;
+  for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { running.load()->stop(); });
+  auto ended = host.run();
+  for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_DFL);
+  for (auto& worker : workers) worker.request_stop();
+  return ended;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  const bool keygen = argc == 3 && BytesView(argv[1]) == "keygen";
+  if (!keygen && argc < 4) {
+    std::cerr << "usage: service keygen KEY-FILE\n"
+                 "       service KEY-FILE DIRECTORY OWN-ADDRESS [ADDRESS-OF-EACH-MEMBER...]\n";
+    return 2;
+  }
+  const auto done = keygen ? keys::write_key(argv[2], keys::key_from(bus::random_bytes(keys::kKeyBytes)))
+                           : serve(argv[1], {.data = argv[2], .members = {argv + 4, argv + argc}, .self = argv[3]});
+  if (!done) std::cerr << "service: " << done.error().message << '\n';
+  return done ? 0 : 1;
+}

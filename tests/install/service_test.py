@@ -1,0 +1,210 @@
+#!/usr/bin/env python3
+"""Runs the example service on real processes. PROGRAM must be linked with hosts_file.cpp.
+
+    service_test.py PROGRAM
+"""
+
+import collections
+import concurrent.futures
+import contextlib
+import itertools
+import os
+import pathlib
+import random
+import re
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import unittest
+from collections.abc import Callable
+
+PROGRAM = sys.argv.pop(1) if len(sys.argv) > 1 else "service"
+PATIENCE = 60
+THREADS = 4
+
+
+class Process:
+    """One run of a member. Any thread may send it requests."""
+
+    def __init__(self, folder: pathlib.Path, name: str, arguments: list[str]) -> None:
+        with open(folder / f"{name}.log", "a") as log:
+            self.child = subprocess.Popen([PROGRAM, *arguments], cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                          stderr=log, env=os.environ | {"GAVEL_TEST_HOSTS": str(folder / "hosts")})
+        self.ids = itertools.count()
+        self.responses: dict[str, str] = {}
+        self.ended = False
+        self.changed = threading.Condition()
+        self.writing = threading.Lock()
+        self.reader = threading.Thread(target=self.read)
+        self.reader.start()
+
+    def read(self) -> None:
+        for line in self.child.stdout:
+            request, _, response = line.decode().rstrip("\n").partition(" ")
+            with self.changed:
+                self.responses[request] = response
+                self.changed.notify_all()
+        with self.changed:
+            self.ended = True
+            self.changed.notify_all()
+
+    def send(self, request: str) -> str:
+        with self.writing, contextlib.suppress(BrokenPipeError, ValueError):
+            number = str(next(self.ids))
+            self.child.stdin.write(f"{number} {request}\n".encode())
+            self.child.stdin.flush()
+        return number
+
+    def receive(self, number: str) -> str:
+        with self.changed:
+            assert self.changed.wait_for(lambda: self.ended or number in self.responses, PATIENCE), "a request has hung"
+            return self.responses.pop(number, "UNKNOWN the process has ended")
+
+    def ask(self, request: str) -> str:
+        return self.receive(self.send(request))
+
+    def end(self, how: signal.Signals = signal.SIGKILL) -> int:
+        self.child.send_signal(how)
+        code = self.child.wait(PATIENCE)
+        self.reader.join()
+        self.child.stdout.close()
+        with self.writing, contextlib.suppress(BrokenPipeError):
+            self.child.stdin.close()
+        return code
+
+
+def discrepancies(responses: dict[str, str], applied: list[str]) -> list[str]:
+    """Compares one thread's own record of its commands with those that the service has applied."""
+    allowed = {"ok": (1,), "FAILED": (0,), "UNKNOWN": (0, 1)}
+    counts = collections.Counter(applied)
+    found = [f"{token} was applied {counts[token]} times after '{response}'" for token, response in responses.items()
+             if counts[token] not in allowed[response.split()[0]]]
+    found += [f"{token} was never sent" for token in counts if token not in responses]
+    if [token for token in applied if responses.get(token) == "ok"] != [token for token in responses if responses[token] == "ok"]:
+        found.append("the acknowledged commands are not in their order")
+    return found
+
+
+class ServiceTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.network = f"127.{random.randint(1, 254)}.{random.randint(1, 254)}"  # No other test listens there.
+        self.port = self.free_port()
+        self.hosts: dict[str, str] = {}
+        self.members: dict[str, Process] = {}
+        subprocess.run([PROGRAM, "keygen", self.folder / "key"], check=True)
+
+    def free_port(self) -> int:
+        for port in random.sample(range(10000, 20000), 100):
+            with contextlib.ExitStack() as stack, contextlib.suppress(OSError):
+                for each in range(port, port + 6):
+                    stack.enter_context(socket.socket()).bind((f"{self.network}.1", each))
+                return port
+        self.fail("no free ports")
+
+    def place(self, name: str, machine: int) -> None:
+        self.hosts[name] = f"{name}.test {self.network}.{machine}\n"
+        (self.folder / "hosts.new").write_text("".join(self.hosts.values()))
+        (self.folder / "hosts.new").rename(self.folder / "hosts")
+
+    def addresses(self, names: str) -> list[str]:
+        return [f"{name}.test:{self.port}" for name in names]
+
+    def start(self, name: str, names: str) -> None:
+        self.members[name] = Process(self.folder, name, ["key", name, *self.addresses(name + names)])
+        self.addCleanup(self.members[name].end)
+
+    def until(self, what: str, condition: Callable[[], object]) -> None:
+        end = time.monotonic() + PATIENCE
+        while not condition():
+            if time.monotonic() > end:
+                logs = "".join(f"\n{log.name}:\n{log.read_text()[-2000:]}" for log in sorted(self.folder.glob("*.log")))
+                self.fail(f"timed out waiting until {what}{logs}")
+            time.sleep(0.05)
+
+    def matching(self, name: str, request: str, pattern: str) -> str:
+        """Repeats a read until its response matches, and returns the match."""
+        found: list[str] = []
+        self.until(f"{request} on {name} matches {pattern}",
+                   lambda: found.extend(re.findall(pattern, self.members[name].ask(request))) or found)
+        return found[0]
+
+    def test_each_acknowledged_command_applies_once_through_kills_a_new_address_and_growth(self) -> None:
+        records: dict[str, dict[str, str]] = {}
+        finished = threading.Event()
+        pool = self.enterContext(concurrent.futures.ThreadPoolExecutor(5 * THREADS))
+        self.addCleanup(finished.set)
+        writers = []
+
+        def write(key: str) -> None:
+            while not finished.wait(0.02):
+                token = str(len(records[key]))
+                records[key][token] = self.members[key[0]].ask(f"append {key} {token},")
+
+        def add(name: str, names: str) -> None:
+            self.start(name, names)  # Its name does not resolve yet.
+            self.place(name, len(self.members))
+            for key in (f"{name}{thread}" for thread in range(THREADS)):
+                records[key] = {}
+                writers.append(pool.submit(write, key))
+
+        def serve(names: str) -> None:
+            for key, count in [(key, len(record)) for key, record in records.items() if key[0] in names]:
+                self.until(f"{key} is served", lambda: list(records[key].values())[count:].count("ok") >= 3)
+
+        for name in "abc":
+            add(name, "abc")
+        serve("abc")
+        for new_machine in (None, None, 99):
+            leader = self.matching("a", "status", r"(\w)\.test:\d+ leader")
+            self.members[leader].end()
+            serve("abc".replace(leader, ""))
+            if new_machine:
+                self.place(leader, new_machine)
+            self.start(leader, "abc")
+            serve("abc")
+
+        for name in "de":
+            add(name, "abcde")
+        for name in "abc":
+            self.assertEqual(self.members[name].ask("members " + " ".join(self.addresses("abcde"))), "ok")
+        for name in "abcde":
+            self.matching(name, "status", r"^term \d+(?:; \S+ (?:leader|follower) up lag \d+){5}$")
+        for name in "ab":
+            self.members[name].end()
+        serve("cde")
+        self.matching("e", "status", r"a\.test:\d+ follower down")
+        for name in "ab":
+            self.start(name, "abcde")
+        serve("abcde")
+
+        finished.set()
+        for writer in writers:
+            writer.result()
+        for name, (key, record) in itertools.product("abcde", records.items()):
+            applied = self.matching(name, f"get {key}", r"^([\d,]+),$").split(",")
+            self.assertEqual(discrepancies(record, applied), [], f"{key} on {name}")
+
+    def test_the_record_shows_a_lost_repeated_reordered_or_refused_command(self) -> None:
+        record = {"0": "ok", "1": "UNKNOWN", "2": "FAILED", "3": "ok"}
+        for applied in ("03", "013"):
+            self.assertFalse(discrepancies(record, list(applied)))
+        for applied in ("0", "003", "0113", "30", "023", "034"):
+            self.assertTrue(discrepancies(record, list(applied)), applied)
+
+    def test_a_signal_releases_a_worker_that_waits_for_a_quorum(self) -> None:
+        self.place("a", 1)
+        self.start("a", "ab")
+        member = self.members["a"]
+        waiting = member.send("set lamp 25")
+        self.assertIn(f"b.test:{self.port} does not resolve", member.ask("status"))
+        self.assertEqual(member.end(signal.SIGTERM), 0)
+        self.assertRegex(member.receive(waiting), "^FAILED .*nothing was done")
+
+
+if __name__ == "__main__":
+    unittest.main()
