@@ -2,10 +2,10 @@
 find_package(nlohmann_json REQUIRED)
 find_package(OpenSSL REQUIRED)
 
-gavel_library(gavel_bench . cluster commands figures goals limits load report runs shop site)
-gavel_split(gavel_bench "commands" "site" "cluster|figures|goals|limits|report")
+gavel_library(gavel_bench . cluster commands figures goals library limits load report runs shop site)
+gavel_split(gavel_bench "commands" "site" "cluster|figures|goals|library|limits|report")
 target_link_libraries(gavel_bench PUBLIC gavel_remote gavel_bus gavel_bus_bench gavel_wire gavel_args nlohmann_json::nlohmann_json)
-target_link_libraries(gavel_bench PRIVATE OpenSSL::SSL)
+target_link_libraries(gavel_bench PRIVATE gavel_group OpenSSL::SSL)
 add_executable(gavel-bench main.cpp)
 target_link_libraries(gavel-bench PRIVATE gavel_bench)
 target_link_libraries(gavel-bench PRIVATE gavel_own_pid)

@@ -14,6 +14,7 @@
 #include "common/bus/standard_streams.hpp"
 #include "tools/bench/cluster/ended_clusters.hpp"
 #include "tools/bench/commands/commands.hpp"
+#include "tools/bench/library/member.hpp"
 
 namespace {
 
@@ -79,6 +80,7 @@ int run(Context& context) {
 
 int main(int argc, char** argv) {
   bus::keep_standard_streams();
+  if (argc > 1 && std::string_view(argv[1]) == kLibraryMember) return run_library_member({argv + 2, argv + argc});
   std::setlocale(LC_ALL, "");
   // Output goes to pipes and programs too: numbers look the same everywhere.
   std::setlocale(LC_NUMERIC, "C");
@@ -95,6 +97,7 @@ int main(int argc, char** argv) {
   add_bids_command(app, context);
   add_reads_command(app, context);
   add_policies_command(app, context);
+  add_library_command(app, context);
   add_likes_command(app, context);
   add_limits_command(app, context);
   add_failover_command(app, context);

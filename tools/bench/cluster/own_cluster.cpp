@@ -46,13 +46,6 @@ std::uint16_t free_beacon_port(Random& random) {
   cli::fail_with(cli::Exit::internal, "no free UDP port between 20000 and 30000 for discovery");
 }
 
-fs::path fresh_directory(const std::string& place) {
-  std::string path = (place.empty() ? fs::temp_directory_path() : fs::path(place)) / "gavel-bench.XXXXXX";
-  if (::mkdtemp(path.data()) == nullptr)
-    cli::fail_with(cli::Exit::usage, "cannot create a directory in " + fs::path(path).parent_path().string());
-  return path;
-}
-
 std::string node_program(const std::string& given) {
   const fs::path path =
       given.empty() ? fs::read_symlink("/proc/self/exe").parent_path() / "gavel-node" : fs::path(given);
@@ -95,6 +88,13 @@ std::string serves_at(const fs::path& data, pid_t process) {
 }
 
 }  // namespace
+
+fs::path fresh_directory(const std::string& place) {
+  std::string path = (place.empty() ? fs::temp_directory_path() : fs::path(place)) / "gavel-bench.XXXXXX";
+  if (::mkdtemp(path.data()) == nullptr)
+    cli::fail_with(cli::Exit::usage, "cannot create a directory in " + fs::path(path).parent_path().string());
+  return path;
+}
 
 OwnCluster::OwnCluster(OwnClusterOptions options) : options_(std::move(options)) {
   Random random(bus::random_seed());

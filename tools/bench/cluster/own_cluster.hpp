@@ -39,6 +39,9 @@ struct OwnClusterOptions {
   std::vector<std::string> domains = {};
 };
 
+/// Creates a directory in `place`, or else in the system's temporary directory. Throws cli::Failure.
+std::filesystem::path fresh_directory(const std::string& place);
+
 class OwnCluster {
  public:
   /// Returns when all nodes serve, and vote in the directory. Throws cli::Failure with what a node said if that fails.

@@ -40,6 +40,7 @@ Duration sync_delay_option(const std::string& text);
 void add_bids_command(args::Command& app, Context& context);
 void add_reads_command(args::Command& app, Context& context);
 void add_policies_command(args::Command& app, Context& context);
+void add_library_command(args::Command& app, Context& context);
 void add_likes_command(args::Command& app, Context& context);
 void add_limits_command(args::Command& app, Context& context);
 void add_failover_command(args::Command& app, Context& context);

@@ -1,0 +1,101 @@
+#include "tools/bench/library/member.hpp"
+
+#include <sched.h>
+#include <unistd.h>
+
+#include <iostream>
+
+#include "common/bus/clock.hpp"
+#include "common/group/host.hpp"
+#include "tools/bench/cluster/usage.hpp"
+#include "tools/bench/figures/latencies.hpp"
+
+namespace gavel::bench {
+namespace {
+
+class CommandCounter final : public order::StateMachine {
+ public:
+  std::uint16_t kind() const override { return 1000; }
+  Bytes apply(const order::CommandContext& /*context*/, BytesView /*command*/, Events& /*events*/) override {
+    return std::to_string(++count_);
+  }
+  Bytes query(BytesView /*question*/) const override { return std::to_string(count_); }
+  Rope snapshot() const override { return std::to_string(count_); }
+  Result<void> restore(BytesView snapshot) override {
+    count_ = std::stoull(Bytes(snapshot));
+    return {};
+  }
+  Digest digest() const override { return {count_}; }
+
+ private:
+  std::uint64_t count_ = 0;
+};
+
+/// Sends a command whenever one is answered.
+class CommandLoop {
+ public:
+  CommandLoop(group::Host& host, std::size_t in_flight, std::size_t bytes) : host_(host), command_(bytes, 'x') {
+    for (std::size_t i = 0; i < in_flight; ++i) send();
+  }
+
+  Result<void> measure(Duration length, const std::vector<pid_t>& members) {
+    while (health_ && answered_ == 0) run_for(1ms);
+    run_for(std::min<Duration>(length, 500ms));
+    latencies_ = {};
+    const auto cpu_before = processor_time(members);
+    const TimePoint began = bus::steady_now();
+    run_for(length);
+    while (health_ && latencies_.empty()) run_for(1ms);
+    if (!health_) return health_;
+    const std::chrono::duration<double> took = bus::steady_now() - began;
+    const std::chrono::duration<double, std::micro> cpu = processor_time(members) - cpu_before;
+    const auto count = static_cast<double>(latencies_.count());
+    std::cout << count / took.count() << ' ' << cpu.count() / count << ' ' << latencies_.percentile(50).count() << ' '
+              << latencies_.percentile(99).count() << std::endl;
+    return {};
+  }
+
+ private:
+  void send() {
+    host_.command(command_, [this, sent = bus::steady_now()](const Result<Bytes>& reply) {
+      if (reply != std::to_string(++answered_))
+        health_ = fail(reply ? "a command was lost, repeated or reordered" : reply.error().message);
+      latencies_.record(bus::steady_now() - sent);
+      send();
+    });
+  }
+
+  void run_for(Duration length) {
+    for (const TimePoint end = bus::steady_now() + length; health_ && bus::steady_now() < end;)
+      if (const auto polled = host_.poll(1s); !polled) health_ = polled;
+  }
+
+  group::Host& host_;
+  const Bytes command_;
+  std::uint64_t answered_ = 0;
+  Latencies latencies_;
+  Result<void> health_;
+};
+
+Result<void> serve_as_member(const std::vector<std::string>& words) {
+  if (words.size() != 5 && words.size() != 10) return fail("wrong number of arguments; run gavel-bench library");
+  const sched_param usual{};
+  ::sched_setscheduler(0, SCHED_OTHER, &usual);  // A user's program does not inherit the policy of gavel-bench.
+  group::Settings settings{.data = words[0], .members = {words[2], words[3], words[4]}, .self = words[1]};
+  settings.options.hold_down = 24h;  // The first member remains the leader.
+  const auto host = group::Host::open(settings, std::make_unique<CommandCounter>());
+  if (!host) return tl::unexpected<Error>(host.error());
+  if (words.size() == 5) return (*host)->run();
+  return CommandLoop(**host, std::stoul(words[5]), std::stoul(words[6]))
+      .measure(Duration(std::stoll(words[7])), {::getpid(), std::stoi(words[8]), std::stoi(words[9])});
+}
+
+}  // namespace
+
+int run_library_member(const std::vector<std::string>& arguments) {
+  const auto ended = serve_as_member(arguments);
+  if (!ended) std::cerr << "error: " << ended.error().message << std::endl;
+  return ended ? 0 : 1;
+}
+
+}  // namespace gavel::bench
