@@ -131,7 +131,8 @@ bool Attendance::is_leaving(Uid uid, const order::Replica* replica) const {
 void Attendance::link(const wire::Member& member, const bus::Endpoints& at) {
   bus_->disconnect(member.uid);
   if (!bus_->connect(member.uid, at)) return;
-  linked_[member.uid] = {.incarnation = member.incarnation, .address = at.client.substr(at.client.rfind('/') + 1)};
+  linked_[member.uid] = {
+      .incarnation = member.incarnation, .address = at.client.substr(at.client.rfind('/') + 1), .peer = at.peer};
   log_("member " + print(member.uid) + " is at " + at.client);
 }
 
@@ -190,6 +191,8 @@ void Attendance::look_around(const order::Replica* replica) {
       ask(seat.at.peer, *follow_up);
   }
   unlink(replica);
+  for (const auto& [uid, link] : linked_)  // It must know before it stops, so that it stays until it is removed.
+    if (is_leaving(uid, replica)) tell(link.peer, card(replica, true));
   std::erase_if(told_, [this](const auto& told) {
     const bool unused = told.second + kUnusedAddress < bus::steady_now();
     if (unused) bus_->forget_seed(told.first);

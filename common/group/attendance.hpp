@@ -77,6 +77,7 @@ class Attendance {
   struct Link {
     Incarnation incarnation;
     std::string address;
+    std::string peer;
   };
 
   void ask(const std::string& peer, wire::Returning question);

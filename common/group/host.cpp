@@ -483,7 +483,7 @@ void Host::Impl::collect() {
 }
 
 void Host::Impl::check_snapshot_size(std::uint64_t bytes) {
-  if (bytes <= order::kMaxSnapshotBytes) return oversize_.clear();
+  if (bytes < order::kMaxSnapshotBytes) return oversize_.clear();
   if (!oversize_.empty()) return;
   oversize_ = "a snapshot of " + std::to_string(bytes >> 20U) +
               " MiB exceeds the limit of 4 GiB, so a new or lagging member cannot catch up; shrink the state, or keep "
@@ -496,9 +496,13 @@ void Host::Impl::write() {
   if (failure_) return;
   GAVEL_CHECK(effects_.persists.empty() || attendance_.group(), "who belongs to no group keeps nothing of it");
   for (const auto& persist : effects_.persists) {
-    unwritten_.push_back(hosting::operation_for(attendance_.group(), persist));
     last_ticket_ = persist.ticket.value;
-    if (persist.kind == order::PersistKind::snapshot) check_snapshot_size(persist.bytes.size());
+    if (persist.kind == order::PersistKind::snapshot) {
+      check_snapshot_size(persist.bytes.size());
+      // A record of the store cannot hold it. The disk keeps the previous snapshot and all later entries instead.
+      if (!oversize_.empty() && persist.keep_tail) continue;
+    }
+    unwritten_.push_back(hosting::operation_for(attendance_.group(), persist));
   }
   effects_.persists.clear();
   if (!unwritten_.empty() && storage_->submit(last_ticket_, unwritten_)) unwritten_.clear();

@@ -3,7 +3,11 @@
 #include <stdexcept>
 
 #include "common/examples/bucket_store.hpp"
+#include "common/hosting/records.hpp"
 #include "common/keys/key_file.hpp"
+#include "common/order/applier.hpp"
+#include "common/store/durable_store.hpp"
+#include "common/store/identity.hpp"
 #include "tests/unit/common/group/group_members.hpp"
 
 namespace gavel::group {
@@ -272,6 +276,48 @@ TEST_CASE("set_members grows a group and removes its leader without a restart") 
   settle(members, {one, other});
   CHECK(members.at(one).status().members.size() == 2);
   CHECK(members.list(other) == "a,b");
+}
+
+TEST_CASE("the leader of two members can stop right after the other has taken it off the list") {
+  Members members(2);
+  settle(members, {0, 1});
+  members.until([end = bus::steady_now() + 200ms] { return bus::steady_now() > end; });  // Their beacons slow down.
+  const std::size_t other = 1 - members.leader();
+  REQUIRE(members.at(other).set_members({members.address(other)}));
+  members.stop(1 - other);
+  CHECK(members.ask(other, "a") == "1");
+}
+
+TEST_CASE("a member with a small reply window still has 64 replies in its snapshots") {
+  Members members(1, 0);
+  members.adjust = [](Settings& settings) { settings.options = {.compact_entries = 8, .reply_window = 4}; };
+  members.start(0);
+  for (int i = 0; i < 80; ++i) members.ask(0, "a");
+  members.kill(0);
+  store::DurableStore log(store::NodeIdentity::open(members.data(0), Settings{}.name).value().log_directory(), {});
+  const auto snapshot = hosting::recovered_from(log.recover().value().begin()->second).value().snapshot.value();
+  const auto state = wire::decode<order::AppliedState>(*snapshot.state.joined()).value();
+  CHECK(state.sessions.sessions.at(0).replies.size() == 64);
+}
+
+TEST_CASE("a snapshot above 4 GiB is reported, and the member keeps its log instead") {
+  struct Huge : order::ListMachine {
+    Rope snapshot() const override {
+      Rope rope = ListMachine::snapshot();
+      const Rope mebibyte(Bytes(1U << 20U, 'x'));
+      for (int i = 0; i < 4096 && !list().empty(); ++i) rope.append(mebibyte);
+      return rope;
+    }
+  };
+  Members members(1, 0);
+  members.make_machine = [] { return std::make_unique<Huge>(); };
+  members.adjust = [](Settings& settings) { settings.options.compact_entries = 2; };
+  members.start(0);
+  for (const char* command : {"a", "b", "c"}) members.ask(0, command);
+  CHECK_THAT(members.at(0).trouble(), Catch::Contains("4 GiB"));
+  members.kill(0);
+  members.start(0);
+  CHECK(members.list(0) == "a,b,c");
 }
 
 TEST_CASE("the example's snapshot shares unchanged buckets, and restores to the same digest") {
