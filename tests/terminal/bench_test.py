@@ -282,6 +282,12 @@ class Bench(BenchTest):
         self.assertEqual((row["in_flight"], row["sync_delay_us"], row["refused"]), (1, 10_000, 0))
         self.assertLess(row["syncs_per_read"], 2, "a read in the log needs a sync on two nodes")
 
+    def test_library_measures_a_full_load_and_lone_commands(self) -> None:
+        rows = self.ask("library", "--runs", 1, "--for", "50ms", "--in-flight", 200)
+        self.assertEqual(rows[0]["what"], "commands a second, 200 in flight")
+        self.assertTrue(all(row["today"] > 0 for row in rows), rows)
+        self.assertIn("omit --node", self.run_bench("library", "--cluster", "other", code=2).stderr)
+
     def test_reads_refuse_a_sync_delay_that_cannot_apply(self) -> None:
         self.assertIn("at most 2s", self.run_bench("reads", "--sync-delay", "3s", code=2).stderr)
         self.assertIn("omit --durability", self.run_bench("reads", "--sync-delay", "1ms", "--durability", "memory", code=2).stderr)
