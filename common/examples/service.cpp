@@ -13,7 +13,6 @@
 #include <thread>
 
 #include "bucket_store.hpp"
-#include "common/bus/clock.hpp"
 #include "common/group/host.hpp"
 #include "common/keys/key_file.hpp"
 
@@ -141,7 +140,7 @@ int main(int argc, char** argv) {
                  "       service KEY-FILE DIRECTORY OWN-ADDRESS [ADDRESS-OF-EACH-MEMBER...]\n";
     return 2;
   }
-  const auto done = keygen ? keys::write_key(argv[2], keys::key_from(bus::random_bytes(keys::kKeyBytes)))
+  const auto done = keygen ? keys::write_new_key(argv[2])
                            : serve(argv[1], {.data = argv[2], .members = {argv + 4, argv + argc}, .self = argv[3]});
   if (!done) std::cerr << "service: " << done.error().message << '\n';
   return done ? 0 : 1;

@@ -8,6 +8,7 @@
 #include <cstring>
 #include <utility>
 
+#include "common/bus/clock.hpp"
 #include "common/keys/key_text.hpp"
 
 namespace gavel::keys {
@@ -66,5 +67,7 @@ Result<void> write_key(const std::string& path, const Key& key) {
   errno = error;
   return failed(path, " cannot be written: ");
 }
+
+Result<void> write_new_key(const std::string& path) { return write_key(path, key_from(bus::random_bytes(kKeyBytes))); }
 
 }  // namespace gavel::keys

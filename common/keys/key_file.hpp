@@ -19,5 +19,7 @@ Result<KeyFile> read_key(const std::string& path);
 Result<bus::Lock> read_lock(const std::string& path);
 /// Never overwrites a file. If the key has a secret, only the file's owner can read it.
 Result<void> write_key(const std::string& path, const Key& key);
+/// Generates a cluster key, and writes it in the same way.
+Result<void> write_new_key(const std::string& path);
 
 }  // namespace gavel::keys

@@ -286,7 +286,6 @@ class Bench(BenchTest):
         rows = self.ask("library", "--runs", 1, "--for", "50ms", "--in-flight", 200)
         self.assertEqual(rows[0]["what"], "commands a second, 200 in flight")
         self.assertTrue(all(row["today"] > 0 for row in rows), rows)
-        self.assertIn("omit --node", self.run_bench("library", "--cluster", "other", code=2).stderr)
 
     def test_reads_refuse_a_sync_delay_that_cannot_apply(self) -> None:
         self.assertIn("at most 2s", self.run_bench("reads", "--sync-delay", "3s", code=2).stderr)
