@@ -12,6 +12,7 @@
 #include "client/staff/health_leader.hpp"
 #include "client/staff/health_quorum.hpp"
 #include "common/base/print.hpp"
+#include "common/base/quick_build.hpp"
 #include "common/wire/doubt.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
@@ -452,7 +453,8 @@ void Search::look_at_versions() {
   std::map<Level, std::vector<std::string>> levels;
   for (const NodeAnswer& one : sight_.nodes) {
     if (!one.report) continue;
-    versions[one.report->version].push_back(one.node.name);
+    const std::string& version = one.report->version;
+    versions[version.substr(0, version.find(kQuickVersionSuffix))].push_back(one.node.name);
     levels[one.report->level].push_back(one.node.name);
   }
   if (versions.size() < 2) return;

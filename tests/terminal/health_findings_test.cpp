@@ -330,6 +330,14 @@ TEST_CASE("terminal: mixed versions, draining and a group that could be larger a
   CHECK(cluster.kinds() == Kinds{"smaller"});
 }
 
+TEST_CASE("terminal: a quick build beside an optimized one of the same version is healthy") {
+  SmallCluster cluster;
+  cluster.node(2).report->version = "0.1.0+quick";
+  CHECK(cluster.kinds().empty());
+  cluster.node(2).report->version = "0.2.0+quick";
+  CHECK(cluster.kinds() == Kinds{"versions"});
+}
+
 TEST_CASE("terminal: health advises remove only when it would succeed") {
   SmallCluster cluster;
   const auto lose = [&](std::uint64_t uid) {
