@@ -4,6 +4,7 @@
 
 #include "client/cli/cluster/narrow_output.hpp"
 #include "client/cli/commands.hpp"
+#include "client/cli/program/first_contact.hpp"
 #include "client/print/rows.hpp"
 #include "client/staff/health_check.hpp"
 #include "common/bus/clock.hpp"
@@ -38,6 +39,7 @@ void health(Context& context, const HealthOptions& options) {
   const TimePoint deadline = bus::steady_now() + patience;
   HealthReport verdict = need(check_health(context.cluster(), options));
   for (std::string told; worst_of(verdict.findings) != Health::healthy && bus::steady_now() < deadline;) {
+    if (would_offer_key(context)) break;
     const std::string now = in_one_line(verdict);
     if (now != told) std::cerr << "gavel: waiting: " << now << '\n';
     told = now;

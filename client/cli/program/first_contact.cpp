@@ -22,6 +22,11 @@ std::string wrong_key(const Settings& settings, const std::optional<keys::Key>& 
          accepted_key_file(settings);
 }
 
+keys::Inquiry ask_gateways_for_key(Context& context) {
+  const client::Client& client = context.made->connection().client();
+  return keys::ask_distant_nodes_for_key(context.settings.cluster, client.known_gateways(), client.round_trip());
+}
+
 /// A person does, at the terminal.
 bool accepts(Context& context, const keys::Key& theirs) {
   const std::string file = accepted_key_file(context.settings);
@@ -36,6 +41,12 @@ bool accepts(Context& context, const keys::Key& theirs) {
 
 }  // namespace
 
+bool would_offer_key(Context& context) {
+  if (!context.made || context.made->connection().client().welcomed() || !somebody_is_there(context)) return false;
+  const auto ours = key_for(context.settings);
+  return ours && !*ours && ask_gateways_for_key(context).key;
+}
+
 bool has_met(Context& context, Failure& failure) {
   if (failure.code != Exit::no_quorum || !context.made) return false;
   // A node has accepted this client, so the key is not the cause.
@@ -43,8 +54,7 @@ bool has_met(Context& context, Failure& failure) {
   const auto ours = key_for(context.settings);
   if (!ours) return false;
   const client::Client& client = context.made->connection().client();
-  const auto reception =
-      keys::ask_distant_nodes_for_key(context.settings.cluster, client.known_gateways(), client.round_trip());
+  const auto reception = ask_gateways_for_key(context);
   // A node welcomed this client before it moved on to one that is down. A cluster with --key-optional names no key.
   if (!client.gateway_name().empty() && !reception.key) return false;
   if (*ours && !reception.answered_at.empty() && !(reception.key && reception.key->open == (*ours)->open))
