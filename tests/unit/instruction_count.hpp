@@ -13,8 +13,11 @@
 namespace gavel {
 
 /// Steps through `work` in a child process, so `work` changes nothing in this one. A step takes microseconds.
-/// Returns nothing if the system forbids tracing.
+/// Returns nothing if the system forbids tracing, or is not x86-64.
 inline std::optional<std::uint64_t> count_instructions(const std::function<void()>& work) {
+#ifndef __x86_64__
+  return std::nullopt;  // On arm64, each step makes an atomic operation start again, so it never ends.
+#endif
   const pid_t child = ::fork();
   if (child < 0) return std::nullopt;
   if (child == 0) {

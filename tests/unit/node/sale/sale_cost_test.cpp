@@ -65,7 +65,7 @@ std::optional<std::uint64_t> instructions_of_a_bid(int lots) {
 TEST_CASE("a bid looks at its own lot alone, however many a sale has") {
   const auto in_small_sale = instructions_of_a_bid(1);
   if (!in_small_sale) {
-    WARN("TEST skipped 'this system forbids ptrace'");
+    WARN("TEST skipped 'counting instructions needs ptrace on x86-64'");
     return;
   }
   CHECK(instructions_of_a_bid(5'000).value() < 2 * *in_small_sale);
