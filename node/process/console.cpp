@@ -219,7 +219,8 @@ std::string Console::join(const std::string& address, host::Node& node, Now now)
                                    : "; type servers to see whether this node has joined\n");
 }
 
-Console::Console(bool wanted, AddSeed add_seed) : add_seed_(std::move(add_seed)) {
+Console::Console(bool wanted, const Sightings& sightings, AddSeed add_seed)
+    : add_seed_(std::move(add_seed)), sightings_(sightings) {
   const bool terminal = ::isatty(STDIN_FILENO) != 0 && ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
   if (!wanted && !terminal) return;
   // What could be read may be gone again by the time it is (Ctrl-C empties a terminal), and the node must not wait for
@@ -238,10 +239,6 @@ Console::~Console() { end(); }
 void Console::end() {
   if (fd_ > STDIN_FILENO) ::close(fd_);
   fd_ = -1;
-}
-
-void Console::on_datagram(TimePoint now, BytesView datagram, bool wrong_key) {
-  if (fd_ >= 0) sightings_.on_datagram(now, datagram, wrong_key);
 }
 
 void Console::on_readable(host::Node& node, Now now, host::NodeEffects& effects) {

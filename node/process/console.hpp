@@ -17,7 +17,7 @@ class Console {
   using AddSeed = std::function<Result<void>(const std::string&)>;
 
   /// Reads the standard input if `wanted` or if it is a terminal in whose foreground this process is.
-  Console(bool wanted, AddSeed add_seed);
+  Console(bool wanted, const Sightings& sightings, AddSeed add_seed);
   ~Console();
   Console(const Console&) = delete;
   Console& operator=(const Console&) = delete;
@@ -27,8 +27,6 @@ class Console {
   /// There is something to read: answers every whole line, to the standard output. At the end of the input the console
   /// ends, and nothing else.
   void on_readable(host::Node& node, Now now, host::NodeEffects& effects);
-  /// Any datagram on the beacon port, including those that the node ignores.
-  void on_datagram(TimePoint now, BytesView datagram, bool wrong_key);
 
  private:
   /// Ends with a newline, or is empty for an empty line.
@@ -37,7 +35,7 @@ class Console {
   void end();
 
   const AddSeed add_seed_;
-  Sightings sightings_;
+  const Sightings& sightings_;
   int fd_ = -1;
   std::string typed_;
 };

@@ -60,8 +60,9 @@ bool is_little(const Lookout::Space& space) {
   return space.size > 0 && space.free < std::clamp(space.size / 20, kLeast, kMost);
 }
 
-Lookout::Lookout(const Settings& settings, Log& log)
+Lookout::Lookout(const Settings& settings, const Sightings& sightings, Log& log)
     : settings_(settings),
+      sightings_(sightings),
       seeds_(settings.seeds),
       door_(settings.keys.empty() ? 0 : keys::lock_of(settings.keys.front()).door),
       log_(log),
@@ -106,7 +107,12 @@ void Lookout::look_at_objections(TimePoint now) {
 }
 
 void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& bus) {
-  const Reach reach{settings_.cluster, bus.endpoints().client.substr(kScheme), bus.beacon_address(), seeds_, door_};
+  const Reach reach{settings_.cluster,
+                    bus.endpoints().client.substr(kScheme),
+                    bus.beacon_address(),
+                    seeds_,
+                    door_,
+                    sightings_.other_clusters(now.at, settings_.cluster, node.cluster_id())};
   const auto company = node.company(now);
   look_at_callers(now.at, company, reach);
   std::string why = isolation(company, reach);
@@ -118,8 +124,14 @@ void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& 
     alone_since_ = now.at;
   }
   const bool long_enough = is_alone(now.at);
-  conditions_.update(now.at, wire::finding::kIsolated, "this node is isolated",
-                     long_enough ? std::move(why) : std::string());
+  const std::string condition = "this node is isolated";
+  if (!conditions_.is_logged(condition)) {
+    warned_without_beacons_ = reach.other_clusters.empty();
+  } else if (long_enough && !why.empty() && !reach.other_clusters.empty() &&
+             std::exchange(warned_without_beacons_, false)) {
+    log_.warn(wire::with_code(why, wire::finding::kIsolated));
+  }
+  conditions_.update(now.at, wire::finding::kIsolated, condition, long_enough ? std::move(why) : std::string());
   if (!long_enough || !uninvited) return;
   invited_ = true;
   log_.info(invitation(reach));

@@ -13,6 +13,7 @@
 #include "node/process/log.hpp"
 #include "node/process/machine_findings.hpp"
 #include "node/process/network/isolation.hpp"
+#include "node/process/network/sightings.hpp"
 
 namespace gavel::node {
 
@@ -27,6 +28,7 @@ class Conditions {
   /// `what`: its name in few words ("little space"). `text`: all that the operator has to know; empty: it does not
   /// hold.
   void update(TimePoint now, const char* code, const std::string& what, std::string text);
+  bool is_logged(const std::string& what) const { return said_.contains(what); }
   void add_to(std::vector<wire::Alarm>& alarms) const;
 
  private:
@@ -47,7 +49,7 @@ class Lookout {
     std::uint64_t size = 0;  ///< 0: it does not say
   };
 
-  Lookout(const Settings& settings, Log& log);
+  Lookout(const Settings& settings, const Sightings& sightings, Log& log);
 
   bool is_time(TimePoint now) const { return now >= next_; }
   void look(Now now, const host::Node& node, const bus::Bus& bus);
@@ -76,6 +78,7 @@ class Lookout {
   void look_at_objections(TimePoint now);
 
   const Settings& settings_;
+  const Sightings& sightings_;
   std::vector<std::string> seeds_;
   const int door_;  ///< Reach::door
   Log& log_;
@@ -101,6 +104,7 @@ class Lookout {
   std::map<Uid, OneWay> one_way_;
   TimePoint alone_since_ = kNever;
   std::string lost_address_;
+  bool warned_without_beacons_ = false;  ///< The warning about isolation has named no other cluster.
   bool invited_ = false;
 };
 

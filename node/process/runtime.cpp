@@ -75,8 +75,8 @@ Runtime::Runtime(const Settings& settings, DataDirectory directory, const Signal
       neighbours_(directory_.path + "/neighbours"),
       time_note_(directory_.path + "/time"),
       seeds_(settings.seeds, neighbours_.former()),
-      lookout_(settings, log),
-      console_(settings.console, [this](const std::string& seed) { return add_seed(seed); }),
+      lookout_(settings, sightings_, log),
+      console_(settings.console, sightings_, [this](const std::string& seed) { return add_seed(seed); }),
       payments_(settings.payment, settings.cluster, ways_to_payments(settings), log) {}
 
 Runtime::~Runtime() = default;
@@ -448,7 +448,7 @@ void Runtime::on_peer_lost(Uid peer) { lost_.push_back(peer); }
 
 void Runtime::on_beacon(BytesView datagram, const std::string& /*from*/) {
   auto objection = proofs_.objection(datagram);
-  console_.on_datagram(bus::steady_now(), datagram, !objection.why.empty());
+  sightings_.on_datagram(bus::steady_now(), datagram, !objection.why.empty());
   if (!objection.why.empty()) return lookout_.on_objection(bus::steady_now(), objection.node, std::move(objection.why));
   node_->on_datagram(bus::now(), datagram, effects_);
 }

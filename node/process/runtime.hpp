@@ -107,6 +107,7 @@ class Runtime final : private bus::Sink {
   PeerNames peer_names_{directory_.path + "/names"};
   TimeNote time_note_;
   Seeds seeds_;
+  Sightings sightings_;
   Lookout lookout_;
   std::unique_ptr<DiskWatch> disk_watch_;  ///< Null until the node serves, and with --durability memory.
   std::optional<Tap> tap_;

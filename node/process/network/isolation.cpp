@@ -17,9 +17,21 @@ std::string ports_for_nodes(const std::string& clients, int door) {
   return std::to_string(port + door + 1) + " and " + std::to_string(port + door + 2);
 }
 
+std::string other_clusters_text(const Reach& reach) {
+  constexpr std::size_t kMostNamed = 12;
+  std::string text;
+  for (std::size_t count = 0; const std::string& cluster : reach.other_clusters) {
+    if (count++ == kMostNamed) return text + " and more";
+    text += (text.empty() ? "" : ", ") + cluster;
+  }
+  return text;
+}
+
 std::string sought(const Reach& reach) {
   std::string out = reach.beacons.empty() ? "beacons are off (--no-beacon, or a network without broadcast)"
                                           : "no beacon received on UDP " + reach.beacons;
+  if (!reach.other_clusters.empty())
+    out = "it receives beacons of other clusters (" + other_clusters_text(reach) + ") on UDP " + reach.beacons;
   for (const auto& seed : reach.seeds) out += ", no response from --join " + seed;
   return out;
 }
@@ -38,14 +50,19 @@ std::string isolation(const host::Company& company, const Reach& reach) {
   const std::string alone = "cannot reach " +
                             std::string(company.known > 0 ? "any of the other nodes" : "any other node") +
                             " of cluster " + reach.cluster;
+  const std::string to_join =
+      company.member || reach.other_clusters.empty()
+          ? ""
+          : ". To join one of those clusters, start a node with --cluster NAME (make node CLUSTER=NAME)";
   // A member on loopback has joined nodes on this machine, so another address would not help.
   if (only_this_machine(reach) && company.member)
     return alone + ": start the nodes that are stopped. This node listens at " + reach.clients +
            ", so only nodes on this machine can reach it";
   if (only_this_machine(reach))
     return alone + ": it listens at " + reach.clients +
-           ", which other machines cannot reach. Set a reachable address with --listen ADDRESS (" + sought(reach) + ")";
-  return alone + ": " + sought(reach) +
+           ", which other machines cannot reach. Set a reachable address with --listen ADDRESS (" + sought(reach) +
+           ")" + to_join;
+  return alone + ": " + sought(reach) + to_join +
          ". If beacons cannot cross your network, name a running node with --join HOST:PORT, and open the three "
          "consecutive TCP ports of both nodes. Other nodes respond to this node at " +
          reach.clients + "; if they cannot reach that address, as with a container or NAT, set --advertise HOST:PORT";

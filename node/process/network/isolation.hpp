@@ -2,6 +2,7 @@
 // which flag helps.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,8 @@ struct Reach {
   std::string beacons;             ///< "a.b.c.d:port"; empty: it neither sends nor hears them
   std::vector<std::string> seeds;  ///< of --join
   int door = 0;                    ///< nodes with a key talk so many ports beyond
+  /// The other clusters whose beacons arrive here.
+  std::set<std::string> other_clusters = {};
 };
 
 /// Empty: it is not alone, or it founded the cluster and nobody came yet (that is what `invitation` is for).

@@ -29,4 +29,16 @@ std::vector<Sightings::Sighting> Sightings::recent(TimePoint now) const {
   return out;
 }
 
+std::set<std::string> Sightings::other_clusters(TimePoint now, const std::string& name, ClusterId id) const {
+  std::set<std::string> clusters;
+  for (const Sighting& other : recent(now)) {
+    if (!wire::checked_cluster_name(other.cluster)) continue;
+    if (other.cluster != name)
+      clusters.insert("'" + other.cluster + "'");
+    else if (id && other.cluster_id && other.cluster_id != id)
+      clusters.insert("another '" + name + "'");
+  }
+  return clusters;
+}
+
 }  // namespace gavel::node

@@ -1,8 +1,9 @@
-// The nodes whose beacons arrive here, whatever their cluster or key, for the console's `find`. Anyone can send a
-// beacon, so the list is bounded and is only ever displayed.
+// The nodes whose beacons arrive here, whatever their cluster or key. Anyone can send a beacon,
+// so the list is bounded and is only ever displayed.
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ class Sightings {
   void on_datagram(TimePoint now, BytesView datagram, bool wrong_key);
   /// The nodes that sent a beacon in the last few seconds.
   std::vector<Sighting> recent(TimePoint now) const;
+  /// The clusters of those nodes except this one, in words that are safe to print.
+  std::set<std::string> other_clusters(TimePoint now, const std::string& name, ClusterId id) const;
 
  private:
   static constexpr std::size_t kMostNodes = 512;
