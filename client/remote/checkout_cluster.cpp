@@ -58,4 +58,12 @@ std::optional<CheckoutCluster> find_checkout_cluster() {
   return std::nullopt;
 }
 
+bool is_sample_cluster(const std::string& name, const std::vector<std::string>& endpoints) {
+  constexpr std::string_view kPrefix = "local-";
+  constexpr std::size_t kDigits = 8;
+  return name.starts_with(kPrefix) && name.size() == kPrefix.size() + kDigits &&
+         name.find_first_not_of("0123456789abcdef", kPrefix.size()) == std::string::npos &&
+         std::ranges::all_of(endpoints, [](const std::string& one) { return one.starts_with("tcp://127."); });
+}
+
 }  // namespace gavel::cli

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace gavel::cli {
 
@@ -16,5 +17,7 @@ struct CheckoutCluster {
 
 /// The running cluster of the checkout around the working directory.
 std::optional<CheckoutCluster> find_checkout_cluster();
+/// Whether a cluster has the kind of name that `make up` generates, and only loopback endpoints.
+bool is_sample_cluster(const std::string& name, const std::vector<std::string>& endpoints);
 
 }  // namespace gavel::cli

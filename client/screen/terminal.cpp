@@ -130,6 +130,11 @@ bool follow_window_size() {
 
 }  // namespace
 
+std::string opening_note() {
+  const char* note = std::getenv("GAVEL_SCREEN_NOTE");
+  return note == nullptr ? "" : note;
+}
+
 bool is_available() { return isatty(STDIN_FILENO) != 0 && isatty(STDOUT_FILENO) != 0 && understands_escapes(); }
 
 Terminal::Terminal(bool colour, CtrlZ ctrl_z) : colour_(colour), utf8_(terminal_uses_utf8()) {

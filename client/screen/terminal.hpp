@@ -11,6 +11,8 @@ namespace gavel::screen {
 
 /// Whether the standard input and output are a terminal that can show a screen.
 bool is_available();
+/// What `make bid` or `make sniff` wants the user to read. A screen shows it until the first key.
+std::string opening_note();
 
 class Terminal {
  public:

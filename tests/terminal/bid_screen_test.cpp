@@ -4,6 +4,7 @@
 
 #include "client/cli/bid_screen/drawing.hpp"
 #include "client/cli/bid_screen/outcome.hpp"
+#include "client/remote/checkout_cluster.hpp"
 #include "client/screen/key_decoder.hpp"
 
 namespace gavel::cli::bid_screen {
@@ -66,6 +67,19 @@ TEST_CASE_METHOD(Keyboard, "the bidding screen's selection does not move while y
   state.update(snapshot_listing({"lot-1", "lot-2", "lot-10"}));
   state.update(snapshot_listing({"lot-1", "lot-10"}));
   CHECK(enter("5").request == Request{Request::Kind::bid, "lot-2", "25"});
+}
+
+TEST_CASE_METHOD(Keyboard, "the bidding screen names its cluster, and says if that is only a sample") {
+  state.cluster = "blue";
+  state.snapshot.connection.text = "Leader n2 replaced n1.";
+  CHECK_THAT(shown(), Contains("replaced n1.   Cluster blue") && !Contains("this machine"));
+  state.snapshot.connection = {};
+  state.cluster = "local-0123abcd";
+  state.is_sample_cluster = true;
+  CHECK_THAT(draw(state, {44, 11}, {}).text(), Contains("local-0123abcd: sample on this machine only"));
+  CHECK(is_sample_cluster(state.cluster, {"tcp://127.0.0.1:7400"}));
+  CHECK_FALSE(is_sample_cluster(state.cluster, {"tcp://127.0.0.1:7400", "tcp://10.0.0.2:7400"}));
+  CHECK_FALSE(is_sample_cluster("local-auctions", {"tcp://127.0.0.1:7400"}));
 }
 
 TEST_CASE_METHOD(Keyboard, "an amount that was typed before the first auction appeared is not bid") {

@@ -216,6 +216,20 @@ Lines draw_alert(const State& state, screen::Size size) {
   return {line(fit(text + ". * lists your lots.", columns), Ink::bad)};
 }
 
+/// Names the cluster. News about the connection comes first, if both do not fit.
+screen::Line draw_connection(const State& state, std::size_t columns) {
+  const auto& [news, news_ink] = state.snapshot.connection;
+  screen::Line shown = line(news.empty() ? "" : " " + news + "  ", news_ink);
+  const std::size_t room = columns - std::min(columns, screen::width_of(shown.text()));
+  std::string cluster = " Cluster " + state.cluster;
+  if (state.is_sample_cluster) {
+    cluster = " Sample cluster " + state.cluster + ", only on this machine";
+    if (cluster.size() > room) cluster = " " + state.cluster + ": sample on this machine only";
+  }
+  if (!news.empty() && cluster.size() > room) return line(fit(" " + news, columns), news_ink);
+  return shown.add(fit(cluster, room), state.is_sample_cluster ? Ink::warning : Ink::faint);
+}
+
 /// The end of a question, which stays in view while long terms scroll.
 Lines draw_consequence(const State& state, std::size_t columns) {
   if (state.progress.question.empty() || state.sent_bid.empty()) return {};
@@ -313,7 +327,7 @@ screen::Frame draw(const State& state, screen::Size size, WallTime now) {
   append_lines(message, draw_consequence(state, size.columns));
   lines.resize(1 + body.rows + kMessageRows - message.size());
   append_lines(lines, alert);
-  lines.push_back(line(fit(" " + state.snapshot.connection.text, size.columns), state.snapshot.connection.ink));
+  lines.push_back(draw_connection(state, size.columns));
   append_lines(lines, message);
   screen::Frame frame{std::move(lines)};
   const std::string note = unsent_note(state);

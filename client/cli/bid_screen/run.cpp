@@ -8,6 +8,8 @@
 #include "client/cli/bid_screen/sender.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/lots.hpp"
+#include "client/remote/checkout_cluster.hpp"
+#include "client/remote/saved_cluster.hpp"
 #include "client/screen/terminal.hpp"
 #include "common/bus/clock.hpp"
 
@@ -28,6 +30,15 @@ std::string listed_id(Context& context, const std::string& typed) {
     return found.id;
   }
   fail_with(Exit::rejected, harmless(typed) + " is not open for bids. To see what is, run: gavel bid --screen");
+}
+
+void name_cluster(State& state, Context& context) {
+  const client::Client& client = context.cluster().connection().client();
+  SavedCluster cluster;
+  cluster.name = context.settings.cluster;
+  cluster.id = client.cluster_id();
+  state.is_sample_cluster = is_sample_cluster(cluster.name, client.known_gateways());
+  state.cluster = state.is_sample_cluster || !cluster.id ? cluster.name : cluster.label();
 }
 
 /// Runs until the user quits. Returns the user's last request.
@@ -68,6 +79,8 @@ void run_bid_screen(Context& context, const std::string& auction) {
   need(context.cluster().nodes());  // Reports a missing cluster or key before the screen opens.
   expect_unexpanded_amounts();
   State state{listed_id(context, auction)};
+  name_cluster(state, context);
+  state.hint = screen::opening_note();
   Request last;
   bool was_interrupted = false;
   {

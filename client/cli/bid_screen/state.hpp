@@ -107,6 +107,8 @@ struct State {
   std::string sent_bid = {};              ///< "a bid of 25.00 EUR on lot-7", for the questions about it.
   Unsent unsent = Unsent::none;           ///< Lasts until the line is edited or sent.
   screen::Input chat_draft = {};          ///< The message that a question has displaced.
+  std::string cluster = {};
+  bool is_sample_cluster = false;  ///< No other machine can take part in its auctions.
 
   void update(Snapshot latest);
   /// A new question clears the line, so that text that was typed ahead cannot answer it.
