@@ -1,9 +1,11 @@
 #include "tools/sniffer/rows/request_tracker.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "common/requests/row.hpp"
 #include "common/wire/services/auction.hpp"
+#include "common/wire/services/directory.hpp"
 #include "tools/sniffer/message/contents.hpp"
 #include "tools/sniffer/rows/row_text.hpp"
 
@@ -57,6 +59,7 @@ void RequestTracker::take(const Seen& seen) {
   for (const wire::Batch& batch : batches_in(seen))
     for (wire::Request& request : requests_of(batch)) {
       if (request.kind == wire::RequestKind::command) on_command(seen, request);
+      if (request.kind == wire::RequestKind::proposal) on_proposal(seen, request.body);
       if (request.kind == wire::RequestKind::mark) on_mark(seen.group);
     }
 }
@@ -134,6 +137,26 @@ void RequestTracker::on_command(const Seen& seen, wire::Request& command) {
     if (seen.kind != wire::Batch::kKind) return remember(row);
     start_waiting(row, seen);
   }
+  consumer_(row);
+}
+
+/// No client asks for an auction's close. Once it is committed, a node reports it to the metadata group.
+void RequestTracker::on_proposal(const Seen& seen, const Bytes& proposal) {
+  if (seen.kind != wire::Batch::kKind || wire::claimed_kind(proposal) != directory::AuctionClosed::kKind) return;
+  const auto number_at = [&proposal](std::string_view path) {
+    return std::strtoull(value_at(proposal, path).c_str(), nullptr, 10);
+  };
+  const auto row = std::make_shared<RequestRow>();
+  row->group = GroupId{number_at("group")};
+  row->index = Slot{number_at("outcome.slot")};
+  if (!closes_.emplace(row->group, row->index).second) return;
+  if (closes_.size() > kCapacity) closes_.erase(closes_.begin());
+  row->kind = RequestRow::Kind::close;
+  row->state = RequestRow::State::settled;
+  row->type = directory::AuctionClosed::kKind;
+  row->place = {seen.number, ++serial_};
+  row->at = row->last_at = seen.at;
+  row->summary = std::make_unique<CommandSummary>(summarize_command(proposal, names_));
   consumer_(row);
 }
 

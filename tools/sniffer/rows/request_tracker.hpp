@@ -4,6 +4,7 @@
 
 #include <deque>
 #include <map>
+#include <set>
 #include <unordered_map>
 
 #include "tools/sniffer/message/names.hpp"
@@ -41,6 +42,7 @@ class RequestTracker {
   void on_call(const Seen& seen, const wire::TappedClient& call);
   void on_response(const Seen& seen, const wire::TappedClient& response);
   void on_command(const Seen& seen, wire::Request& command);
+  void on_proposal(const Seen& seen, const Bytes& proposal);
   void on_mark(GroupId group);
   SharedRow command_row(const CommandKey& key, WallTime now);
   SharedRow read_row(const Seen& seen, const wire::TappedClient& call) const;
@@ -56,6 +58,7 @@ class RequestTracker {
   // These two index only rows that are waiting or remembered.
   std::unordered_map<CommandKey, SharedRow, CommandHash> commands_;
   std::map<std::pair<ClientId, std::uint64_t>, SharedRow> calls_;
+  std::set<std::pair<GroupId, Slot>> closes_;
   std::uint64_t serial_ = 0;
   bool tap_names_requests_ = false;
   WallTime checked_at_;

@@ -109,6 +109,14 @@ CommandSummary summarize_sale_bid(const Bytes& command) {
       .who = bidder.empty() ? "(floor)" : bidder, .text = "bid on lot " + number, .bidder = bidder, .lots = {number}};
 }
 
+CommandSummary summarize_close(const cli::Row& fields) {
+  const cli::Row outcome = fields.value("outcome", cli::Row::object());
+  if (!outcome.contains("winner") || outcome["winner"].is_null()) return {.text = "ends unsold"};
+  const std::string winner = clipped_for_row(public_text(outcome, "winner"));
+  const std::string price = public_text(outcome, "price");
+  return {.who = winner, .text = "wins at " + price.substr(0, price.find(' ')), .bidder = winner};
+}
+
 std::string member_changes_text(const RequestRow& row, const Names& names) {
   std::vector<std::string> clauses;
   for (const MemberChange& change : row.changes) {
@@ -142,6 +150,7 @@ std::string request_cell(const RequestRow& row, const Names& names) {
 std::string result_cell(const RequestRow& row) {
   if (row.state == RequestRow::State::waiting) return "waiting";
   if (row.kind == RequestRow::Kind::election) return "elected";
+  if (row.kind == RequestRow::Kind::close) return "closed";
   if (row.kind == RequestRow::Kind::members)
     return row.state == RequestRow::State::settled ? "committed" : "no commit seen";
   if (!row.status) return "no response seen";
@@ -177,7 +186,8 @@ std::string took_cell(Duration took) {
 
 RowCells cells_without_times(const RequestRow& row, const Names& names) {
   return {std::string(),
-          row.is_group_event() ? names.node(row.term.uid) : summary_of(row, names).who,
+          row.is_group_event() && row.kind != RequestRow::Kind::close ? names.node(row.term.uid)
+                                                                      : summary_of(row, names).who,
           request_cell(row, names),
           names.group(row.group),
           row.via ? names.node(row.via) : "",
@@ -194,6 +204,7 @@ CommandSummary summarize_command(const Bytes& command, const Names& names) {
   if (type == sale::Bid::kKind) return summarize_sale_bid(command);
   const cli::Row fields = fields_as_json(command, names);
   if (fields.is_null()) return {};
+  if (type == directory::AuctionClosed::kKind) return summarize_close(fields);
   const std::string phrase = row_phrase(type, fields);
   CommandSummary summary{.text = clipped_for_row(phrase.empty() ? words_for_message(command, names) : phrase),
                          .bidder = clipped_for_row(public_text(fields, "bidder"))};
@@ -227,7 +238,7 @@ RowCells cells_of(const RequestRow& row, const Names& names) {
 
 cli::Ink ink_of_cell(const RequestRow& row, std::size_t column) {
   if (column == row_column::time || is_routine(row)) return cli::Ink::faint;
-  if (row.kind == RequestRow::Kind::election) return cli::Ink::strong;
+  if (row.kind == RequestRow::Kind::election || row.kind == RequestRow::Kind::close) return cli::Ink::strong;
   if (column != row_column::result) return cli::Ink::plain;
   if (row.state != RequestRow::State::settled) return cli::Ink::warning;
   if (row.is_group_event()) return cli::Ink::plain;
@@ -243,7 +254,7 @@ std::string searchable_text(const RequestRow& row, const Names& names) {
 }
 
 cli::Row row_as_json(const RequestRow& row, const Names& names) {
-  constexpr std::array kKindNames{"command", "read", "session", "election", "members"};
+  constexpr std::array kKindNames{"command", "read", "session", "election", "members", "close"};
   const auto text = [](const std::string& value) { return value.empty() ? cli::Row() : cli::Row(value); };
   const auto number = [](std::uint64_t value) { return value == 0 ? cli::Row() : cli::Row(value); };
   const RowCells cells = cells_of(row, names);

@@ -97,12 +97,36 @@ ScreenLines screen_header(const ScreenState& state, const std::string& source, s
   return lines;
 }
 
+std::size_t widest_line(const ScreenLines& lines) {
+  std::size_t width = 0;
+  for (const screen::Line& line : lines) width = std::max(width, screen::width_of(line.text()));
+  return width;
+}
+
+/// Both tables and a blank line below them, or nothing if they are too wide.
+ScreenLines side_by_side(ScreenLines left, const ScreenLines& right, std::size_t columns) {
+  constexpr std::size_t kGap = 4;
+  const std::size_t start = widest_line(left) + kGap;
+  if (start + widest_line(right) > columns) return {};
+  left.resize(std::max(left.size(), right.size()) + 1);
+  for (std::size_t row = 0; row < right.size(); ++row) {
+    left[row].add(std::string(start - screen::width_of(left[row].text()), ' '));
+    for (const screen::Span& span : right[row].spans) left[row].add(span.text, span.ink);
+  }
+  return left;
+}
+
 /// The tables that fit above the requests. The groups are the first to appear, because they name the leaders.
 ScreenLines overview_tables(const ClusterState& cluster, screen::Size size) {
   constexpr std::size_t kOtherLines = 11;  // The header, the keys, and six requests with their heading.
   constexpr std::size_t kLeastGroupLines = 4;
   constexpr std::size_t kLeastNodeLines = 6;
   if (size.rows <= kOtherLines + kLeastGroupLines + 1) return {};
+  if (size.rows > kOtherLines + kLeastNodeLines) {
+    const screen::Size room{size.columns, std::max(kLeastNodeLines, size.rows / 3)};
+    ScreenLines both = side_by_side(node_table(cluster, room), group_table(cluster, room), size.columns);
+    if (!both.empty()) return both;
+  }
   ScreenLines groups = group_table(cluster, {size.columns, std::max(kLeastGroupLines, size.rows / 4 - 1)});
   groups.emplace_back();
   const std::size_t left = size.rows - kOtherLines - groups.size() - 1;

@@ -13,7 +13,9 @@ constexpr Duration kLongestWork = 10ms;
 class ScreenView final : public View {
  public:
   ScreenView(const Names& names, std::string source, const std::string& filter, bool colour)
-      : state_(names, filter), source_(std::move(source)), terminal_(std::make_unique<screen::Terminal>(colour)) {}
+      : state_(names, filter), source_(std::move(source)), terminal_(std::make_unique<screen::Terminal>(colour)) {
+    state_.set_notice(screen::opening_note());
+  }
 
   void show(const Seen& seen) override {
     state_.take(seen);

@@ -48,6 +48,7 @@ class ScreenState {
   void take(const Seen& seen);
   void tick(WallTime now);
   void fell_behind() { diagnosis_.fell_behind(); }
+  void set_notice(std::string text) { choices_.notice = std::move(text); }
   /// No more messages will come.
   void end();
   void press(const screen::Key& key, Viewport viewport);

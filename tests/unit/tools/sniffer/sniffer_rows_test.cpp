@@ -93,6 +93,25 @@ TEST_CASE_METHOD(Traffic, "a forwarded request is one row, whenever and however 
   CHECK(rows() == Texts{"ann bid 25.00 lot-1 n5 29 accepted <1 ms"});
 }
 
+TEST_CASE_METHOD(Traffic, "the close of an auction is one row, however often the nodes report it") {
+  const bool is_sold = GENERATE(true, false);
+  directory::AuctionClosed closed{"lot-1", {}, kLot};
+  if (is_sold) closed.outcome.winner = "ann";
+  closed.outcome.price = Money{2500, Currency::parse("EUR").value()};
+  closed.outcome.slot = Slot{31};
+  const wire::RequestList list{{{wire::RequestKind::proposal, {}, {}, wire::encode_as<directory::Command>(closed)}}};
+  const wire::Batch report{ref(1, 1), share(wire::encode(list))};
+  add(heard(3, entries(order(term(1, 3), 28, term(1, 3), {entry(term(1, 3), {report.ref})}, 90), {report}), 2));
+  CHECK(rows().empty());
+  for (const std::uint64_t node : {1U, 2U}) {
+    add(heard(node, report));
+    messages.back().group = kDirectoryGroup;
+  }
+  CHECK(rows() == Texts{is_sold ? "ann wins at 25.00 lot-1 31 closed" : "ends unsold lot-1 31 closed"});
+  CHECK(rows({"bidder=ann"}).size() == (is_sold ? 1 : 0));
+  CHECK_THAT(printed({.jsonl = true}), Catch::Contains(R"("kind":"close")"));
+}
+
 TEST_CASE_METHOD(Traffic, "a replica that catches up makes no rows") {
   const wire::Batch bid = batch_of_commands(1, {encoded_bid("ann", 25)});
   add(heard(3, entries(order(term(1, 3), 0, {}, {entry(term(1, 3), {bid.ref})}, 90), {bid}), 2));

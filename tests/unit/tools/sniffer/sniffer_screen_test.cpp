@@ -258,6 +258,13 @@ TEST_CASE_METHOD(Screen, "a low screen keeps the diagnosis and the requests, and
   CHECK_THAT(text(), Contains("bidder1") && Contains("LEADER") && Contains("RECEIVES FROM"));
 }
 
+TEST_CASE_METHOD(Screen, "a wide screen puts its tables side by side, and lists more requests") {
+  run(4s);
+  for (std::uint64_t number = 1; number <= 12; ++number) bid(number, "bidder" + std::to_string(number), 25);
+  size = {160, 24};
+  CHECK_THAT(text(), Contains("bidder1 ") && Contains("bidder12") && Contains("DOES NOT RECEIVE FROM    GROUP"));
+}
+
 TEST_CASE_METHOD(Screen, "in 80 columns, an election names both nodes by their default names") {
   names.learn_node(Uid{1}, "node-d31b14");
   names.learn_node(Uid{2}, "node-0a77c2");
