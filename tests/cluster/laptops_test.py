@@ -172,6 +172,88 @@ class DroppedBroadcasts(LaptopsTest):
         self.assertIn("--listen", self.machines.wait_for_log(1, "advertises the loopback address"))
 
 
+class TwoClusters(LaptopsTest):
+    """A laptop that has both build/cluster and the node of `make node`."""
+    LANE = "patient"
+    COUNT = 1
+    SHARED, PRIVATE = r"Cluster 'gavel' \(ID \w+\)", r"Sample cluster local-\w+, only on this machine"
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.addCleanup(self.run_on, 1, "make down")
+
+    def start_node(self) -> Process:
+        node = self.start(1, "make node FIRST=1")
+        self.run_on(1, f"gavel health --node {self.at(1)} --wait 60s")
+        return node
+
+    def open_screen(self, target: str, *shown: str, amount: int = 0) -> None:
+        screen = self.terminal(1, f"make {target} BIDDER=bidder{amount}")
+        for pattern in ("q quit", *shown):
+            screen.wait_for(pattern, PATIENCE)
+        if amount:
+            screen.wait_for("minimum bid", PATIENCE)
+            screen.type(f"{amount}\r")
+            screen.wait_for(f"accepted: {amount}.00", PATIENCE)
+        screen.press("q")
+        self.assertEqual(screen.wait_for_exit(), 0)
+
+    def shared_bids(self) -> list[str]:
+        return re.findall(r"(\d+)\.00 EUR", self.run_on(1, f"gavel auction history lamp-1 --node {self.at(1)} --timeout 30"))
+
+    def test_bid_first(self) -> None:
+        """after make bid and make node, the screens use the saved choice or else the later cluster, and name the other"""
+        self.open_screen("bid", self.PRIVATE)
+        node = self.start_node()
+        self.open_screen("bid", self.SHARED, "build/cluster also runs", amount=30)
+        self.assertRegex(self.machines.log(1), "Warning: .*build/cluster.*`make down`")
+        self.open_screen("sniff", "gavel-sniff .*gavel", "build/cluster also runs")
+        node.end(30)
+        self.open_screen("bid", self.PRIVATE, "'gavel' is stopped.*`make node`")
+        self.start_node()
+        self.run_on(1, "make restart N=1")
+        self.open_screen("bid", self.SHARED, amount=40)
+        self.assertEqual(self.shared_bids(), ["30", "40"])
+        local = json.loads((self.home(1) / "build/cluster/cluster.json").read_text())
+        self.run_on(1, f"gavel cluster use {local['cluster']} --beacon-port {local['beacon_port']} --timeout 30")
+        self.open_screen("bid", self.PRIVATE)
+
+    def test_node_first(self) -> None:
+        """after make node and a stop, make bid asks before it starts a private cluster, and a restart returns to the shared one"""
+        node = self.start_node()
+        self.assertNotIn("make down", self.machines.log(1))
+        self.open_screen("bid", self.SHARED, amount=30)
+        node.end(30)
+        self.assertIn("`make node`", self.run_on(1, "make sniff", code=2))
+        for answer, result in (("", "exit code 2"), ("y", self.PRIVATE)):
+            screen = self.terminal(1, "make bid")
+            screen.wait_for(r"(?s)`make node`.*\[y/N\]", PATIENCE)
+            self.assertFalse((self.home(1) / "build/cluster").exists())
+            screen.type(answer + "\r")
+            screen.wait_for(result, PATIENCE)
+        screen.press("q")
+        self.assertEqual(screen.wait_for_exit(), 0)
+        self.start_node()
+        self.open_screen("bid", self.SHARED, amount=35)
+
+        self.run_on(1, "make down")
+        self.run_on(1, "make up N=1")
+        self.open_screen("bid", self.PRIVATE, "'gavel' also runs", amount=40)
+        self.open_screen("sniff", "gavel-sniff .*local-", "'gavel' also runs")
+        self.run_on(1, f"gavel cluster use --node {self.at(1)} --timeout 30")
+        self.open_screen("bid", self.SHARED, amount=45)
+        self.assertEqual(self.shared_bids(), ["30", "35", "45"])
+
+    def test_node_without_a_cluster(self) -> None:
+        """a node that has not joined names the clusters whose beacons it receives, and leaves make bid to build/cluster"""
+        self.run_on(1, "make up N=1")
+        self.start(1, "make node")
+        self.machines.wait_for_log(1, "no beacon received")
+        self.start(CLIENT, "gavel-node --data-dir data --bootstrap --cluster blue --listen eth0:7400")
+        self.assertNotIn("no beacon received", self.machines.wait_for_log(1, "'blue'"))
+        self.open_screen("bid", self.PRIVATE, "has not joined")
+
+
 class OneLaptop(LaptopsTest):
     COUNT = 1
 
@@ -191,6 +273,10 @@ class OneLaptop(LaptopsTest):
         self.assertIn("gavel status", self.run_on(1, "make status", code=2))
         self.assertNotRegex(self.machines.log(1), "traffic is open|its last run")
         self.assertIn("node of cluster 'blue'", self.run_on(1, "gavel --key 'our house.key' health --wait 60s"))
+        waiting = self.terminal(1, f"XDG_STATE_HOME={self.home(1)}/other gavel health --wait 1h")
+        waiting.wait_for("Trust this key", PATIENCE)
+        waiting.type("y\r")
+        self.assertEqual(waiting.wait_for_exit(), 0)
 
         self.assertIn("--key", self.run_on(CLIENT, f"gavel cluster use blue --node {self.at(1)} --timeout 30", code=7))
         trusting = self.terminal(CLIENT, f"gavel cluster use blue --node {self.at(1)} --timeout 30")

@@ -6,6 +6,7 @@ import shlex
 
 TOOL = pathlib.Path(__file__).resolve().with_name("cluster")
 CHECKOUT = TOOL.parents[2]
+IN_LAB_IMAGE = "IN_LAB_IMAGE" in os.environ  # Its container ends with the demo or the lab.
 
 
 def command_for(directory: pathlib.Path, arguments: str, make: str = "") -> str:

@@ -11,6 +11,7 @@ import sys
 import time
 
 import web_server
+from advice import IN_LAB_IMAGE
 from bidders import Bidders
 from client import DIRECTORY, DIRECTORY_GROUP
 from checks import compare, failover_milliseconds
@@ -63,7 +64,7 @@ class Demo:
             self.web, address = web_server.launch(self.cluster)
             self.page = f"{address}/house"
             say(f"watch it at {paint(self.page, 'bold')}")
-        else:
+        elif not IN_LAB_IMAGE:
             say("to watch it in a browser too, run `make demo WEB=1`")
         self.cluster.start(NODES, options_of=lambda number: ["--priority", number])
         self.cluster.wait_joined()
@@ -204,6 +205,9 @@ def run(directory):
         demo.clear_up()
     if clean:
         demo.cluster.remove()
+    elif IN_LAB_IMAGE and demo.cluster:
+        for node in demo.cluster.nodes:
+            print(f"demo: the end of {node.name}'s log:\n{node.log_tail(15)}", file=sys.stderr)
     elif demo.directory.exists():
         print(f"demo: the node logs are in {demo.directory}", file=sys.stderr)
     return clean

@@ -1,5 +1,6 @@
 """The tmux window of `make lab`: the sniffer across the top, and the bidding screen and a shell below it."""
 
+import contextlib
 import os
 import pathlib
 import shlex
@@ -9,6 +10,7 @@ import subprocess
 import tempfile
 import time
 
+from lab_auction import LabAuction
 from local_cluster import ROOT, LocalCluster
 from processes import Failure
 
@@ -18,12 +20,13 @@ CONFIGURATION = pathlib.Path(__file__).resolve().with_name("lab.tmux.conf")
 LAYOUT = "resize-pane -t %1 -x 58% -y 50%"
 AFTER_RESIZE = f"if -F '#{{window_zoomed_flag}}' '{LAYOUT} ; resize-pane -Z' '{LAYOUT}'"
 # The panes must not act as parts of the make or the tmux that started the lab.
-OUTER_VARIABLES = ("TMUX", "TMUX_PANE", "MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES")
+OUTER_VARIABLES = ("TMUX", "TMUX_PANE", "MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES", "LAB_TARGET")
 
 # A closed screen keeps its pane, so that a stray key does not stop the cluster, and the user can read an error.
 SCREEN_SCRIPT = """\
 trap : INT
 while :; do
+  . "$LAB_VARIABLES"
   {command}
   printf 'Press Enter to reopen this screen.\\nTo quit the lab, press F9, or q and Enter. '
   read -r line && [ "${{line#q}}" = "$line" ] || break
@@ -36,7 +39,7 @@ TIPS = """\
 Bid on the left: type 25, Enter.
 Then click here (or F2) and try:
   make kill-leader
-  client/python/bid.py {auction} 2
+  client/python/bid.py ${GAVEL_LAB_AUCTION:-AUCTION} 2
   make restart N=<killed node>
   make partition A=1,2 B=3,4,5
   make heal
@@ -47,9 +50,10 @@ SHELL_SETUP = """\
 PS1='$ '
 unset HISTFILE PROMPT_COMMAND
 make() {{ command {make} "$@"; }}
-tips() {{ echo {tips}; }}
+tips() {{ echo "{tips}"; }}
 readonly LAB_TMUX=$TMUX
 trap 'TMUX=$LAB_TMUX tmux kill-session 2>/dev/null' EXIT
+trap '. "$LAB_VARIABLES" 2>/dev/null' DEBUG
 tips
 """
 
@@ -76,34 +80,59 @@ def check_requirements() -> None:
                       "Enlarge it, and try again")
 
 
-def pane_environment(cluster: LocalCluster, auction: str | None, inherited: dict[str, str]) -> dict[str, str]:
-    """Names the cluster explicitly, so that no pane uses another one that the user has chosen."""
+def pane_environment(cluster: LocalCluster, variables: pathlib.Path, inherited: dict[str, str]) -> dict[str, str]:
     programs = str(cluster.programs.resolve())
-    return {**{name: value for name, value in inherited.items() if name not in OUTER_VARIABLES}, **cluster.environment(),
-            "GAVEL_BIN": programs, "GAVEL_LAB_AUCTION": auction or "", "PATH": f"{programs}:{inherited.get('PATH', os.defpath)}"}
+    return {**{name: value for name, value in inherited.items() if name not in OUTER_VARIABLES},
+            "GAVEL_BIN": programs, "LAB_VARIABLES": str(variables), "PATH": f"{programs}:{inherited.get('PATH', os.defpath)}"}
 
 
-def shell_setup(cluster: LocalCluster, auction: str | None) -> str:
+def write_variables(file: pathlib.Path, cluster: LocalCluster, auction: str) -> None:
+    """Names the cluster explicitly, so that no pane uses another one that the user has chosen.
+
+    The panes run this file before each command. It acts once for each cluster and auction, so the user can still set the variables.
+    """
+    variables = {**cluster.environment(), "GAVEL_LAB_AUCTION": auction, "LAB_TARGET": f"{cluster.name}/{auction}"}
+    assignments = shlex.join(f"{name}={value}" for name, value in variables.items())
+    partial = file.with_suffix(".part")
+    partial.write_text(f'[ "$LAB_TARGET" = {shlex.quote(variables["LAB_TARGET"])} ] || export {assignments}\n')
+    partial.replace(file)
+
+
+def follow_new_cluster(auction: LabAuction, variables: pathlib.Path, tmux: list[str], environment: dict[str, str]) -> None:
+    cluster = LocalCluster.load(auction.cluster.directory)
+    if cluster is None or cluster.name == auction.cluster.name:
+        return
+    write_variables(variables, cluster, "")  # The shell needs them as soon as `make up` returns.
+    if auction.move_to(cluster):
+        write_variables(variables, cluster, auction.id)
+        for pane in ("%0", "%1"):
+            subprocess.run([*tmux, "respawn-pane", "-k", "-t", pane], env=environment, capture_output=True, check=False)
+
+
+def shell_setup(cluster: LocalCluster) -> str:
     tool = shlex.join(["tools/cluster/cluster", "--dir", str(cluster.directory)])
-    return SHELL_SETUP.format(make=shlex.join(["make", "--no-print-directory", "-C", str(ROOT), f"cluster={tool}"]),
-                              tips=shlex.quote(TIPS.format(auction=auction or "AUCTION")))
+    return SHELL_SETUP.format(make=shlex.join(["make", "--no-print-directory", "-C", str(ROOT), f"cluster={tool}"]), tips=TIPS)
 
 
-def show(cluster: LocalCluster, auction: str | None, bidder: str | None, environment: dict[str, str], stop: StopRequest) -> int:
+def show(auction: LabAuction, bidder: str | None, environment: dict[str, str], stop: StopRequest) -> int:
     """Returns an exit code once the user has quit, or the terminal has closed."""
-    bidding = ["gavel", "bid", "--screen", *(["--as", bidder] if bidder else []), *([auction] if auction else [])]
+    bidding = shlex.join(["gavel", "bid", "--screen", *(["--as", bidder] if bidder else [])]) + " $GAVEL_LAB_AUCTION"
     with tempfile.TemporaryDirectory(prefix="gavel-lab-") as folder:
-        setup = pathlib.Path(folder, "bashrc")
-        setup.write_text(shell_setup(cluster, auction))
+        setup, variables = pathlib.Path(folder, "bashrc"), pathlib.Path(folder, "variables")
+        setup.write_text(shell_setup(auction.cluster))
+        write_variables(variables, auction.cluster, auction.id)
+        environment = pane_environment(auction.cluster, variables, environment)
         tmux = ["tmux", "-f", str(CONFIGURATION), "-S", f"{folder}/socket"]
         window = subprocess.Popen([
             *tmux, "new-session", SCREEN_SCRIPT.format(command="gavel-sniff --screen"), ";",
-            "split-window", "-v", "-l", "50%", SCREEN_SCRIPT.format(command=shlex.join(bidding)), ";",
+            "split-window", "-v", "-l", "50%", SCREEN_SCRIPT.format(command=bidding), ";",
             "split-window", "-d", "-h", "-l", "42%", "bash", "--rcfile", str(setup), ";",
             "set-hook", "-g", "window-resized", AFTER_RESIZE,
-        ], cwd=ROOT, env=pane_environment(cluster, auction, environment))
+        ], cwd=ROOT, env=environment)
         while window.poll() is None and not stop.signal:
             time.sleep(0.1)
+            with contextlib.suppress(Failure):  # A build in the shell may be replacing the programs.
+                follow_new_cluster(auction, variables, tmux, environment)
         subprocess.run([*tmux, "kill-server"], capture_output=True, check=False)
         window.terminate()
         code = window.wait()

@@ -9,8 +9,8 @@ import sys
 from typing import Any
 
 import network_interfaces
-from local_cluster import ROOT, programs_directory
-from processes import Failure, plain_environment
+from local_cluster import ROOT, LocalCluster, programs_directory
+from processes import Failure, plain_environment, stat_of
 
 PORT = 7400
 MACHINE_BEACON_GROUP = "239.255.74.20"  # See common/bus/machine_beacons.hpp.
@@ -55,6 +55,20 @@ def is_running() -> bool:
         return False
 
 
+def start_time() -> int | None:
+    """Returns when the running node started, in clock ticks since boot."""
+    stat = stat_of(card()["pid"]) if is_running() else None
+    return stat[1] if stat else None
+
+
+def local_cluster_runs() -> bool:
+    try:
+        local = LocalCluster.load(ROOT / "build/cluster")
+    except Failure:
+        return False  # Clients also ignore a state file that they cannot read.
+    return bool(local and local.live())
+
+
 def cluster_id() -> str | None:
     """Returns None until the node has joined or created a cluster."""
     try:
@@ -84,6 +98,9 @@ def describe_start(settings: dict[str, str], interface: network_interfaces.Inter
         lines.append(f"{interface.name} has no broadcasts, so a new node needs JOIN=HOST:{PORT}.")
     if not settings["key"]:
         lines.append("The traffic is open: without KEY=FILE, anyone on this network can read it, bid as any user and join.")
+    if local_cluster_runs():
+        lines.append("Warning: the sample cluster in build/cluster is running. Unless you have saved a choice, "
+                     "plain `gavel` commands go there, and not to this node. Stop it with `make down`.")
     return "\n".join(lines)
 
 

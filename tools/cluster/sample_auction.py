@@ -12,7 +12,7 @@ from local_cluster import LocalCluster
 SELLER = "sample-seller"
 SECONDS = 15 * 60
 LESSON_SECONDS = 2 * 60 * 60  # For the lab, and for laptops that still have to build Gavel.
-# Each rival stops at a limit, in cents, so that you can win.
+# Each rival stops at a limit, in cents, so that you can win. In the lab they go on, because the sniffer needs traffic.
 LIMITS = {"rival-1": 6000, "rival-2": 9000, "rival-3": 12000}
 REMARKS = ("Does it still work?", "It would suit my desk.", "I am not giving up yet.")
 
@@ -37,7 +37,7 @@ def find_or_start_with(client: Client, seconds: int) -> str:
     return str(client.start_auction(item, seconds, "--as", SELLER)["id"])
 
 
-def compete(client: Client, auction: str, stop: threading.Event) -> None:
+def compete(client: Client, auction: str, limited: bool, stop: threading.Event) -> None:
     first_run = f"{auction}.1"  # The bare ID would also match a later auction of the same item.
     remarks = list(REMARKS)
     for name in itertools.cycle(LIMITS):
@@ -45,7 +45,7 @@ def compete(client: Client, auction: str, stop: threading.Event) -> None:
         if state and state["outcome"]:
             return
         steps: list[tuple[str, ...]] = []
-        if state and state["leader"] != name and minor_of(state["enough"]) <= LIMITS[name]:
+        if state and state["leader"] != name and (not limited or minor_of(state["enough"]) <= LIMITS[name]):
             steps.append(("bid", first_run, state["enough"]))
             if remarks:
                 steps += [("room", "say", first_run, remarks.pop(0)), ("auction", "like", first_run)]
@@ -57,10 +57,10 @@ def compete(client: Client, auction: str, stop: threading.Event) -> None:
 
 
 @contextlib.contextmanager
-def rivals(cluster: LocalCluster, auction: str) -> Iterator[None]:
+def rivals(cluster: LocalCluster, auction: str, limited: bool = True) -> Iterator[None]:
     """The rivals run in a thread, so they cannot outlive this process."""
     stop = threading.Event()
-    thread = threading.Thread(target=compete, args=(anonymous_client(cluster), auction, stop), daemon=True)
+    thread = threading.Thread(target=compete, args=(anonymous_client(cluster), auction, limited, stop), daemon=True)
     thread.start()
     try:
         yield

@@ -11,6 +11,7 @@ import network_node
 import sample_auction
 from client import EXIT_NOT_FOUND, Client, ClientError
 from local_cluster import ROOT, LocalCluster, programs_directory
+from processes import Failure
 
 
 @dataclasses.dataclass
@@ -48,12 +49,43 @@ def saved_choice() -> dict[str, str] | None:
         raise
 
 
-def network_cluster(directory: pathlib.Path) -> NetworkCluster | None:
-    """Returns None for the local cluster in `directory`. The lab's shell, or any directory but build/cluster, always gets that."""
+@dataclasses.dataclass
+class Target:
+    network: NetworkCluster | None = None  # None means the local cluster.
+    note: str = ""  # Names the cluster that the user may have expected instead.
+    needs_consent: bool = False  # The user has joined a cluster, so a new private one would be a surprise.
+
+    def environment(self) -> dict[str, str]:
+        return {"GAVEL_SCREEN_NOTE": self.note}
+
+    def confirm_private_cluster(self) -> None:
+        if not self.needs_consent:
+            return
+        print(f"{self.note}\nStart a private sample cluster instead? No other laptop sees its bids. [y/N] ", end="", flush=True)
+        if sys.stdin.readline().strip().lower() not in ("y", "yes"):
+            raise Failure("no cluster was started. Run `make node` in another terminal, "
+                          "or bid without a node after `build/bin/gavel cluster use`")
+
+
+def choose(directory: pathlib.Path) -> Target:
+    """The lab's shell, or any directory but build/cluster, always gets the local cluster in `directory`."""
     if "GAVEL_LAB_AUCTION" in os.environ or directory.resolve() != (ROOT / "build/cluster").resolve():
-        return None
+        return Target()
     local = LocalCluster.load(directory)
-    local_name = local.name if local and local.live() else None
-    if (choice := saved_choice()) and choice["cluster"] != local_name:
-        return NetworkCluster([], has_own_node=network_node.is_running() and choice["id"] == network_node.cluster_id())
-    return own_cluster() if not local_name and network_node.is_running() else None
+    local = local if local and local.live() else None
+    if choice := saved_choice():
+        if local and choice["cluster"] == local.name:
+            return Target()
+        return Target(NetworkCluster([], has_own_node=network_node.is_running() and choice["id"] == network_node.cluster_id()))
+    node = f"Your node of cluster '{network_node.card().get('cluster', '?')}'"
+    started, joined = network_node.start_time(), network_node.cluster_id() is not None
+    if started is None:
+        return Target(note=f"{node} is stopped. To use that cluster, run `make node`.", needs_consent=not local) if joined else Target()
+    if not local:
+        return Target(own_cluster())
+    if not joined:
+        return Target(note=f"{node} has not joined yet. See the output of `make node`.")
+    # The oldest process counts, so that a restart of one local node changes nothing.
+    if started > min(one.process.started for one in local.nodes if one.process):
+        return Target(own_cluster(), "The sample cluster in build/cluster also runs. To stop it, run `make down`.")
+    return Target(note=f"{node} also runs. To use that cluster, quit and run `make down`.")
