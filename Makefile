@@ -13,14 +13,23 @@ slow     = ^(sim|cluster|fuzz|toolchain)$$
 listed   = "$$(grep '^[[:alnum:]^]' tests/$(1)_tests.txt | paste -sd '|')"
 shipped  = gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench
 served   = $(filter-out gavel-sniff gavel-bench,$(shipped))
+bus      = gavel-node gavel gavel-sniff
 cluster  = tools/cluster/cluster
 install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
            --output-junit $(CURDIR)/build/results/$@-$(notdir $(1)).xml
 
-# Every target that compiles first installs its packages, so this stops all of them.
+# Only the demo and the lab run in a container. CONTAINER counts only on the command line, because it is common in the environment.
 ifneq ($(shell uname -s),Linux)
-install = $(error Gavel needs Linux, so run it in containers with "make image && docker compose -f tools/package/cluster/compose.yaml run --rm bid")
+container_only = This target needs Linux
+else ifeq ($(origin CONTAINER),command line)
+container_only = $(if $(filter-out 0,$(CONTAINER)),This target does not support CONTAINER=1)
+endif
+
+# Every target that compiles first installs its packages, so this stops all of them.
+ifneq ($(container_only),)
+install = $(error $(container_only). Only "make demo" and "make lab" run in a container, and the lab has a shell for the cluster's targets. For an auction house, run "make image")
+cluster = $(install)
 endif
 
 # The quick build prefers clang, which is faster without optimization. Each build directory remembers its compiler, WERROR and UNITS.
@@ -33,7 +42,7 @@ compilers = $(if $(filter-out file,$(origin JOBS))$(filter quick,$(1)),$(JOBS),$
 
 # $(call configure,PRESET,OPTIONS) and $(call compile,PRESET,OPTIONS)
 configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) >/dev/null \
-            || { echo 'If this system lacks what Gavel needs, run "make image". See tools/docs/how-to/install.md.' >&2; exit 1; }
+            || { echo 'If this system lacks what Gavel needs, add CONTAINER=1 to "make demo" or "make lab", or run "make image". See tools/docs/how-to/install.md.' >&2; exit 1; }
 compile   = $(configure) && $(progress) cmake --build --preset $(1) -j $(compilers)
 
 # $(call targets,PRESET,TARGETS,OPTIONS) builds in build/PRESET, and links the programs among TARGETS into build/bin.
@@ -42,6 +51,12 @@ with_tests = -D GAVEL_TESTS=ON
 targets    = $(call compile,$(1),$(if $(wildcard build/$(1)/CMakeCache.txt),,-D GAVEL_TESTS=OFF) $(3)) \
              --target $(2) $(if $(KEEP_GOING),-- -k 0) && mkdir -p build/bin \
              $(foreach program,$(filter $(shipped) gavel-sim gavel-bench-peers,$(2)),&& ln -f build/$(1)/bin/$(program) build/bin/)
+
+# The lab's image has the programs of the bus, but not their build directory.
+ifdef IN_LAB_IMAGE
+install = true
+targets = $(if $(filter-out $(bus),$(2)),$(error The lab's container has only the node, the client and the sniffer. For the rest, see tools/docs/how-to/install.md),true)
+endif
 
 help: ## list the targets
 	@awk -f tools/make-help.awk Makefile
@@ -78,16 +93,32 @@ quick: deps-tests ## build unoptimized programs, or TARGETS="gavel unit_sale"
 bus: house ## build only the node, the client and the sniffer
 
 house: deps-quick
-	@$(call targets,quick,gavel-node gavel gavel-sniff)
+	@$(call targets,quick,$(bus))
 
 all: deps modules ## build the programs and all tests
 	@$(call targets,quick,quick-tests,$(with_tests))
 	@$(call targets,release,$(shipped) gavel-sim sim-tests,$(with_tests))
 
+.PHONY: lab deps-lab
+deps-lab:
+	@$(install) programs $(quick_compiler) lab
+
+ifeq ($(container_only),)
 demo: progress = tools/cmake/progress.py
 demo: deps-quick ## kill two leaders during an auction (WEB=1 adds a web page)
 	@$(call targets,quick,gavel-node gavel $(if $(filter-out 0,$(WEB)),gavel-web))
 	@$(cluster) demo
+
+lab: deps-lab house ## open the sniffer, the bidding screen and a shell together
+	@$(cluster) lab $(if $(BIDDER),--as '$(BIDDER)')
+else
+demo:
+	$(if $(filter-out 0,$(WEB)),$(error WEB=1 does not work in a container, because the demo's image has no web server. Run the demo without it. For the web site, run "make image", and see tools/docs/how-to/install.md))
+	@exec tools/package/run-in-container demo
+
+lab:
+	@exec tools/package/run-in-container lab --as '$(or $(BIDDER),$(shell id -un))'
+endif
 
 up: house ## start a local cluster of N nodes (default 5)
 	@$(cluster) up $(N)
@@ -112,13 +143,7 @@ web: deps-quick ## serve the local cluster's web UI at http://127.0.0.1:7480
 
 # The node that a target acts on. NODE counts only on the command line, because npm sets it in the environment.
 node = $(or $(if $(filter command line,$(origin NODE)),$(NODE)),$(N))
-
-.PHONY: lab deps-lab
-deps-lab:
-	@$(install) programs $(quick_compiler) lab
-
-lab: deps-lab house ## open the sniffer, the bidding screen and a shell together
-	@$(cluster) lab $(if $(BIDDER),--as '$(BIDDER)')
+required_node = $(or $(node),$(error Name the node with N=, as in "make $@ N=$(firstword $(filter-out $@,$(MAKECMDGOALS)) 3)"))
 
 .PHONY: bid sniff restart add
 
@@ -137,7 +162,7 @@ node: house ## run a node on your network (FIRST=1 creates the cluster)
 	  $(call typed,KEY,key) $(call typed,JOIN,join) $(call typed,ARGS,args)
 
 restart: ## restart node N or a service with its data (make restart N=3)
-	@$(cluster) restart $(node)
+	@$(cluster) restart $(required_node)
 
 add: ## add a node to the local cluster
 	@$(cluster) add
@@ -152,16 +177,16 @@ kill-leader: ## kill a running auction's leader, or else the metadata leader
 	@$(cluster) kill-leader
 
 kill: ## kill node N, or N=payment, web, web2, supervisor or mail
-	@$(cluster) kill $(node)
+	@$(cluster) kill $(required_node)
 
 partition: ## split the network: A=1,2 B=3,4,5 (ONE_WAY=1: only A to B)
 	@$(cluster) partition A=$(A) B=$(B) $(if $(ONE_WAY),--one-way)
 
 slow: ## delay node N by MS milliseconds, or only its DISK or NET
-	@$(cluster) slow $(node) $(if $(MS),--ms $(MS)) $(if $(DISK),--disk $(DISK)) $(if $(NET),--net $(NET))
+	@$(cluster) slow $(required_node) $(if $(MS),--ms $(MS)) $(if $(DISK),--disk $(DISK)) $(if $(NET),--net $(NET))
 
 drop: ## drop PERCENT of the messages that node N gets from its peers
-	@$(cluster) drop $(node) $(if $(node),$(PERCENT))
+	@$(cluster) drop $(required_node) $(PERCENT)
 
 heal: ## remove all injected faults
 	@$(cluster) heal
@@ -236,7 +261,7 @@ release-check: ## run or resume the checks for a release (hours; needs root)
 	@test -x "$$GAVEL_RELEASED_BIN/gavel-web" || \
 	  { echo "Cannot test the upgrade. Set GAVEL_RELEASED_BIN to a folder with the programs of the previous release." >&2; exit 1; }
 	@tools/make-parts build/release-check lintian check-package check-image serve-trials \
-	  --ignore-manual model 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
+	  --ignore-manual check-arm64 model 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
 
 trials: serve-trials house-trials ## run serve-trials and house-trials (SEEDS=1..2000)
 
@@ -337,13 +362,23 @@ check-package: package ## test the packages in containers (five minutes; needs r
 	@$(install) check-package
 	@tests/install/packages_test
 
-.PHONY: image check-image
+.PHONY: image check-image check-lab-image check-arm64
 image: ## build the container image localhost/gavel (BASE=IMAGE)
 	@tools/package/build-image
 
-check-image: package ## test the image and both Compose files (needs root)
+check-image: check-lab-image package ## test both images and both Compose files (needs root)
 	@$(install) check-image
 	@tests/install/check_image
+
+check-lab-image: ## build the lab's image, and run the demo in it (needs root)
+	@$(install) check-lab-image
+	@tests/install/check_image lab
+
+check-arm64: house ## test an emulated arm64 node among x86 nodes (needs root)
+	@$(install) quick-compiler check-arm64
+	@tests/install/arm64_sysroot
+	@$(call compile,arm64) --target $(bus)
+	@python3 -B tests/install/arm64_test.py
 
 clean: ## remove all build output
 	@rm -rf build $(modules)

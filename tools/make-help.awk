@@ -31,7 +31,7 @@ END {
   group("Several machines", "node")
   group("Faults (name a node with N=2 or NODE=2)", "kill partition slow drop heal")
   group("Build and install", "serve build quick bus all install install-lib package image deps clean")
-  group("Checks", "check model lint tidy format generate sim chaos field fuzz asan tsan trials serve-trials house-trials sniffer-trials check-package check-image release-check")
+  group("Checks", "check model lint tidy format generate sim chaos field fuzz asan tsan trials serve-trials house-trials sniffer-trials check-package check-image check-lab-image check-arm64 release-check")
   group("Benchmarks", "bench bench-limits bench-peers deps-peers")
   group("Other", all)
 }

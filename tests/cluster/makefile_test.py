@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 import unittest
 
-from harness import ROOT
+from harness import PATIENCE, ROOT
 from local_cluster import LocalCluster
 from processes import Process, stat_of, wait_until
 from tmux import Tmux
@@ -86,6 +86,21 @@ class MakeTargets(unittest.TestCase):
             screen.press("q")
             self.assertEqual(screen.wait_for_exit(), 0)
 
+    def test_lab_on_a_new_cluster(self) -> None:
+        """the lab's panes and rivals move to the new cluster after make down and make up, and the rivals have no limit"""
+        self.make("up N=1")
+        lab = self.enterContext(Tmux(self.command("lab"), columns=160, rows=50))
+        lab.wait_for("Latest bids", 90)
+        lab.press("F2")
+        lab.type("make down && make --old-file=house up N=1; echo $((6 * 7))nd\r")
+        lab.wait_for("42nd", PATIENCE)
+        name = LocalCluster.load(self.directory / "cluster").name
+        lab.wait_for(rf"(?s)gavel-sniff [^\n]*{name}.*minimum bid.*Sample cluster {name}", PATIENCE)
+        lab.type("gavel bid lamp-1 200 --as ann --yes --timeout 30\r")
+        lab.wait_for(r"rival-\d +bid 20\d\.\d0 .* accepted", PATIENCE)
+        lab.press("F9")
+        self.assertEqual(lab.wait_for_exit(), 0)
+
     def test_lab_in_a_closed_terminal(self) -> None:
         """closing the terminal stops the lab's cluster and its tmux server"""
         with Tmux(self.command("lab")) as lab:
@@ -106,11 +121,25 @@ class MakeTargets(unittest.TestCase):
             faults = LocalCluster.load(self.directory / "cluster").node(2).faults
             self.assertEqual((faults.sync_delay, faults.delay), delays, target)
         self.assertIn("n3 now drops 1%", self.make("drop N=3 PERCENT=1"))
+        self.assertIn("make kill N=2", self.make("kill 2", code=2))
         self.assertIn("killed n3", self.make("kill NODE=3"))
         advice = self.make("slow N=3", code=2).split("`")[1]
         self.assertIn("n3 runs", subprocess.check_output(advice, shell=True, cwd=ROOT, text=True, timeout=60))
         self.assertIn("n2 runs", self.make("restart N=2"))
         self.assertIn("n4 runs", self.make("add"))
+
+    def test_partition(self) -> None:
+        """make partition lists each auction's voters on each side, and says which side has a quorum"""
+        self.make("up N=4")
+        client = LocalCluster.load(self.directory / "cluster").client()
+        client.start_auction(client.add_item("A lamp", "5.00", "0.50", "--id", "lamp"), 600)
+        client.wait_for_voters("lamp", ["n1", "n2", "n3", "n4"], PATIENCE)
+        self.assertIn("A: n1, n2\n  B: n3, n4\nNo side has a quorum", self.make("partition A=1,2 B=3,4"))
+        self.assertIn("No side has a quorum", self.make("partition A=1 B=2,3,4"), "the first partition still applies")
+        self.make("heal")
+        self.assertIn("lamp needs 3 of its 4 voters:\n  A: n1\n  B: n2, n3, n4 (quorum)", self.make("partition A=1 B=2,3,4"))
+        self.make("kill N=4")
+        self.assertIn("B: n2, n3, n4 (down)\nNo side has a quorum", self.make("partition A=1 B=2,3,4"))
 
     def test_help(self) -> None:
         """make help lists every described target once, with the everyday ones first, in 80 columns"""

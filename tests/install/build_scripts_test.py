@@ -31,7 +31,8 @@ class BuildScripts(unittest.TestCase):
         (self.folder / name).chmod(0o755)
 
     def output(self, *command: str | pathlib.Path, code: int = 0) -> str:
-        done = subprocess.run(command, cwd=self.folder, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, timeout=60)
+        done = subprocess.run(command, cwd=self.folder, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, timeout=60,
+                              stdin=subprocess.DEVNULL)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout
 
@@ -78,10 +79,36 @@ class BuildScripts(unittest.TestCase):
             self.assertEqual("--format docker" in shown, engine != "Docker")
         self.assertIn("--platform linux/amd64", self.output("env", "PLATFORM=linux/amd64", *command))
 
-    def test_outside_linux_the_demo_prints_only_the_command_for_containers(self) -> None:
+    def make(self, words: str, code: int = 0, terminal: bool = False) -> str:
+        """Runs make with only this test's programs and a few that every system has."""
+        for name in ("make", "dirname", "cat", "id"):
+            self.write_program(name, f'exec {shutil.which(name)} "$@"')
+        command = ["/bin/sh", "-c", f'PATH=$PWD CONTAINER=1 make -s -C "$0" {words} 2>&1', str(ROOT)]
+        if terminal:
+            command = [sys.executable, "-c", "import pty, sys; sys.exit(pty.spawn(sys.argv[1:]) >> 8)", *command]
+        return self.output(*command, code=code)
+
+    def test_outside_linux_the_demo_and_the_lab_need_only_a_container_engine(self) -> None:
         self.write_program("uname", "echo Darwin")
-        shown = self.output("sh", "-c", 'make=$(command -v make); PATH=$PWD "$make" -s -C "$0" demo 2>&1', ROOT, code=2)
-        self.assertRegex(shown, r"^.*make image && docker compose -f tools/package/cluster/compose.yaml run --rm bid.*\n$")
+        self.assertIn("Install Docker or Podman", self.make("demo", code=2))
+        for engine in ("podman", "Docker"):
+            self.write_program(engine.lower(), f'echo {engine} "$@"')
+            shown = self.make("demo")
+            self.assertRegex(shown, rf"(?s)^The demo runs in a container.*\n{engine} build .*--target lab \.\n{engine} run .*-lab demo\n$")
+            self.assertNotIn("--tty", shown)
+        self.assertRegex(self.make("lab BIDDER=ann", terminal=True), "Docker run .*--tty .*-lab lab --as ann")
+        for words, refusal in (("lab", "needs a terminal"), ("demo WEB=1", "no web server"), ("node", "needs Linux"),
+                               ("kill-leader", "the lab has a shell")):
+            self.assertRegex(self.make(words, code=2), f"^.*{refusal}")
+        self.write_program("docker", '[ $1 != buildx ] && echo Docker $DOCKER_BUILDKIT "$@"')
+        self.assertRegex(self.make("demo"), "Docker 0 build .*--target lab-without-buildx")
+
+    def test_on_linux_only_the_command_line_chooses_a_container(self) -> None:
+        self.write_program("uname", "echo Linux")
+        for words, expected in (("", False), ("CONTAINER=0", False), ("CONTAINER=1", True)):
+            shown = self.make(f"--dry-run demo lab JOBS=1 {words}")
+            self.assertEqual(("run-in-container" in shown, "install-packages" in shown), (expected, not expected))
+        self.assertIn("does not support CONTAINER=1", self.make("bid CONTAINER=1", code=2))
 
     def test_a_checkout_with_the_settings_of_windows_keeps_line_endings(self) -> None:
         self.output("git", "init")
@@ -94,7 +121,7 @@ class BuildScripts(unittest.TestCase):
     def test_a_cmake_that_is_too_old_points_to_the_image(self) -> None:
         self.write_program("cmake", "exit 1")
         shown = self.output("sh", "-c", 'PATH=$PWD:$PATH make -s -C "$0" house SKIP_DEPS=1 2>&1', ROOT, code=2)
-        self.assertIn('run "make image"', shown)
+        self.assertRegex(shown, 'CONTAINER=1.*run "make image"')
 
     def test_memory_limits_the_jobs_unless_the_user_sets_them(self) -> None:
         self.write_program("nproc", "echo 16")

@@ -56,6 +56,7 @@ class InstallPackages(unittest.TestCase):
                                    (apt | {"apt-get": "exit 100", "id": "echo 0"}, 100), ({"apt-get": "", "id": "echo 0"}, 0)):
             code, output = self.run_with(commands)
             self.assertEqual((code, '"make image". See tools/docs/how-to/install.md' in output), (expected, expected != 0), output)
+            self.assertEqual("make lab CONTAINER=1" in output, expected != 0, output)
 
 
 if __name__ == "__main__":

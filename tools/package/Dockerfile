@@ -1,6 +1,30 @@
 # `make image` builds this file, with the root of the source tree as its context. BASE is an image of Debian 12 or 13.
 ARG BASE=docker.io/library/debian:13-slim
 
+# `make demo` and `make lab` use the first three stages, which hold the quick build of the bus.
+FROM $BASE AS lab-source
+WORKDIR /usr/src/gavel
+COPY tools/install-packages tools/packages.txt tools/
+RUN tools/install-packages tools/packages.txt programs quick-compiler lab lab-image && apt-get clean && rm -rf /var/lib/apt/lists/*
+COPY CMakeLists.txt CMakePresets.json Makefile ./
+COPY common common
+COPY node node
+COPY client client
+COPY tools tools
+ENTRYPOINT ["tini", "-s", "--", "tools/cluster/cluster"]
+
+# Without Buildx, Docker has no cache mounts, and builds every stage before its target.
+FROM lab-source AS lab-without-buildx
+ARG JOBS=""
+RUN CCACHE_DISABLE=1 env -u JOBS make bus ${JOBS:+JOBS=$JOBS} && rm -rf build/quick
+ENV LANG=C.UTF-8 IN_LAB_IMAGE=1
+
+FROM lab-source AS lab
+ARG JOBS=""
+RUN --mount=type=cache,id=gavel-ccache,target=/var/cache/ccache \
+    CCACHE_DIR=/var/cache/ccache env -u JOBS make bus ${JOBS:+JOBS=$JOBS} && rm -rf build/quick
+ENV LANG=C.UTF-8 IN_LAB_IMAGE=1
+
 # A build context named "packages" replaces this stage with a folder of prebuilt packages.
 FROM $BASE AS packages
 WORKDIR /usr/src/gavel
