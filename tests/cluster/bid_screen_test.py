@@ -6,7 +6,9 @@ import subprocess
 
 from advice_test import FAKETIME
 from faults import inject
-from harness import ClusterTest
+from harness import ClusterTest, no_faults
+from live_files import write_atomically
+from patient_cluster import COMMAND_LIMIT
 from processes import wait_until
 from tmux import Tmux
 from zmtp import Gateway
@@ -30,6 +32,7 @@ class BiddingClient(ClusterTest):
     def amounts(self, auction: str) -> list[str]:
         return [bid["amount"] for bid in self.client.ask("auction", "history", auction)]
 
+    @no_faults
     def test_auction(self) -> None:
         """the bidding screen bids, confirms slips, chats and likes, also without colour and UTF-8"""
         self.start("lot-10")
@@ -64,6 +67,7 @@ class BiddingClient(ClusterTest):
         self.assertEqual(screen.wait_for_exit(), 0)
         self.assertEqual(self.client.run("bid", "--screen")[0], 2)
 
+    @no_faults
     def test_unintended_bids(self) -> None:
         """neither pasted text nor keys in a window that is too small place a bid"""
         self.start("lot-7")
@@ -141,9 +145,7 @@ class BiddingClient(ClusterTest):
                       "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0", f"XDG_STATE_HOME={self.directory / 'ann'}"]
         screen = self.enterContext(Tmux([*with_clock, *self.client.command("--as", "ann", "bid", "--screen")]))
         screen.wait_for(r"No bids yet\n \dm\d+s left")
-        corrected = clock.with_suffix(".part")  # The screen must never read an empty file.
-        corrected.write_text("+0\n")
-        corrected.replace(clock)
+        write_atomically(clock, "+0\n")
         self.client.ask("bid", "lot-7", "25", "--as", "ben")
         screen.wait_for(r"The high bidder is ben\n \dm\d+s left")
 
@@ -160,6 +162,7 @@ class BiddingClient(ClusterTest):
         screen.wait_for("May be out of date")
         screen.wait_for("No bids yet", 90)
 
+    @no_faults
     def test_shell(self) -> None:
         """the shell applies short commands to the one joined auction, and prints your own action once at a terminal"""
         self.start("lot-2")
@@ -181,7 +184,7 @@ class BiddingClient(ClusterTest):
 
         script = "help list\njoin lot-2\nbid -o table 40 --yes\nhistory\n"
         piped = subprocess.run(self.client.command("--as", "ben", "shell"), input=script,
-                               capture_output=True, text=True, timeout=60, check=True).stdout
+                               capture_output=True, text=True, timeout=COMMAND_LIMIT, check=True).stdout
         self.assertIn("auction list", piped)
         self.assertIn("accepted: 40.00 EUR", piped)
         self.assertIn("lot-2: ben joined", piped)

@@ -7,6 +7,7 @@ import tempfile
 import unittest
 
 from local_cluster import LocalCluster, programs_directory
+from patient_cluster import COMMAND_LIMIT
 from processes import plain_environment
 
 NOTICE = "using the local cluster in"
@@ -36,7 +37,7 @@ class CheckoutCluster(unittest.TestCase):
         program, *arguments = line.split()
         return subprocess.run([*self.inside, programs_directory().resolve() / program, *arguments], cwd=self.checkout / folder,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state"), **variables},
-                              input="a good password\n", capture_output=True, text=True, timeout=60, check=False)
+                              input="a good password\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
 
     def assert_not_found(self, options: str = "", folder: str = ".", **variables: str) -> None:
         done = self.typed(f"gavel --timeout 0.1 {options} auction list", folder, **variables)

@@ -11,11 +11,11 @@ import subprocess
 from harness import ROOT
 from machines import CLIENT, ip
 from machines_test import MachinesTest
+from patient_cluster import PATIENCE
 from processes import Process, plain_environment, stat_of, wait_until
 from tmux import Tmux
 
 LAPTOPS = {"ann": 1, "ben": 2, "cat": 3, "dan": CLIENT}
-PATIENCE = 60
 # It skips the build, and its node exits even if the test is killed.
 MAKE = "make --silent --old-file=house JOBS=1 'cluster=setpriv --pdeathsig KILL tools/cluster/cluster' "
 

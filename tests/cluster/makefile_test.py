@@ -8,6 +8,7 @@ import unittest
 
 from harness import PATIENCE, ROOT
 from local_cluster import LocalCluster
+from patient_cluster import COMMAND_LIMIT
 from processes import Process, stat_of, wait_until
 from tmux import Tmux
 
@@ -25,7 +26,7 @@ class MakeTargets(unittest.TestCase):
                 "--old-file=deps-lab", f"cluster=tools/cluster/cluster --dir {self.directory / 'cluster'}", *target.split()]
 
     def make(self, target: str, code: int = 0) -> str:
-        done = subprocess.run(self.command(target), capture_output=True, text=True, timeout=90, check=False)
+        done = subprocess.run(self.command(target), capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stdout + done.stderr
 
@@ -109,8 +110,8 @@ class MakeTargets(unittest.TestCase):
             lab.type("echo server $PPID.\r")
             server, = map(int, re.findall(r"server (\d+)\.", lab.wait_for(r"server \d+\.")))
             processes = [Process(server, stat_of(server)[1]), *(node.process for node in self.live_nodes())]
-        wait_until("they have stopped", lambda: not any(process.alive() for process in processes), 60)
-        wait_until("the lab has saved that", lambda: LocalCluster.load(self.directory / "cluster").node(1).process is None, 60)
+        wait_until("they have stopped", lambda: not any(process.alive() for process in processes), PATIENCE)
+        wait_until("the lab has saved that", lambda: LocalCluster.load(self.directory / "cluster").node(1).process is None, PATIENCE)
 
     def test_nodes(self) -> None:
         """make's targets accept N= and NODE=, and their advice works as printed"""
@@ -124,7 +125,7 @@ class MakeTargets(unittest.TestCase):
         self.assertIn("make kill N=2", self.make("kill 2", code=2))
         self.assertIn("killed n3", self.make("kill NODE=3"))
         advice = self.make("slow N=3", code=2).split("`")[1]
-        self.assertIn("n3 runs", subprocess.check_output(advice, shell=True, cwd=ROOT, text=True, timeout=60))
+        self.assertIn("n3 runs", subprocess.check_output(advice, shell=True, cwd=ROOT, text=True, timeout=COMMAND_LIMIT))
         self.assertIn("n2 runs", self.make("restart N=2"))
         self.assertIn("n4 runs", self.make("add"))
 

@@ -9,6 +9,7 @@ import unittest
 from harness import ClusterTest
 import faults
 from local_cluster import programs_directory
+from patient_cluster import PATIENCE
 from processes import wait_until
 from sniffer_test import Sniffer
 from tmux import Tmux
@@ -77,7 +78,7 @@ class LiveScreen(ClusterTest):
         def is_listening() -> bool:
             self.client.run("health")
             return len({row["via"] for row in printer.rows()} - {None}) == self.NODES
-        wait_until("--requests has printed a read through every node", is_listening, 60, interval=0.5)
+        wait_until("--requests has printed a read through every node", is_listening, PATIENCE, interval=0.5)
         self.client.ask("bid", auction, 25, "--as", "ann")
         screen.wait_for(rf"ann +bid 25.00 +{auction} +n\d +\d+ +accepted")
         leader = self.leader(auction)
@@ -85,7 +86,7 @@ class LiveScreen(ClusterTest):
         screen.wait_for(rf"n\d +replaces {leader.name} +{auction} +elected")
         self.assertEqual(self.client.run("bid", auction, 2, "--as", "ben")[0], 3)
         screen.wait_for(r"ben +bid 2.00 .* refused \(too low\)")
-        wait_until("--requests prints the refusal", lambda: "too low" in printer.output.read_text(), 30)
+        wait_until("--requests prints the refusal", lambda: "too low" in printer.output.read_text(), PATIENCE)
         self.assertEqual(printer.end(), 0, printer.said())
 
         bids = [row for row in printer.rows() if row["type"] == "auction.Bid"]
