@@ -211,7 +211,7 @@ class TwoClusters(LaptopsTest):
         node.end(30)
         self.open_screen("bid", self.PRIVATE, "'gavel' is stopped.*`make node`")
         self.start_node()
-        self.run_on(1, "make restart N=1")
+        self.run_on(1, "make rolling-restart")
         self.open_screen("bid", self.SHARED, amount=40)
         self.assertEqual(self.shared_bids(), ["30", "40"])
         local = json.loads((self.home(1) / "build/cluster/cluster.json").read_text())

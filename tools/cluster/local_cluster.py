@@ -124,6 +124,7 @@ class LocalCluster:
         self.programs = programs_directory()
         self.operators_key = None  # a file, if the nodes have a key: for clients and the sniffer
         self.nodes = []
+        self.started = 0  # When its first running node started, in clock ticks since boot
         self.payment = None  # a PaymentService, of a cluster that is a shop
         self.web = None  # the Process of a web server that stops with the cluster
         self.mail = None  # the same for gavel-mail
@@ -137,7 +138,7 @@ class LocalCluster:
 
     def save(self):
         state = {
-            "cluster": self.name, "beacon_port": self.beacon_port, "options": self.options,
+            "cluster": self.name, "beacon_port": self.beacon_port, "options": self.options, "started": self.started,
             "nodes": [{"number": n.number, "options": n.options, "pid": n.process.pid if n.process else None,
                        "started": n.process.started if n.process else None, "faults": dataclasses.asdict(n.faults)}
                       for n in self.nodes],
@@ -170,6 +171,7 @@ class LocalCluster:
     @classmethod
     def _loaded(cls, directory, state):
         cluster = cls(directory, name=state["cluster"], beacon_port=state["beacon_port"], options=state["options"])
+        cluster.started = state.get("started", 0)
         for entry in state["nodes"]:
             process = Process(entry["pid"], entry["started"]) if entry["pid"] else None
             cluster.nodes.append(Node(cluster, entry["number"], entry["options"], process))
@@ -249,6 +251,8 @@ class LocalCluster:
                    *node.options, *extra]
         node.faults = Faults()
         node.process = Process.start([str(word) for word in command], node.log, self.tied)
+        if self.live() == [node]:
+            self.started = node.process.started
         self.save()
 
     def listen_address(self, _node):

@@ -85,7 +85,6 @@ def choose(directory: pathlib.Path) -> Target:
         return Target(own_cluster())
     if not joined:
         return Target(note=f"{node} has not joined yet. See the output of `make node`.")
-    # The oldest process counts, so that a restart of one local node changes nothing.
-    if started > min(one.process.started for one in local.nodes if one.process):
+    if started > local.started:
         return Target(own_cluster(), "The sample cluster in build/cluster also runs. To stop it, run `make down`.")
     return Target(note=f"{node} also runs. To use that cluster, quit and run `make down`.")
