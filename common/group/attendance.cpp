@@ -29,6 +29,15 @@ void Attendance::use(bus::Bus& bus) {
   if (group_) bus_->subscribe(hosting::topic_prefix(group_));
 }
 
+void Attendance::announce(const order::Options& options) {
+  session_options_ = std::to_string(options.session_ttl.count()) + "-" + std::to_string(options.sessions);
+}
+
+bool Attendance::sessions_agree() const {
+  return seats_.everybody() &&
+         std::ranges::none_of(linked_, [](const auto& link) { return link.second.sessions_differ; });
+}
+
 void Attendance::set_seats(Seats seats) {
   for (const Seat& seat : seats.all())
     if (seat.resolved() && !seats_.has(seat.at.peer)) log_("looking for " + seat.name + " at " + seat.at.client);
@@ -67,7 +76,8 @@ wire::Beacon Attendance::card(const order::Replica* replica, bool parts) const {
   const Standing standing{
       kLevel, seats_.list(), held, member ? group_ : GroupId{}, member && !held && could_serve(*replica),
       forms_, parts};
-  return {self_.uid, self_.incarnation, {}, at.pub, at.peer, at.client, member, 0, wire::encode(standing)};
+  return {self_.uid, self_.incarnation,     session_options_, at.pub, at.peer, at.client, member,
+          0,         wire::encode(standing)};
 }
 
 // ---- what the others say ----------------------------------------------------------------------------------------
@@ -105,7 +115,7 @@ Result<void> Attendance::hear(const wire::Beacon& beacon, const order::Replica* 
   // Either member may have moved without a restart. Otherwise this does nothing.
   if (heard == Seats::Heard::again) (void)bus_->connect(beacon.uid, at);
   if (heard != Seats::Heard::anew && !(leaving && later)) return {};
-  link({beacon.uid, beacon.incarnation}, at);
+  link(beacon, at);
   unlink(replica);
   look_at_ = kLongAgo;  // it may not know this one
   return {};
@@ -128,12 +138,18 @@ bool Attendance::is_leaving(Uid uid, const order::Replica* replica) const {
 }
 
 /// Anew, if it started again: by itself the connection comes back when it sees fit.
-void Attendance::link(const wire::Member& member, const bus::Endpoints& at) {
-  bus_->disconnect(member.uid);
-  if (!bus_->connect(member.uid, at)) return;
-  linked_[member.uid] = {
-      .incarnation = member.incarnation, .address = at.client.substr(at.client.rfind('/') + 1), .peer = at.peer};
-  log_("member " + print(member.uid) + " is at " + at.client);
+void Attendance::link(const wire::Beacon& beacon, const bus::Endpoints& at) {
+  bus_->disconnect(beacon.uid);
+  if (!bus_->connect(beacon.uid, at)) return;
+  const bool differ = !beacon.name.empty() && beacon.name != session_options_;
+  linked_[beacon.uid] = {.incarnation = beacon.incarnation,
+                         .address = at.client.substr(at.client.rfind('/') + 1),
+                         .peer = at.peer,
+                         .sessions_differ = differ};
+  log_("member " + print(beacon.uid) + " is at " + at.client);
+  if (differ)
+    log_("the member at " + at.client +
+         " has a different session_ttl or sessions, so the states can diverge; use the same values on all members");
 }
 
 void Attendance::unlink(const order::Replica* replica) {
@@ -230,6 +246,7 @@ std::string Attendance::trouble() const {
 }
 
 std::string Attendance::absence() const {
+  if (const auto checked = seats_.check_loopback(); !checked) return checked.error().message;
   for (const Seat& seat : seats_.all()) {
     if (!seat.resolved()) return "the name " + seat.name + " does not resolve yet";
     if (&seat != &seats_.own() && !seat.responds(bus::steady_now()))

@@ -26,6 +26,10 @@ class Attendance {
 
   /// Call this before anything else, and again if the bus is replaced.
   void use(bus::Bus& bus);
+  /// Sends these options for sessions to the other members. Call this before use().
+  void announce(const order::Options& options);
+  /// Whether all members have responded, and none has announced other options for sessions than this one.
+  bool sessions_agree() const;
   /// The list or an address on it has changed.
   void set_seats(Seats seats);
   /// The group that this member belongs to from now on. Whoever kept nothing learns it from one that takes part.
@@ -78,6 +82,7 @@ class Attendance {
     Incarnation incarnation;
     std::string address;
     std::string peer;
+    bool sessions_differ = false;
   };
 
   void ask(const std::string& peer, wire::Returning question);
@@ -87,7 +92,7 @@ class Attendance {
   void tell(const std::string& peer, const Message& message);
   /// It is on no list any more, or not on this one, and still counts in the group.
   bool is_leaving(Uid uid, const order::Replica* replica) const;
-  void link(const wire::Member& member, const bus::Endpoints& at);
+  void link(const wire::Beacon& beacon, const bus::Endpoints& at);
   void unlink(const order::Replica* replica);
   Result<void> hear(const wire::Beacon& beacon, const order::Replica* replica);
   bool could_serve(const order::Replica& replica) const;
@@ -102,6 +107,9 @@ class Attendance {
   const Lives lives_;
   const std::string name_;
   const Log log_;
+  /// This travels as the beacon's name, which version 1.6.0 leaves empty and ignores. It would refuse a longer
+  /// Standing.
+  std::string session_options_;
   GroupId group_;
   bool forms_ = false;
   bus::Bus* bus_ = nullptr;

@@ -27,7 +27,7 @@ Calls Calls::for_host(const order::Options& options) {
   Calls calls(std::clamp<std::uint64_t>(options.reply_window, 1, kSessionWindow));
   // A member takes only a small share of the group's sessions, so that members do not evict each other's.
   calls.most_sessions_ = std::clamp<std::size_t>(options.sessions / 64, 1, kMostSessions);
-  // Members with a longer session_ttl would run a command that this one sees as expired, and then repeats.
+  // Members with a longer session_ttl would run a command that this one sees as expired.
   calls.longest_idle_ = options.session_ttl / 2;
   return calls;
 }
@@ -132,10 +132,10 @@ void Calls::retire(ById::node_type node) {
   const bool read_too_early = is_query && !waiting_.empty() && waiting_.begin()->first < node.key();
   if (done.status == wire::AnswerStatus::ok && !read_too_early) return end(node.key(), done, std::move(done.reply));
   if (done.covered && !is_query && done.status != wire::AnswerStatus::busy)
-    return end(
-        node.key(), done,
-        fail(kOutcomeUnknown,
-             "outcome unknown: this member was disconnected from the group for so long that its session expired"));
+    return end(node.key(), done,
+               fail(kOutcomeUnknown,
+                    "outcome unknown: this member was disconnected from the group for so long that its session "
+                    "expired, or the members differ in session_ttl or sessions"));
   done.status.reset();
   done.covered = false;
   waiting_bytes_ += done.body.size();

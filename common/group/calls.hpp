@@ -56,7 +56,8 @@ class Calls {
   void record(order::Answered answer);
   /// Records an answer, and runs the callbacks that it makes due.
   void answered(order::Answered answer);
-  /// A snapshot has replaced entries, and may contain the commands in flight. The replica publishes them again.
+  /// The commands in flight may have run without an answer, for example in entries that a snapshot has replaced. If
+  /// their session has expired, they fail instead of moving to a new one.
   void covered();
 
   /// Runs the callbacks that are due. If one throws, the others remain due.

@@ -183,6 +183,7 @@ Result<void> Host::Impl::start() {
   if (!image) return tl::unexpected<Error>(image.error());
   for (const auto& note : store->take_notes()) say(note);
   storage_ = std::make_unique<store::Storage>(std::move(store));
+  attendance_.announce(settings_.options);
   if (auto opened = open_bus(attendance_.seats().own()); !opened) return opened;
   if (auto kept = remember_names(attendance_.seats(), settings_.data); !kept) return kept;
   restart_resolver();
@@ -473,6 +474,10 @@ void Host::Impl::collect() {
     if (settings_.on_event && event.slot > settings_.events_seen)
       notices_.emplace_back([this, happened = std::move(event)] { settings_.on_event(happened); });
   effects_.events.clear();
+  // A member with other options may still have the session, and has then applied the command.
+  if (std::ranges::count(effects_.answers, wire::AnswerStatus::expired, &order::Answered::status) > 0 &&
+      !attendance_.sessions_agree())
+    calls_.covered();
   for (auto& answer : effects_.answers) calls_.record(std::move(answer));
   effects_.answers.clear();
 

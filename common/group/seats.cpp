@@ -1,6 +1,7 @@
 #include "common/group/seats.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "common/base/digest.hpp"
@@ -54,6 +55,7 @@ Result<Seats> Seats::with_members(const std::vector<std::string>& members) const
 Result<void> Seats::add(const std::string& name, const Result<bus::Address>& address) {
   const auto parts = address ? bus::HostAndPort{address->host, address->port} : bus::parse_host(name);
   if (!parts) return tl::unexpected<Error>(parts.error());
+  if (!address && parts->port == 0) return fail("'" + name + "' should be host:port");
   const auto endpoints = bus::endpoints_at({parts->host, parts->port});
   if (!endpoints) return fail(name + ": " + endpoints.error().message);
   seats_.push_back({.at = address ? *endpoints : bus::Endpoints{}, .name = name});
@@ -63,10 +65,15 @@ Result<void> Seats::add(const std::string& name, const Result<bus::Address>& add
 Result<void> Seats::check(const std::string& self) const {
   if (std::ranges::count(seats_, self, &Seat::name) == 0)
     return fail("'" + self + "' is not in the list of member addresses; start every member with the same list");
-  std::string own_machine, elsewhere;
   std::set<std::string> taken;
-  for (const Seat& seat : seats_) {
+  for (const Seat& seat : seats_)
     if (!taken.insert(address_of(seat)).second) return fail("two members have the same address: " + address_of(seat));
+  return check_loopback();
+}
+
+Result<void> Seats::check_loopback() const {
+  std::string own_machine, elsewhere;
+  for (const Seat& seat : seats_) {
     if (const auto address = bus::parse_endpoint(seat.at.client))
       (bus::is_loopback(address->host) ? own_machine : elsewhere) = seat.name + " is " + address->host;
   }
@@ -93,19 +100,33 @@ bool Seats::move(const std::string& host, const std::vector<std::string>& addres
     const auto current = bus::parse_endpoint(seat.at.client);
     if (current && std::ranges::count(addresses, current->host) > 0) continue;
     seat.at = *bus::endpoints_at({addresses.front(), name->port});
+    reclaim_member(seat);
     moved = true;
   }
   if (moved) arrange(std::string(own().name));
   return moved;
 }
 
+/// A member can respond from another seat's former address before its own name resolves to that address.
+void Seats::reclaim_member(Seat& moved) {
+  for (Seat& other : seats_) {
+    if (moved.member.uid || &other == &moved || other.at != moved.at || !other.displaced.uid) continue;
+    const auto displaced = std::exchange(other.displaced, {});
+    moved.member = std::exchange(other.member, find(displaced.uid) ? wire::Member{} : displaced);
+    moved.heard = std::exchange(other.heard, kLongAgo);
+  }
+}
+
 Seats::Heard Seats::hear(TimePoint now, const wire::Beacon& beacon) {
-  const auto seat = std::find_if(seats_.begin(), seats_.end(),
-                                 [&](const Seat& each) { return each.resolved() && each.at.peer == beacon.peer; });
-  if (seat == seats_.end() || &*seat == &own()) return Heard::stranger;  // a late word of who was here before
+  if (!has(beacon.peer) || beacon.peer == own().at.peer) return Heard::stranger;  // a late word of who was here before
+  // A name that has disappeared keeps its last address, so two seats can share one.
+  const auto seat = std::ranges::max_element(seats_, {}, [&](const Seat& each) {
+    return std::tuple(each.at.peer == beacon.peer, each.member.uid == beacon.uid, !each.member.uid);
+  });
   if (!beacon.uid || is_elsewhere(now, beacon.uid, beacon.peer)) return Heard::stranger;
   const wire::Member member{beacon.uid, beacon.incarnation};
   if (seat->member.uid == member.uid && member < seat->member) return Heard::stranger;  // said in a life that is over
+  if (seat->member.uid != member.uid) seat->displaced = find(member.uid) ? seat->member : wire::Member{};
   for (auto& other : seats_)
     if (&other != &*seat && other.member.uid == member.uid) other.member = {};
   const bool known = std::exchange(seat->member, member) == member;

@@ -18,7 +18,8 @@ struct Seat {
   wire::Member member = {};  ///< who said last that it is there; nobody yet if its uid is 0
   ClusterId list = {};       ///< as it knows it, see Seats::list()
   TimePoint heard = kLongAgo;
-  std::string name = {};  ///< "host:port", as on the list.
+  std::string name = {};        ///< "host:port", as on the list.
+  wire::Member displaced = {};  ///< The previous member, if the current one came from another seat.
 
   /// `at` is empty until the name resolves.
   bool resolved() const { return !at.peer.empty(); }
@@ -37,6 +38,8 @@ class Seats {
   Result<Seats> with_members(const std::vector<std::string>& members) const;
   /// Gives each seat of this host one of these addresses, and keeps its member. Returns whether any has changed.
   bool move(const std::string& host, const std::vector<std::string>& addresses);
+  /// Fails if some members are on loopback and others are not.
+  Result<void> check_loopback() const;
 
   /// By their addresses, so in the same order at each member.
   const std::vector<Seat>& all() const { return seats_; }
@@ -72,6 +75,7 @@ class Seats {
  private:
   Result<void> add(const std::string& name, const Result<bus::Address>& address);
   Result<void> check(const std::string& self) const;
+  void reclaim_member(Seat& moved);
   /// Sorts the seats, and computes the list's digest.
   void arrange(const std::string& self);
 

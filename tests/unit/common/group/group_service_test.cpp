@@ -3,6 +3,7 @@
 #include <stdexcept>
 
 #include "common/examples/bucket_store.hpp"
+#include "common/group/attendance.hpp"
 #include "common/hosting/records.hpp"
 #include "common/keys/key_file.hpp"
 #include "common/order/applier.hpp"
@@ -162,6 +163,26 @@ TEST_CASE("a member with a shorter session_ttl does not repeat a command after a
   CHECK(members.list(0) == "a,b");
 }
 
+TEST_CASE("a command whose session has expired is repeated only if all members have the same session options") {
+  const auto options = GENERATE(order::Options{.session_ttl = 2s}, order::Options{.sessions = 1});
+  const bool equal = GENERATE(false, true);
+  std::optional<Result<Bytes>> reply;
+  Members members(2, 0);
+  members.tell({0, 1});
+  members.adjust = [&](Settings& settings) {
+    if (equal || settings.self == members.address(1)) settings.options = options;
+  };
+  for (const std::size_t i : {0U, 1U}) members.start(i);
+  members.ask(1, "a");
+  members.ask(0, "b");
+  members.at(1).command("c", [&](Result<Bytes> result) { reply = std::move(result); });
+  if (options.sessions > 1)  // The other member stands still, so there is no quorum.
+    for (const TimePoint end = bus::steady_now() + 2500ms; bus::steady_now() < end;) REQUIRE(members.at(1).poll(100ms));
+  REQUIRE(members.until([&] { return reply.has_value(); }));
+  CHECK((*reply || (!equal && failure_of(reply->error()) == CallFailure::outcome_unknown)));
+  CHECK(members.list(0) == "a,b,c");
+}
+
 TEST_CASE("a running group moves to a key, and then keeps out a member without that key") {
   Members members(3);
   members.ask(0, "a");
@@ -220,6 +241,38 @@ TEST_CASE("members follow a name to its new address, and only a name that has ne
   members.adjust = {};
   members.start(1);
   CHECK(members.ask(1, "c") == "3");
+}
+
+TEST_CASE("a member that gets the address of a stopped one keeps its own name") {
+  set_hosts("m1.test 127.0.0.1\nm2.test 127.0.0.2\nm3.test 127.0.0.3\n");
+  auto seats = Seats::at({"m1.test:7500", "m2.test:7500", "m3.test:7500"}, "m3.test:7500").value();
+  TimePoint now{};
+  const auto hear = [&](Uid uid, const std::string& host) {
+    wire::Beacon beacon;
+    beacon.uid = uid;
+    beacon.peer = "tcp://" + host + ":7501";
+    seats.hear(now += 1min, beacon);
+  };
+  hear({1}, "127.0.0.1");
+  hear({2}, "127.0.0.2");
+  if (GENERATE(false, true)) hear({2}, "127.0.0.1");  // Its beacon can arrive before the next lookup.
+  REQUIRE(seats.move("m2.test", {"127.0.0.1"}));
+  for (const Uid running : {Uid{2}, Uid{1}}) {
+    hear(running, "127.0.0.1");
+    for (const Uid uid : {Uid{1}, Uid{2}}) {
+      REQUIRE(seats.find(uid));
+      CHECK(seats.find(uid)->name == "m" + std::to_string(uid.value) + ".test:7500");
+      CHECK(seats.find(uid)->responds(now) == (uid == running));
+    }
+  }
+}
+
+// This has no Host, which would connect to the address.
+TEST_CASE("a member on loopback gets advice when another name resolves late to a different machine") {
+  set_hosts("m0.test 127.0.1.1\n");
+  auto seats = Seats::resolve({"m0.test:7500", "m1.test:7500"}, "m0.test:7500", {"m1.test:7500"}).value();
+  REQUIRE(seats.move("m1.test", {"192.0.2.1"}));
+  CHECK_THAT(Attendance(seats, {{1}, {1}}, {}, "group", {}).absence(), Catch::Contains("/etc/hosts"));
 }
 
 TEST_CASE("the status and the leadership events show a dead leader and its successor") {
