@@ -27,13 +27,17 @@ constexpr Duration kTimeout = 5s;
 /// Runs `start` on the host's thread, and blocks until it has a result. A stop or a failure of the host is a result
 /// too.
 Result<Bytes> call(group::Host& host, const std::function<void(const group::Then&)>& start) {
-  const auto promise = std::make_shared<std::promise<Result<Bytes>>>();
+  auto promise = std::make_shared<std::promise<Result<Bytes>>>();
   auto result = promise->get_future();
-  const auto posted = host.post([promise, start](const Result<void>& serving) {
+  const auto posted = host.post([promise = std::move(promise), start](const Result<void>& serving) {
     if (!serving) return promise->set_value(tl::unexpected<Error>(serving.error()));
     start([promise](Result<Bytes> reply) { promise->set_value(std::move(reply)); });
   });
-  return posted ? result.get() : tl::unexpected<Error>(posted.error());
+  try {
+    return posted ? result.get() : tl::unexpected<Error>(posted.error());
+  } catch (const std::future_error&) {  // The task has thrown, which destroyed the promise.
+    return fail("outcome_unknown"_code, "outcome unknown: an exception interrupted the request");
+  }
 }
 
 Bytes describe(const group::Host& host) {
@@ -41,9 +45,9 @@ Bytes describe(const group::Host& host) {
   const auto status = host.status();
   Bytes text = "term " + std::to_string(status.term);
   for (const auto& member : status.members)
-    text += "; " + member.address + " " + kRoles.at(static_cast<std::size_t>(member.role)) +
-            (member.alive ? " up" : " down") + " lag " + std::to_string(member.lag) +
-            (member.diverged ? " diverged" : "");
+    text += "; " + (member.address.empty() ? "(unknown address)" : member.address) + " " +
+            kRoles.at(static_cast<std::size_t>(member.role)) + (member.alive ? " up" : " down") + " lag " +
+            std::to_string(member.lag) + (member.diverged ? " diverged" : "");
   const auto trouble = host.trouble();
   return trouble.empty() ? text : text + "; " + trouble;
 }
@@ -96,6 +100,21 @@ class Console {
   Bytes buffer_;
 };
 
+/// Workers wait for their results until run() has returned. After an exception, it must therefore run again to deliver
+/// the stop, or joining them would never end.
+Result<void> run_until_stopped(group::Host& host) {
+  for (Result<void> thrown;; host.stop()) {
+    try {
+      const auto ended = host.run();
+      return ended ? thrown : ended;
+    } catch (const std::exception& exception) {
+      if (thrown) thrown = fail(std::string("stopped by the exception '") + exception.what() + "'");
+    } catch (...) {
+      if (thrown) thrown = fail("stopped by an exception");
+    }
+  }
+}
+
 std::atomic<group::Host*> running = nullptr;
 
 Result<void> serve(const std::string& key_file, group::Settings settings) {
@@ -125,7 +144,7 @@ Result<void> serve(const std::string& key_file, group::Settings settings) {
 
   running = &host;
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { running.load()->stop(); });
-  auto ended = host.run();
+  auto ended = run_until_stopped(host);
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_DFL);
   for (auto& worker : workers) worker.request_stop();
   return ended;
