@@ -8,13 +8,15 @@ import contextlib
 import pathlib
 import queue
 import signal
-import socket
 import subprocess
 import sys
 import tempfile
 import threading
 import time
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "cluster"))
+from ports import own_ports  # noqa: E402
 
 PROGRAM = sys.argv.pop(1) if len(sys.argv) > 1 else "kv"
 PATIENCE = 30
@@ -51,16 +53,7 @@ class Member:
 
 
 def free_addresses(count):
-    """Each with three free ports in a row, below those that connections take."""
-    found = []
-    for port in range(21000 + time.time_ns() % 900 * 10, 32000, 10):
-        with contextlib.ExitStack() as stack, contextlib.suppress(OSError):
-            for each in range(port, port + 3):
-                stack.enter_context(socket.socket()).bind(("127.0.0.1", each))
-            found.append(f"127.0.0.1:{port}")
-        if len(found) == count:
-            return found
-    raise AssertionError("no free ports")
+    return [f"127.0.0.1:{own_ports(3)}" for _ in range(count)]
 
 
 class StoreTest(unittest.TestCase):

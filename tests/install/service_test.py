@@ -10,10 +10,8 @@ import contextlib
 import itertools
 import os
 import pathlib
-import random
 import re
 import signal
-import socket
 import subprocess
 import sys
 import tempfile
@@ -21,6 +19,9 @@ import threading
 import time
 import unittest
 from collections.abc import Callable
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "cluster"))
+from ports import own_ports  # noqa: E402
 
 PROGRAM = sys.argv.pop(1) if len(sys.argv) > 1 else "service"
 PATIENCE = 60
@@ -92,22 +93,13 @@ def discrepancies(responses: dict[str, str], applied: list[str]) -> list[str]:
 class ServiceTest(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.network = f"127.{random.randint(1, 254)}.{random.randint(1, 254)}"  # No other test listens there.
-        self.port = self.free_port()
+        self.port = own_ports(6)
         self.hosts: dict[str, str] = {}
         self.members: dict[str, Process] = {}
         subprocess.run([PROGRAM, "keygen", self.folder / "key"], check=True)
 
-    def free_port(self) -> int:
-        for port in random.sample(range(10000, 20000), 100):
-            with contextlib.ExitStack() as stack, contextlib.suppress(OSError):
-                for each in range(port, port + 6):
-                    stack.enter_context(socket.socket()).bind((f"{self.network}.1", each))
-                return port
-        self.fail("no free ports")
-
     def place(self, name: str, machine: int) -> None:
-        self.hosts[name] = f"{name}.test {self.network}.{machine}\n"
+        self.hosts[name] = f"{name}.test 127.0.0.{machine}\n"
         (self.folder / "hosts.new").write_text("".join(self.hosts.values()))
         (self.folder / "hosts.new").rename(self.folder / "hosts")
 
