@@ -106,11 +106,11 @@ deps-lab:
 
 ifeq ($(container_only),)
 demo: progress = tools/cmake/progress.py
-demo: deps-quick ## kill two leaders during an auction (WEB=1 adds a web page)
+demo: deps-quick ## kill two leaders during an auction (WEB=1 adds a web page; CONTAINER=1 uses Docker or Podman)
 	@$(call targets,quick,gavel-node gavel $(if $(filter-out 0,$(WEB)),gavel-web))
 	@$(cluster) demo
 
-lab: deps-lab house ## open the sniffer, the bidding screen and a shell together
+lab: deps-lab house ## open the sniffer, the bidding screen and a shell together (CONTAINER=1 uses Docker or Podman)
 	@$(cluster) lab $(if $(BIDDER),--as '$(BIDDER)')
 else
 demo:
@@ -181,6 +181,7 @@ kill: ## kill node N, or N=payment, web, web2, supervisor or mail
 	@$(cluster) kill $(required_node)
 
 partition: ## split the network: A=1,2 B=3,4,5 (ONE_WAY=1: only A to B)
+	$(if $(and $(A),$(B)),,$(error Name both sides, as in "make partition A=1,2 B=3,4,5"))
 	@$(cluster) partition A=$(A) B=$(B) $(if $(ONE_WAY),--one-way)
 
 slow: ## delay node N by MS milliseconds, or only its DISK or NET

@@ -240,6 +240,10 @@ class TwoClusters(LaptopsTest):
         self.run_on(1, "make up N=1")
         self.open_screen("bid", self.PRIVATE, "'gavel' also runs", amount=40)
         self.open_screen("sniff", "gavel-sniff .*local-", "'gavel' also runs")
+        lab = self.terminal(1, "make --assume-old=deps-lab lab")
+        lab.wait_for("The lab does not use the cluster of `make node`", PATIENCE)
+        lab.press("F9")
+        self.assertEqual(lab.wait_for_exit(), 0)
         self.run_on(1, f"gavel cluster use --node {self.at(1)} --timeout 30")
         self.open_screen("bid", self.SHARED, amount=45)
         self.assertEqual(self.shared_bids(), ["30", "35", "45"])
@@ -252,6 +256,8 @@ class TwoClusters(LaptopsTest):
         self.start(CLIENT, "gavel-node --data-dir data --bootstrap --cluster blue --listen eth0:7400")
         self.assertNotIn("no beacon received", self.machines.wait_for_log(1, "'blue'"))
         self.open_screen("bid", self.PRIVATE, "has not joined")
+        self.run_on(1, "make down")
+        self.terminal(1, "make bid").wait_for("not joined.*`make node FIRST=1`", PATIENCE)
 
 
 class OneLaptop(LaptopsTest):

@@ -77,6 +77,8 @@ TEST_CASE_METHOD(Keyboard, "the bidding screen names its cluster, and says if th
   state.cluster = "local-0123abcd";
   state.is_sample_cluster = true;
   CHECK_THAT(draw(state, {44, 11}, {}).text(), Contains("local-0123abcd: sample on this machine only"));
+  state.snapshot.connection.text = "Leader n2 replaced n1.";
+  CHECK_THAT(draw(state, {44, 11}, {}).text(), Contains("replaced n1.   Sample cluster"));
   CHECK(is_sample_cluster(state.cluster, {"tcp://127.0.0.1:7400"}));
   CHECK_FALSE(is_sample_cluster(state.cluster, {"tcp://127.0.0.1:7400", "tcp://10.0.0.2:7400"}));
   CHECK_FALSE(is_sample_cluster("local-auctions", {"tcp://127.0.0.1:7400"}));

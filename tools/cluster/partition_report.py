@@ -30,7 +30,7 @@ def describe(cluster: LocalCluster, auction: str, names: list[str], sides: dict[
     can_lead = {node for node in voters if sum(are_connected(node, other) for other in voters) >= needed}
     parts = {side: [node for node in voters if node in sides[side]] for side in "AB"}
     if unlisted := [node for node in voters if node not in sides["A"] + sides["B"]]:
-        parts["Both"] = unlisted
+        parts["Reach both sides"] = unlisted
     lines = [f"{auction} needs {needed} of its {len(names)} voters:"]
     for side, nodes in parts.items():
         listed = ", ".join(node.name + ("" if is_up(node) else " (down)") for node in nodes)

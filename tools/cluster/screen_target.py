@@ -11,7 +11,9 @@ import network_node
 import sample_auction
 from client import EXIT_NOT_FOUND, Client, ClientError
 from local_cluster import ROOT, LocalCluster, programs_directory
-from processes import Failure
+from processes import Failure, wait_until
+
+JOIN_SECONDS = 10
 
 
 @dataclasses.dataclass
@@ -28,12 +30,20 @@ class NetworkCluster:
         """A cluster that this checkout only visits may be a real house, so it gets no sample auction."""
         command = self.client().command("bid", "--screen", *(["--as", bidder] if bidder else []))
         if self.has_own_node:
+            wait_until_joined()
             anonymous = own_cluster().client(prefix=["env", f"XDG_STATE_HOME={network_node.DIRECTORY / 'seller'}"])
             try:
                 command.append(sample_auction.find_or_start_with(anonymous, sample_auction.LESSON_SECONDS))
             except ClientError as error:
                 print(f"cluster: cannot start the sample auction: {error}", file=sys.stderr, flush=True)
         os.execve(command[0], command, environment)
+
+
+def wait_until_joined() -> None:
+    if network_node.cluster_id() is None:
+        print("Your node has not joined a cluster yet. One machine must run `make node FIRST=1`. "
+              "If one does, see the output of your `make node`.", file=sys.stderr, flush=True)
+        wait_until("your node has joined", network_node.cluster_id, JOIN_SECONDS)
 
 
 def own_cluster() -> NetworkCluster:
@@ -65,6 +75,11 @@ class Target:
         if sys.stdin.readline().strip().lower() not in ("y", "yes"):
             raise Failure("no cluster was started. Run `make node` in another terminal, "
                           "or bid without a node after `build/bin/gavel cluster use`")
+
+
+def for_lab() -> Target:
+    is_member = network_node.is_running() and network_node.cluster_id() is not None
+    return Target(note="The lab does not use the cluster of `make node`." if is_member else "")
 
 
 def choose(directory: pathlib.Path) -> Target:

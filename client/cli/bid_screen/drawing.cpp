@@ -226,6 +226,8 @@ screen::Line draw_connection(const State& state, std::size_t columns) {
     cluster = " Sample cluster " + state.cluster + ", only on this machine";
     if (cluster.size() > room) cluster = " " + state.cluster + ": sample on this machine only";
   }
+  if (!news.empty() && cluster.size() > room)
+    cluster = state.is_sample_cluster ? " Sample cluster" : cluster.substr(0, cluster.find(" (ID "));
   if (!news.empty() && cluster.size() > room) return line(fit(" " + news, columns), news_ink);
   return shown.add(fit(cluster, room), state.is_sample_cluster ? Ink::warning : Ink::faint);
 }
