@@ -106,11 +106,11 @@ deps-lab:
 
 ifeq ($(container_only),)
 demo: progress = tools/cmake/progress.py
-demo: deps-quick ## kill two leaders during an auction (WEB=1 adds a web page; CONTAINER=1 uses Docker or Podman)
+demo: deps-quick ## kill two leaders during an auction (WEB=1 adds a web page)
 	@$(call targets,quick,gavel-node gavel $(if $(filter-out 0,$(WEB)),gavel-web))
 	@$(cluster) demo
 
-lab: deps-lab house ## open the sniffer, the bidding screen and a shell together (CONTAINER=1 uses Docker or Podman)
+lab: deps-lab house ## open the sniffer, the bidding screen and a shell together
 	@$(cluster) lab $(if $(BIDDER),--as '$(BIDDER)')
 else
 demo:
@@ -235,7 +235,7 @@ test-programs: deps-tests tests/web/node_modules
 area  = $(if $(filter command line,$(origin AREA)),$(AREA))
 areas = $(sort $(shell grep -o '^[a-z]*' tests/areas.txt))
 
-check long-tests: ## run all tests in full (AREA=bus, sale, books, serve or web: only its cluster tests)
+check long-tests: ## run all tests, or AREA=bus, sale, books, serve or web
 	$(if $(filter-out $(areas),$(area))$(word 2,$(area)),$(error Unknown AREA "$(area)". Choose one of: $(areas)))
 	@$(MAKE) --no-print-directory --keep-going -j1 $(if $(area),quick-cluster-tests,thorough-tests cluster-tests sim-tests)
 
