@@ -15,7 +15,7 @@ RunningDigest::RunningDigest() : state_(std::make_unique<State>()) {
 }
 RunningDigest::RunningDigest(const RunningDigest& other) : RunningDigest() { *this = other; }
 RunningDigest& RunningDigest::operator=(const RunningDigest& other) {
-  XXH3_copyState(&state_->hash, &other.state_->hash);
+  if (this != &other) XXH3_copyState(&state_->hash, &other.state_->hash);
   return *this;
 }
 RunningDigest::~RunningDigest() = default;

@@ -170,7 +170,7 @@ class World {
     take_turns([](outbox::Outbox& box, outbox::Turn& turn) { box.run(turn); });
     for (std::int64_t left = with_faults ? random_.between(0, 4) : 10'000; left > 0 && !in_flight_.empty(); --left) {
       const auto place = in_flight_.begin() + random_.between(0, static_cast<int>(in_flight_.size()) - 1);
-      const outbox::Turn::Proposal step = *place;
+      const outbox::Turn::Proposal step = *place;  // NOLINT(performance-unnecessary-copy-initialization): erased below
       const std::int64_t fate = with_faults ? random_.between(0, 7) : 7;
       if (fate != 0) in_flight_.erase(place);
       if (fate == 1) continue;

@@ -132,7 +132,7 @@ bool pay_cancelled_run(World& world) {
 
 OpenTrade pick_open_trade(World& world) {
   const ListedLot sold = world.pick_lot([](const ListedLot& one) { return one.is(sale::State::sold); });
-  const std::string lot = sold.number();
+  const std::string lot = sold.number();  // NOLINT(performance-unnecessary-copy-initialization): the sale can reload.
   world.come_to_rest();
   if (sold.in->is_archived()) throw NoCandidate();
   bill_and_settle(world, *sold.in);
