@@ -1,6 +1,6 @@
 // cpu-time LOG COMMAND...
 // Runs a test, and appends a line to LOG with its CPU seconds, its elapsed seconds and its command.
-// Unlike time(1), it also counts processes that outlive their parents, such as a browser's renderers and detached nodes.
+// Unlike time(1), it also counts processes that outlive their parents, such as a browser's renderers.
 
 #include <sys/prctl.h>
 #include <sys/resource.h>
