@@ -2,7 +2,7 @@
 import { url } from './config.js';
 import { $, el, fill, link } from './dom.js';
 import { currentPrice, estimate, timeOrState } from './lots.js';
-import { complain, gavel, notice, onWake, tellConnection, verdictOf } from './site.js';
+import { complain, gavel, markReady, notice, onWake, tellConnection, verdictOf } from './site.js';
 import { money, t } from './words.js';
 
 /** @import { Api } from './words.js' */
@@ -20,6 +20,7 @@ async function openBoard() {
     } catch (error) {
       complain(error);
       $('notice').append(' ', link('a', t('All sales'), url('/')));
+      markReady();
       if (!['unavailable', 'unknown', 'busy'].includes(verdictOf(error))) throw error;
     }
   }

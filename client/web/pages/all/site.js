@@ -79,7 +79,7 @@ export async function hasLogin() {
   return Boolean(account.me);
 }
 
-/** Every page calls this once it knows its user and has drawn that user's data. Browser tests wait for it. */
+/** Every page calls this once it has drawn its user's data, or an error. Browser tests wait for it. */
 export const markReady = () => document.documentElement.toggleAttribute('data-ready', true);
 
 /** Finds out who is logged in, and notices when that changes. */

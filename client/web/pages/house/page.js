@@ -16,6 +16,7 @@ async function open() {
   try {
     return await gavel.watch('/api/house');
   } catch (error) {
+    markReady();
     if (['no_session', 'forbidden'].includes(verdictOf(error)) && (await logIn())) return open();
     complain(error);
     throw error;
