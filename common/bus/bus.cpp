@@ -23,10 +23,6 @@ namespace {
 
 /// Messages from one socket before the next one has its turn, and from all of them in one poll().
 constexpr int kBurst = 64;
-/// A publish can consume the signal of a new subscription, which takes effect anyway. Only its report waits: for the
-/// first poll() after the shorter time, and at most for the longer one.
-constexpr Duration kSubscriptionsSoonest = 5ms;
-constexpr Duration kSubscriptionsLatest = 100ms;
 
 /// Who a DEALER says it is: this node in this incarnation. ZeroMQ keeps names that begin with a zero byte to itself.
 Bytes routing_id_of(Uid uid, Incarnation incarnation) {
@@ -102,7 +98,6 @@ class Bus::Impl {
   Inlet from_peers{sockets.peer_router};
   Inlet from_clients{sockets.client_router};
   Inlet subscriptions{sockets.pub};
-  std::optional<TimePoint> published_since;  ///< The first publish since the last check for subscriptions.
 
  private:
   int drain_subscriptions(Sink& sink);
@@ -331,7 +326,7 @@ void Bus::unsubscribe(BytesView prefix) {
 
 void Bus::publish(BytesView topic, BytesView payload) {
   ++impl_->counters.published;
-  if (!impl_->published_since) impl_->published_since = steady_now();
+  impl_->subscriptions.may_have_more = true;
   const bool sent = send_more(impl_->sockets.pub, topic) && send_last(impl_->sockets.pub, payload);
   GAVEL_CHECK(sent, "a PUB never refuses");
 }
@@ -374,12 +369,6 @@ void Bus::unwatch_fd(int fd) {
 
 void Bus::poll(TimePoint deadline, Sink& sink) {
   impl_->tick_beacon();
-  if (auto& since = impl_->published_since; since && steady_now() >= *since + kSubscriptionsSoonest) {
-    since.reset();
-    impl_->subscriptions.may_have_more = true;
-  } else if (since) {
-    deadline = std::min(deadline, *since + kSubscriptionsLatest);
-  }
   // Nobody may sleep until all sockets were found empty with nothing done since. After messages there is a look at the
   // descriptors, no sleep.
   const bool found = impl_->drain(sink) > 0;
