@@ -61,6 +61,13 @@ enum class Feature : Level {
   link_logins = 8,       ///< A bidder logs in with a mailed link.
   returning_guests = 8,  ///< A guest who has a login is invited to each sale.
   merged_invoices = 8,   ///< A merge, a link or a restore keeps a buyer's invoices, reductions and tax status.
+
+  changed_addresses = 9,    ///< Staff can move a guest's access to a corrected address.
+  lasting_invitations = 9,  ///< An invited guest can request a link after the invitation has expired.
+  staff_promotions = 9,     ///< A first staff role ends the logins that a mailed link has created.
+  house_country = 9,        ///< An address without a country has the format of the auction house's country.
+  kept_debits = 9,          ///< Every debit of a statement is a line, and staff can reopen one.
+  replaced_houses = 9,      ///< A house holds its mail after a restored copy of it has taken over.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
