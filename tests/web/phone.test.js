@@ -51,9 +51,13 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await picture('list');
     await page.locator(row(2)).evaluate(card => card.scrollIntoView());
     assert.ok((await onScreen()).length >= 5);
-    await page.evaluate(() => scrollTo(0, 0));
+    // The page makes up for a taller heading when it next paints. At the top, it cannot make up for a notice that goes away.
+    const before = await until(() => page.locator(row(4)).evaluate(async card => {
+      await new Promise(painted => requestAnimationFrame(() => setTimeout(painted)));
+      scrollTo(0, 0);
+      return !document.querySelector('.pinned').offsetHeight && card.getBoundingClientRect().top;
+    }));
     const top = async () => (await page.locator(row(4)).boundingBox()).y;
-    const before = await top();
     await bid(ben, 4, 110);
     await shows(page, row(4), /€110.*Outbid/);
     await shows(page, '#outbid', 'Lot 4');
