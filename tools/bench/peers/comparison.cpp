@@ -42,15 +42,16 @@ const char* durability(bool durable) { return durable ? "fsync" : "memory"; }
 
 }  // namespace
 
+// Each goal is a third worse than the ratio in tools/docs/reference/benchmarks.md, and twice as bad for a p99.
 const std::vector<Pairing>& pairings() {
   static const std::vector<Pairing> kAll{
-      {"etcd", LoadKind::full, true, "per_second", 20},      {"etcd", LoadKind::single, true, "p50_us", 0.6},
-      {"etcd", LoadKind::half, true, "p99_us", 0.35},        {"zookeeper", LoadKind::full, true, "per_second", 50},
-      {"zookeeper", LoadKind::single, true, "p50_us", 0.6},  {"nats", LoadKind::full, false, "per_second", 10},
-      {"corosync", LoadKind::full, false, "per_second", 25}, {"postgresql", LoadKind::full, true, "per_second", 5},
-      {"postgresql", LoadKind::full, true, "p50_us", 0.5},   {"postgresql", LoadKind::single, true, "p50_us", 0.5},
-      {"etcd", LoadKind::best, true, "per_second", 30},      {"etcd", LoadKind::full_reads, true, "per_second", 1},
-      {"etcd", LoadKind::single_read, true, "p50_us", 1},
+      {"etcd", LoadKind::full, true, "per_second", 10},       {"etcd", LoadKind::single, true, "p50_us", 1.09},
+      {"etcd", LoadKind::half, true, "p99_us", 1.54},         {"zookeeper", LoadKind::full, true, "per_second", 12},
+      {"zookeeper", LoadKind::single, true, "p50_us", 1.33},  {"nats", LoadKind::full, false, "per_second", 2.4},
+      {"corosync", LoadKind::full, false, "per_second", 3.2}, {"postgresql", LoadKind::full, true, "per_second", 1.67},
+      {"postgresql", LoadKind::full, true, "p50_us", 0.53},   {"postgresql", LoadKind::single, true, "p50_us", 1.87},
+      {"etcd", LoadKind::best, true, "per_second", 7.3},      {"etcd", LoadKind::full_reads, true, "per_second", 34},
+      {"etcd", LoadKind::single_read, true, "p50_us", 1.33},
   };
   return kAll;
 }

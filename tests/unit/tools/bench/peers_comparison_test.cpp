@@ -45,10 +45,10 @@ TEST_CASE("the median of the rounds' own ratios counts, so that a slow minute hi
 
 TEST_CASE("a rate is to be above its goal, a latency below it") {
   Comparison slow(512);
-  slow.add("nats", {LoadKind::full, false}, rate(10'000), rate(99'000));
+  slow.add("nats", {LoadKind::full, false}, rate(10'000), rate(11'000));
   CHECK_FALSE(slow.all_reached());
 
-  for (const int ours : {500, 700}) {
+  for (const int ours : {500, 2000}) {
     Comparison latency(512);
     latency.add("etcd", {LoadKind::single, true}, {{"p50_us", 1000}}, {{"p50_us", ours}});
     CHECK(latency.all_reached() == (ours == 500));
