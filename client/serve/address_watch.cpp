@@ -4,6 +4,7 @@
 
 #include "client/remote/interrupts.hpp"
 #include "client/remote/node_answers.hpp"
+#include "client/serve/findings.hpp"
 #include "client/serve/machine_checks.hpp"
 #include "client/serve/supervisor.hpp"
 #include "common/bus/clock.hpp"
@@ -21,6 +22,15 @@ void update_address_record(const House& house, const fs::path& record, bool appl
     fs::remove(record);
   else if (!names_public_address(house, record))
     write_file(record, house.config.site_url());
+}
+
+void report_expired_certificate(const House& house, bool is_expired) {
+  if (!is_expired) return clear_finding(house, wire::finding::kCertificateMissing, "public");
+  raise_finding(house, wire::finding::kCertificateMissing,
+                "the certificate of " + house.config.site_url() +
+                    " has expired. Lots are extended while every machine reports that. Renew the certificate on the "
+                    "machine or proxy that serves the address",
+                "public");
 }
 
 }  // namespace
@@ -41,8 +51,10 @@ AddressFault AddressWatch::check() {
   if (!needs_visits) latest_visit_ = {};
   if (history_.is_at_risk() || (needs_visits && bus::steady_now() >= visit_at_)) visit();
   if (!cli::interrupted()) failure_of([this] { update_records(); });  // The next check tries again.
+  const bool is_expired = visitors_get_expired_certificate();
+  report_expired_certificate(house_, is_expired);
   if (history_.is_lost()) return AddressFault::lost_with_machine;
-  return visitors_get_expired_certificate() ? AddressFault::certificate_expired : AddressFault::none;
+  return is_expired ? AddressFault::certificate_expired : AddressFault::none;
 }
 
 void AddressWatch::check_machines() {
@@ -86,8 +98,10 @@ void AddressWatch::update_records() const {
 bool AddressWatch::visitors_get_expired_certificate() const {
   if (has_own_proxy(house_.config)) return false;
   if (!latest_visit_.certificate_until) return own_certificate_expired_ && latest_visit_.state != AddressState::works;
+  // From inside, the address may lead to a router's own page, whose certificate no visitor gets.
+  const bool gavel_responded = latest_visit_.state == AddressState::works || latest_visit_.lacks_cluster;
   return *latest_visit_.certificate_until <= bus::wall_now() &&
-         (own_certificate_expired_ || house_.config.has("site.domain"));
+         (own_certificate_expired_ || (gavel_responded && house_.config.has("site.domain")));
 }
 
 }  // namespace gavel::serve

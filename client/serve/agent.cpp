@@ -7,6 +7,7 @@
 #include "client/serve/backups.hpp"
 #include "client/serve/payment_role.hpp"
 #include "client/serve/programs.hpp"
+#include "client/serve/restic_copy.hpp"
 #include "client/serve/site_watch.hpp"
 #include "client/serve/store_setting.hpp"
 #include "common/bus/clock.hpp"
@@ -17,6 +18,20 @@ namespace gavel::serve {
 namespace {
 
 constexpr Duration kNewHouseArchivesAfter = 90 * 24h;
+constexpr Duration kReplacementCheckRetry = 1min;
+
+/// A replaced server that returns would mail wrong results long before its next backup.
+void check_for_replacement_until_done(const House& house, const std::stop_token& stop) {
+  for (TimePoint check_at = kLongAgo; !stop.stop_requested() && !cli::interrupted();
+       std::this_thread::sleep_for(100ms)) {
+    if (bus::steady_now() < check_at) continue;
+    const std::string failure = failure_of([&house] { check_for_replacement(house); });
+    if (failure.empty() || cli::interrupted()) return;
+    if (check_at == kLongAgo)
+      log("backup", "cannot check yet whether another server has replaced this one: " + failure);
+    check_at = bus::steady_now() + kReplacementCheckRetry;
+  }
+}
 
 class Agent {
  public:
@@ -61,6 +76,8 @@ class Agent {
       cli::need(cluster_.call(directory::SetArchiving{kNewHouseArchivesAfter}));
     std::cout << (needs_admin ? kAgentReadyForSetup : kAgentReady) << std::endl;
     is_ready_ = true;
+    replacement_check_ =
+        std::jthread([this](const std::stop_token& stop) { check_for_replacement_until_done(house_, stop); });
   }
 
   /// The cluster records the default store by its absolute path. A moved or copied house must use its own.
@@ -134,6 +151,7 @@ class Agent {
   std::future<bool> backup_due_;
   TimePoint retry_at_ = kLongAgo;
   Duration retry_delay_{};
+  std::jthread replacement_check_;
 };
 
 }  // namespace

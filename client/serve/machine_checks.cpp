@@ -168,7 +168,7 @@ std::string probe_bidding(const House& house, const SiteCertificates& certificat
     status = http_status(config.web_address(), kTarget, "", web_server_has_tls(config));
   }
   const std::string advice = ". Read the log lines that start with serve, web or caddy";
-  if (status == 0) return "its site does not respond" + advice;
+  if (status == 0) return "its site does not respond. Lots are extended while no machine's site responds" + advice;
   // A rate limit for this one address says nothing about other visitors.
   if (status == 200 || status == 429) return probe_public_address(house);
   return "its site responds with status " + std::to_string(status) + advice;

@@ -252,6 +252,9 @@ void restore_house(House& house, const Opening& opening) {
   for (const auto& setting : opening.settings) chosen.push_back(setting.first);
   if (has_settings) report_kept_settings(house, backup, chosen);
   report_kept_key(house, backup);
+  log("serve",
+      "unless this is a rehearsal, make sure that the old server stays off. If you cannot stop it, change the SMTP "
+      "password and the Stripe key at their providers, so that it sends no e-mail and charges no card");
   warn_of_unmounted_backups(house);
   plan_bootstrap(house, backup);
 }

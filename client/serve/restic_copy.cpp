@@ -12,6 +12,7 @@
 #include "client/serve/supervisor.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_text.hpp"
+#include "common/requests/people.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -84,6 +85,21 @@ void report_restic_conflict(const House& house, bool has_conflict) {
   raise_finding(house, wire::finding::kOffSiteConflict, text);
 }
 
+/// A cluster that is not upgraded cannot hold its mail, so it only reports the conflict.
+void set_house_replaced(const House& house, bool replaced) {
+  cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
+  if (!has(cli::need(cluster.level()), Feature::replaced_houses)) return;
+  cli::need(cluster.call(mail::SetHouseReplaced{.replaced = replaced}));
+  if (replaced) log_warning("backup", "another server has replaced this house, so all e-mail is held");
+}
+
+/// Call it before this machine's next copy, whose conflict tag hides the evidence.
+void hold_mail_if_replaced(const House& house, const ResticSnapshots& snapshots) {
+  const auto copied = date_of_backup(read_restic_progress(house).copied);
+  if (!fs::exists(restic_claim_marker(house)) && is_replaced(snapshots, restic_cluster_id(house), copied))
+    set_house_replaced(house, true);
+}
+
 /// A repository that has vanished is never created again, because its disk may only be unmounted.
 ResticSnapshots existing_snapshots(const Restic& restic) {
   if (!restic.open()) fail_with(Exit::no_quorum, "restic cannot reach the repository, or it no longer exists");
@@ -135,6 +151,7 @@ void upload_latest_backup(const House& house, const Restic& restic, ResticSnapsh
   }
   upload_backup(house, restic, snapshots, origin, latest);
   report_restic_conflict(house, origin.has_conflict);
+  if (is_claimed) set_house_replaced(house, false);
   if (is_claimed && fs::remove(restic_claim_marker(house)))
     log("backup", "claimed the restic repository for this house");
 }
@@ -235,10 +252,16 @@ void clear_outdated_restic_findings(const House& house) {
     clear_finding(house, code);
 }
 
+void check_for_replacement(const House& house) {
+  if (house.config.has("machine.restic-repository") && is_restic_set_up(house))
+    hold_mail_if_replaced(house, existing_snapshots(restic_of(house)));
+}
+
 void copy_with_restic(const House& house, const std::string& latest) {
   check_restic_settings(house);
   const Restic restic = restic_of(house);
   ResticSnapshots snapshots = is_restic_set_up(house) ? existing_snapshots(restic) : set_up_restic(house, restic);
+  hold_mail_if_replaced(house, snapshots);
   // This removes only the locks of commands that have died. If the storage refuses that, a copy can still arrive.
   failure_of([&restic] { restic.run({"unlock"}); });
   ResticProgress progress = read_restic_progress(house);

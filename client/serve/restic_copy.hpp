@@ -19,6 +19,9 @@ bool is_restic_copy_due(const House& house, const std::string& latest);
 void claim_restic_repository(const House& house, const std::function<void()>& back_up);
 /// Clears the findings about the contents of a repository that the settings no longer name.
 void clear_outdated_restic_findings(const House& house);
+/// Holds the mail of all machines if the repository shows that a restored copy has replaced this house. It changes
+/// nothing in the repository, and fails if that or the cluster is unreachable.
+void check_for_replacement(const House& house);
 /// Does the work that is due. Hold the lock of the backups.
 void copy_with_restic(const House& house, const std::string& latest);
 

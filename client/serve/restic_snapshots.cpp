@@ -15,6 +15,7 @@ constexpr const char* kSnapshotOrderTag = "gavel-order=";
 constexpr const char* kSnapshotClusterTag = "gavel-cluster=";
 constexpr const char* kSnapshotRestoredTag = "gavel-restored=";
 constexpr const char* kSnapshotConflictTag = "gavel-conflict=";
+constexpr std::size_t kShortSnapshotId = 8;  ///< The digits that `restic snapshots` prints.
 
 std::string snapshot_tag(const cli::Row& snapshot, std::string_view prefix) {
   for (const std::string& tag : snapshot.value("tags", Words()))
@@ -47,7 +48,8 @@ void add_restic_snapshot(ResticSnapshots& snapshots, const cli::Row& snapshot) {
   const std::string name = fs::path(snapshot.at("paths").at(0).get<std::string>()).filename();
   const auto date = date_of_backup(name);
   if (!date) return;
-  StoredBackup backup{.name = snapshot.at("short_id").get<std::string>(), .date = *date, .order = *date};
+  const std::string id = snapshot.at("id").get<std::string>();
+  StoredBackup backup{.name = id.substr(0, kShortSnapshotId), .date = *date, .order = *date};
   const std::string order = snapshot_tag(snapshot, kSnapshotOrderTag);
   std::from_chars(order.data(), order.data() + order.size(), backup.order.micros);
   const bool is_partial = !name.starts_with(kCompletePrefix);
@@ -94,6 +96,11 @@ bool is_in_conflict(const ResticSnapshots& snapshots, const std::string& cluster
   if (snapshots.has_conflict()) return true;
   if (cluster.empty() || snapshots.writers.empty() || snapshots.writers.front().cluster == cluster) return false;
   return has_copied || std::ranges::count(snapshots.writers, cluster, &ResticWriter::cluster) > 0;
+}
+
+bool is_replaced(const ResticSnapshots& snapshots, const std::string& cluster, std::optional<WallTime> copied) {
+  return !snapshots.has_conflict() && is_in_conflict(snapshots, cluster, copied.has_value()) &&
+         snapshots.writers.front().latest.order > copied.value_or(WallTime{});
 }
 
 Words expired_snapshots(const ResticSnapshots& snapshots, std::size_t keep, WallTime now) {

@@ -1,6 +1,7 @@
 // Reads a restic repository's snapshots as backups, so that the rules of the backup folder apply to them.
 #pragma once
 
+#include <optional>
 #include <set>
 
 #include "client/serve/backup_retention.hpp"
@@ -47,6 +48,9 @@ std::string next_snapshot_tags(const ResticSnapshots& snapshots, const SnapshotO
 /// Whether this cluster competes with another for the repository. A new cluster may follow an old one, but the old one
 /// must not write again. Its own snapshots may all have expired, so `has_copied` says whether it has written before.
 bool is_in_conflict(const ResticSnapshots& snapshots, const std::string& cluster, bool has_copied);
+/// Whether another cluster has taken this one's place. A snapshot that reports a conflict is no evidence of that,
+/// because the replaced cluster writes such snapshots too. `copied` is the date of this machine's last copy.
+bool is_replaced(const ResticSnapshots& snapshots, const std::string& cluster, std::optional<WallTime> copied);
 /// The IDs to forget. Partial backups are counted separately, and also expire with the complete ones that follow them.
 Words expired_snapshots(const ResticSnapshots& snapshots, std::size_t keep, WallTime now);
 

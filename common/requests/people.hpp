@@ -77,6 +77,8 @@ GAVEL_REQUEST(mail::DiscardMail, mail::MailDone, Group::people, needs(Role::mana
 GAVEL_REQUEST(mail::ReleaseMail, mail::MailDone, Group::people, needs(Role::managers, "managing the mail queue"),
               kNoSubject, log_as(request.discard ? "discard_mail" : "release_mail"), secret_except("discard"),
               post("/api/people/mail/release", "Send or discard the e-mail that is held after a restore"));
+GAVEL_REQUEST(mail::SetHouseReplaced, mail::MailDone, Group::people, needs(Role::owners, "holding all e-mail"),
+              kNoSubject, kNotLogged, secret_except("replaced"), kNoRoute);
 GAVEL_REQUEST(mail::SetMailPreferences, mail::MailPreferences, Group::people, needs(Role::guest, "using an account"),
               kSubject<&mail::SetMailPreferences::account>, kNotLogged, kAllSecret,
               post("/api/person/notifications", "Turn kinds of e-mail on or off"));

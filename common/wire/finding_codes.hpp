@@ -73,6 +73,7 @@ inline constexpr const char* kMailPaused = "mail_paused";
 // Restores
 inline constexpr const char* kSaleHeld = "sale_held";
 inline constexpr const char* kMailHeld = "mail_held";
+inline constexpr const char* kHouseReplaced = "house_replaced";
 
 // Payments
 inline constexpr const char* kPaymentsPending = "payments_pending";

@@ -76,6 +76,9 @@ void add_mail_alarms(const order::Replica& replica, Now now, std::vector<wire::A
   if (!status) return;
   const WallTime time = replica.time(now);
   const mail::MailPause pause = mail_pause(replica);
+  if (pause.is_house_replaced())
+    return alarms.push_back(
+        {wire::finding::kHouseReplaced, "all e-mail is held, because " + pause.reason, "house/people"});
   if (pause.paused)
     alarms.push_back(
         {wire::finding::kMailPaused,
@@ -111,7 +114,8 @@ void write_mail(Exposition& out, const Node& node, Now now) {
     out.sample(status->failed, {{"state", "failed"}});
     out.gauge("gavel_mail_oldest_seconds", "How long the oldest waiting message has waited.");
     out.sample(in_seconds(longest_mail_wait(*status, replica.time(now))));
-    out.gauge("gavel_mail_paused", "1 while trouble with the mail account or its server pauses all e-mail.");
+    out.gauge("gavel_mail_paused",
+              "1 while all e-mail is paused, as after trouble with the mail account or its server.");
     out.sample(std::uint64_t{mail_pause(replica).paused ? 1U : 0U});
     out.counter("gavel_mail_done_total", "Messages that were sent, or dropped because they were no longer true.");
     out.sample(status->sent, {{"outcome", "sent"}});

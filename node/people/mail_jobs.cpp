@@ -138,15 +138,16 @@ JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
       first_link_(database, among_awaited_links(" ORDER BY due, id LIMIT 1")),
       count_expedited_(database, "SELECT count(*) FROM mail_jobs " + among_awaited_links(" AND lots = ?")) {}
 
-void JobTable::hold_if_restored(Slot slot, WallTime now) {
+bool JobTable::hold_if_restored(Slot slot, WallTime now) {
   const auto before = hold_.find(0);
-  if (before && slot.value < before->log_index + wire::kSlotsSkipped / 256) return;
+  if (before && slot.value < before->log_index + wire::kSlotsSkipped / 256) return false;
   const bool restored = before ? wire::went_on_from_backup(Slot{before->log_index}, slot) : slot >= kRestoredPeopleSlot;
   const HoldRow after{.log_index = slot.value, .since = restored ? now : before.value_or(HoldRow{}).since};
   before ? hold_.update(*before, after) : hold_.insert(after);
-  if (!restored) return;
+  if (!restored) return false;
   for (const JobRow& row : page(0, false, totals().waiting + totals().failed))
     if (row.state != State::failed && !is_about_account(row)) update(row, on_hold(row));
+  return true;
 }
 
 void JobTable::hold_sale(const std::string& sale, WallTime restored) {

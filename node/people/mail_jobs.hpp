@@ -139,8 +139,9 @@ class JobTable {
   /// Gives an invitation from staff the priority of a link, unless kMaxExpedited others have it.
   void expedite(const JobRow& invitation);
 
-  /// If the group was restored since the last call, holds the backup's jobs about sales and documents.
-  void hold_if_restored(Slot slot, WallTime now);
+  /// If the group was restored since the last call, holds the backup's jobs about sales and documents, and returns
+  /// true.
+  bool hold_if_restored(Slot slot, WallTime now);
   /// Holds the sale's jobs, unless this restore is already known.
   void hold_sale(const std::string& sale, WallTime restored);
   /// Whether the message may have been sent before a restore, or may depend on bids or payments that it lost.

@@ -35,6 +35,11 @@ Duration retry_delay(std::uint32_t attempts) {
 
 Duration bounded_lease(Duration lease) { return std::clamp<Duration>(lease, std::chrono::seconds(1), kLongestLease); }
 
+constexpr const char* kReplacedHouseReason =
+    "another server has restored this house, and copies its backups to the same restic repository. If that server "
+    "replaces this one, stop and disable gavel serve here. To keep this house instead, stop that server, and run this "
+    "on the machine with that repository: gavel serve DIR --back-up --claim-repository";
+
 /// Begins the reason of a job whose refusal may or may not concern other messages.
 constexpr std::string_view kUnclearRefusal = "not accepted: ";
 
@@ -196,16 +201,23 @@ std::optional<JobRow> Queue::invitation_being_sent(people::PersonId person) cons
   return latest;
 }
 
+void Queue::notice_restore(const Context& context) {
+  if (has(context.level, Feature::restore_holds) && jobs_.hold_if_restored(context.slot, context.time))
+    on(context.time, SetHouseReplaced{.replaced = false});
+}
+
 std::optional<Bytes> Queue::apply(const Context& context, BytesView command) {
   if (!wire::claims_to_be<Command>(command)) return {};
   // An older release does not know these as mail commands, and its refusal must be the same.
   if (!has(context.level, Feature::mail_pauses) &&
       wire::claims_to_be<std::variant<ReportMailTrouble, RenewMailLease, ReleaseMail>>(command))
     return {};
+  if (!has(context.level, Feature::replaced_houses) && wire::claimed_kind(command) == SetHouseReplaced::kKind)
+    return {};
   level_ = context.level;
   const auto decoded = wire::decode_any<Command>(command, context.level);
   if (!decoded) return wire::encode_any(Reply(Refused{"invalid mail command: " + decoded.error().message}));
-  if (has(context.level, Feature::restore_holds)) jobs_.hold_if_restored(context.slot, context.time);
+  notice_restore(context);
   return wire::encode_any(std::visit([&](const auto& one) { return on(context.time, one); }, *decoded));
 }
 
@@ -217,7 +229,7 @@ std::optional<Bytes> Queue::query(BytesView question) const {
 }
 
 void Queue::on_change(const Context& context, const people::Person& before, const people::Person& after) {
-  if (has(context.level, Feature::restore_holds)) jobs_.hold_if_restored(context.slot, context.time);
+  notice_restore(context);
   if (after.state == people::State::deleted) {
     for (const JobRow& row : jobs_.of_person(after.id)) jobs_.remove(row);
     jobs_.move_keys(after.id, 0);
@@ -268,7 +280,7 @@ Reply Queue::on(WallTime now, const TakeMail& take) {
   totals.last_taken = now;
   jobs_.save(totals);
   TroubleRow trouble = pauses_.trouble();
-  if (now < trouble.next_attempt) return MailTaken{{}, now};
+  if (now < trouble.next_attempt || replaced_.find(0)) return MailTaken{{}, now};
   const auto row =
       trouble.is_paused() ? jobs_.least_attempted(now, take.level) : jobs_.most_urgent(now, level_, take.level);
   if (!row) return MailTaken{{}, now};
@@ -422,6 +434,13 @@ Reply Queue::on(WallTime now, const ReleaseMail& release) {
   return MailDone{.jobs = jobs_.release(now, release.discard)};
 }
 
+Reply Queue::on(WallTime now, const SetHouseReplaced& set) {
+  const auto row = replaced_.find(0);
+  if (set.replaced && !row) replaced_.insert({.since = now});
+  if (!set.replaced && row) replaced_.remove(*row);
+  return MailDone{};
+}
+
 Reply Queue::on(WallTime /*now*/, const SetMailPreferences& set) {
   const auto person = records_.of_account(set.account);
   if (!person) return no_such_person();
@@ -445,10 +464,15 @@ Reply Queue::on(WallTime now, const Unsubscribe& unsubscribe) {
 Answer Queue::on(const AskMailStatus& /*ask*/) const {
   MailStatus status = jobs_.status();
   if (status.waiting != 0) status.next_due = std::max(status.next_due, pauses_.trouble().next_attempt);
+  // An adapter keeps asking while a job is due, and each request adds a log entry.
+  if (const auto replaced = replaced_.find(0); replaced && status.waiting != 0)
+    status.next_due = replaced->since + std::chrono::years(100);
   return status;
 }
 
 Answer Queue::on(const AskMailPause& /*ask*/) const {
+  if (const auto replaced = replaced_.find(0))
+    return MailPause{.paused = true, .since = replaced->since, .reason = kReplacedHouseReason, .held = jobs_.held()};
   const TroubleRow trouble = pauses_.trouble();
   if (!trouble.is_paused() || jobs_.totals().waiting == 0) return MailPause{.held = jobs_.held()};
   return MailPause{true, trouble.since, std::max(trouble.next_attempt, jobs_.status().next_due), trouble.reason,

@@ -44,6 +44,17 @@ struct DeliveryRow {
   GAVEL_FIELDS(id, since);
 };
 
+/// The table has its one row while all mail is held (SetHouseReplaced).
+struct ReplacedHouseRow {
+  static constexpr std::string_view kTable = "mail_replaced_house";
+  static constexpr Level kTableLevel = level_of(Feature::replaced_houses);
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::uint64_t id = 0;
+  WallTime since = {};
+  GAVEL_FIELDS(id, since);
+};
+
 class Queue final : public people::Part {
  public:
   Queue(SQLite::Database& database, shop::RowSum& sum, people::Records& records)
@@ -51,7 +62,8 @@ class Queue final : public people::Part {
         jobs_(database, sum),
         choices_(database, sum),
         pauses_(database, sum),
-        delivery_(database, sum) {}
+        delivery_(database, sum),
+        replaced_(database, sum) {}
 
   /// Adds a job, or merges the request into a job that has not been attempted. Returns false if it did neither.
   bool add(WallTime now, const Request& request);
@@ -73,7 +85,7 @@ class Queue final : public people::Part {
   void on_change(const Context& context, const people::Person& before, const people::Person& after) override;
   void on_merge(const Context& context, people::PersonId duplicate, people::PersonId into) override;
   std::uint64_t count() const override {
-    return jobs_.count() + choices_.count() + pauses_.count() + delivery_.count();
+    return jobs_.count() + choices_.count() + pauses_.count() + delivery_.count() + replaced_.count();
   }
 
  private:
@@ -86,6 +98,7 @@ class Queue final : public people::Part {
   Reply on(WallTime now, const RetryMail& retry);
   Reply on(WallTime now, const DiscardMail& discard);
   Reply on(WallTime now, const ReleaseMail& release);
+  Reply on(WallTime now, const SetHouseReplaced& set);
   Reply on(WallTime now, const SetMailPreferences& set);
   Reply on(WallTime now, const Unsubscribe& unsubscribe);
 
@@ -96,6 +109,8 @@ class Queue final : public people::Part {
   Answer on(const AskMailRecipient& ask) const;
   Answer on(const AskLoginLinks& /*ask*/) const { return LoginLinks{delivery_.find(0).has_value()}; }
 
+  /// A restored house holds only the mail that the backup may have outdated, even if its original was replaced.
+  void notice_restore(const Context& context);
   /// The waiting job to which the request's lot can be added.
   std::optional<JobRow> job_to_join(WallTime now, people::PersonId person, const Request& request) const;
   /// Returns the first time from `earliest` on that keeps kWinGap, and reserves it.
@@ -113,6 +128,7 @@ class Queue final : public people::Part {
   Choices choices_;
   Pauses pauses_;
   shop::Table<DeliveryRow> delivery_;
+  shop::Table<ReplacedHouseRow> replaced_;
   Level level_ = kFirstLevel;  ///< Of the command that is being applied.
 };
 

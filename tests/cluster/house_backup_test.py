@@ -399,7 +399,7 @@ class OffSiteTest(HouseBackupTest):
 
     def snapshots(self) -> dict[str, str]:
         """The IDs, by the name of the folder that was copied."""
-        return {pathlib.Path(one["paths"][0]).name: one["short_id"] for one in json.loads(self.restic("snapshots", "--json"))}
+        return {pathlib.Path(one["paths"][0]).name: one["id"][:8] for one in json.loads(self.restic("snapshots", "--json"))}
 
     def let_a_day_pass(self) -> None:
         (record,) = self.house.folder.glob("data/restic-copied-*")

@@ -1,9 +1,11 @@
 """The off-site copy with a wrong key, an append-only repository, and a replaced server that returns."""
 
+import email.policy
 import json
 import os
 import re
 import shutil
+import time
 from unittest import mock
 
 from alerted import wait_for_finding
@@ -16,6 +18,14 @@ REJECTED, UNAVAILABLE = 3, 5
 RETRIES_FOREVER = """trap 'echo "Fatal: context canceled"; echo "Is there a repository at the following location?"; exit 1' TERM
 echo "Stat(<config/>) returned error, retrying: The signature does not match your key."
 sleep 900 & wait"""
+
+
+def mail_to(name: str, *machines: Served) -> str:
+    """The subjects and texts of the messages and alerts that these machines have written for that person."""
+    files = [file for machine in machines for file in machine.folder.rglob("*.eml")]
+    messages = [email.message_from_bytes(file.read_bytes(), policy=email.policy.default) for file in files]
+    return "\n".join(f"{one['Subject']}\n{one.get_body(('plain',)).get_content()}" for one in messages
+                     if f"{name}@example.org" in one["To"])
 
 
 class OffSiteFaults(OffSiteTest):
@@ -98,3 +108,49 @@ class OffSiteFaults(OffSiteTest):
         self.store().rename(self.directory / "unmounted")
         new.refuses(advice.replace("DIR", str(new.folder)), UNAVAILABLE, "claimed the restic repository")
         spare.refuses(restore, REJECTED, f"complete restic:{self.snapshots()[complete]}")
+
+    def test_replaced_house_holds_mail(self) -> None:
+        """a replaced house that returns mails no winner from any machine, but alerts its admin, until it claims the repository"""
+        create_repository(self.repository, "s3cret")
+        self.house = north = Served(self, "north").start(f"{self.settings} --address 127.0.0.1 --set backups.every=0 --set alerts.after=3s")
+        north.open_sale()
+        north.new_bidder("ann", 100)
+        north.ask("account details --name Owner --email owner@example.org", "office")
+        link = until("the admin's link arrives", lambda: re.search(r"http\S+token=\S+", mail_to("owner", north)))[0]
+        north.ask(f"account verify {link}", "office")
+        north.ask(f"cluster invite {north.folder}")
+        south = Served(self, "south").start(f"--join {self.directory}/house.invite")
+        north.ask("health --wait 100s --expect 2")
+        self.back_up()
+        old = [north, south]
+        for machine in old:
+            machine.stop()
+
+        self.enterContext(mock.patch.dict(os.environ, self.variables))
+        self.house = new = Served(self, "west").start(f"--restore restic:latest {self.settings}")
+        self.assertIn("change the SMTP password and the Stripe key", new.log.read_text())
+        self.back_up()
+        new.stop()
+
+        for machine in old:
+            machine.launch()
+        for machine in old:
+            machine.wait_until_ready()
+        advice = wait_for_finding(south, "house_replaced")["what"].rpartition(": gavel ")[2]
+        north.ask("sale end may --reason test", "office")
+        until("the win is queued", lambda: any(row["kind"] == "won" for row in north.ask("mail list", "office")))
+        north.ask("mail retry all", "office")
+        north.ask("mail release", "office")
+        until("the admin is alerted", lambda: "[house_replaced]" in mail_to("owner", *old))
+        time.sleep(5)  # A win is due three seconds after it is queued.
+        self.assertNotIn("won lot 1", mail_to("ann", *old))
+
+        self.house = north
+        self.back_up()
+        new.start()
+        new.ask(f"serve {new.folder} --back-up")
+        self.assertFalse(new.ask("mail status")["paused"])
+        new.stop()
+        self.assertTrue(north.ask("mail status")["paused"])
+        north.ask(advice.replace("DIR", str(north.folder)))
+        until("the winner is told", lambda: "won lot 1" in mail_to("ann", *old))

@@ -74,12 +74,22 @@ class Operations(ClusterTest):
         wait_until(f"{dead.name} counts as down", lambda: "shrink" in self.gavel("remove", dead.name, code=EXIT_REJECTED).lower(), PATIENCE,
                    0.2)
         self.assertIn(dead.name, self.member_names(auction))
-        self.gavel("remove", dead.name, "--shrink")
+        self.assertNotIn("warning", self.gavel("remove", dead.name, "--shrink"))
         names = sorted(node.name for node in self.cluster.live())
         self.client.wait_for_voters(auction, names)
         self.client.wait_for_voters(DIRECTORY, names)
         self.bids(load, 20)
         self.assert_nothing_lost(auction, load)
+
+    def test_remove_warns(self):
+        """remove warns if only one replica of a group still runs"""
+        self.client.wait_for_voters(DIRECTORY, sorted(node.name for node in self.cluster.live()))
+        self.gavel("cluster", "settings", "--replicas", "3")
+        dead = self.followers(self.auction())
+        self.kill(*dead)
+        removal = wait_until(f"{dead[0].name} is removed",
+                             lambda: (run := self.client.run("remove", dead[0].name))[0] == 0 and run, PATIENCE, 0.2)
+        self.assertIn("only one running replica remains of 1 group", removal[2])
 
     def test_backup_and_restore(self):
         """a backup of the cluster founds a new cluster: its bids and results are all there, and its running auction goes on"""

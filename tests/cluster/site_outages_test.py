@@ -41,7 +41,7 @@ def wait_for_extensions(house: Served) -> None:
 class Proxy(http.server.ThreadingHTTPServer):
     """An operator's own proxy. `mode` is "dead", "working" or "hiding the host"."""
 
-    def __init__(self, web_port: int) -> None:
+    def __init__(self, web_port: int, port: int = 0, tls: ssl.SSLContext | None = None) -> None:
         self.mode = "dead"
         proxy = self
 
@@ -49,6 +49,8 @@ class Proxy(http.server.ThreadingHTTPServer):
             def do_GET(self) -> None:
                 status, body = 502, b""
                 headers = {name: value for name, value in self.headers.items() if name != "Host" or proxy.mode == "working"}
+                if tls:
+                    headers["X-Forwarded-Proto"] = "https"
                 # A request without an origin is the test's own.
                 if proxy.mode != "dead" or "Origin" not in headers:
                     with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPConnection("127.0.0.1", web_port, 60)) as web:
@@ -58,7 +60,9 @@ class Proxy(http.server.ThreadingHTTPServer):
                 self.send_response_only(status)
                 self.end_headers()
                 self.wfile.write(body)
-        super().__init__(("127.0.0.1", 0), Handler)
+        super().__init__(("127.0.0.1", port), Handler)
+        if tls:
+            self.socket = tls.wrap_socket(self.socket, server_side=True)
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
@@ -142,16 +146,21 @@ class AddressFaults(AlertTest):
         wait_for_log(west, "the public address is down")
         wait_for_extensions(south)
 
-        # The address now responds, but with a certificate that only that server has.
+        # The address now leads to another server, such as a router, whose own certificate has expired.
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(self.certificate(-90, -1))
-        front = self.enterContext(http.server.HTTPServer(("127.0.0.1", north.https_port), http.server.BaseHTTPRequestHandler))
-        front.socket = tls.wrap_socket(front.socket, server_side=True)
-        threading.Thread(target=front.serve_forever, daemon=True).start()
+        front = self.enterContext(Proxy(south.port + 13, north.https_port, tls))
         self.addCleanup(front.shutdown)
+        until("another page is no outage", lambda: "site responds" in south.log.read_text().rpartition("address is down")[2])
+        self.assertNotIn("certificate has expired", south.log.read_text())
+
+        # Gavel now responds behind that certificate.
+        front.mode = "working"
         wait_for_log(south, "certificate has expired")
+        until("health says so", lambda: "has expired. Lots are extended" in south.run("health").stdout)
+        wait_for_extensions(south)
         tls.load_cert_chain(self.certificate(-1, 89))
-        until("an error page is no outage", lambda: "site responds" in south.log.read_text().rpartition("has expired")[2])
+        until("the outage ends", lambda: "site responds" in south.log.read_text().rpartition("has expired")[2])
 
         # Only the first machine's link to the others is down, so its web server responds, but refuses every bid.
         front.shutdown()

@@ -1,5 +1,6 @@
 // drain, undrain, remove, transfer-leader: what an operator does to nodes. Each says on stderr how it gets on.
 #include <algorithm>
+#include <map>
 
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
@@ -113,6 +114,17 @@ void undrain(Context& context, const std::string& text) {
 
 // ---- remove ---------------------------------------------------------------------------------------------------------
 
+/// The number of groups in which `node` votes, and in which only one other voter responds.
+std::size_t groups_left_with_one_voter(const std::vector<NodeAnswer>& nodes, Uid node) {
+  std::map<GroupId, std::size_t> voters;
+  for (const NodeAnswer& one : nodes) {
+    if (!one.report) continue;
+    for (const wire::GroupStatus& group : one.report->groups)
+      if (!group.observer && group.config.is_voter(node) && group.config.is_voter(one.node.uid)) ++voters[group.group];
+  }
+  return static_cast<std::size_t>(std::ranges::count_if(voters, [](const auto& group) { return group.second == 1; }));
+}
+
 void remove(Context& context, const std::string& text, bool shrink) {
   Cluster& cluster = context.cluster();
   const auto nodes = need(cluster.nodes_now());
@@ -123,7 +135,12 @@ void remove(Context& context, const std::string& text, bool shrink) {
     fail_with(Exit::not_found, std::to_string(candidates.size()) + " nodes are named '" + harmless(text) +
                                    "'; specify one by its uid: " + joined(candidates));
   const auto node = find_node(nodes, text);
+  const std::size_t endangered = groups_left_with_one_voter(ask_nodes(cluster, nodes), node.uid);
   need(cluster.remove(node.uid, shrink));
+  if (endangered > 0)
+    std::cerr << "gavel: warning: without " << harmless(node.name) << ", only one running replica remains of "
+              << plural(endangered, "group")
+              << ". Remove no other node. Start the nodes that are stopped, or add nodes, and then run: gavel health\n";
   const bool shares_name = std::ranges::count(nodes, node.name, &directory::NodeRecord::name) > 1;
   const std::string id = shares_name ? " (ID " + gavel::print(node.uid) + ")" : "";
   context.output().record({{"node", node.name}, {"uid", gavel::print(node.uid)}, {"removed", true}},
@@ -165,7 +182,9 @@ void transfer(Context& context, const std::string& title, const std::string& tex
                 leader == nullptr
                     ? "cannot transfer leadership: " + group.title + " has no leader; run `gavel health` to see why"
                     : harmless(to.name) + " did not become the leader of " + group.title + " in time; " +
-                          harmless(leader->node.name) + " is still the leader. Retry with a longer --timeout");
+                          harmless(leader->node.name) + " is still the leader. If " + harmless(to.name) +
+                          " catches up within 30 s, the transfer can still take effect. Check with `gavel status`, or "
+                          "retry with a longer --timeout");
     if (leader == nullptr || leader->node.uid == asked) continue;
     asked = leader->node.uid;
     Connection connection(settings_for_one_node(context.settings), leader->node.endpoints.client);

@@ -31,8 +31,8 @@ void show_mail_status(Context& context) {
     text += "\n" + plural(pause.held, "message") +
             " held after a restore; check gavel mail list, then run: gavel mail release";
   if (pause.paused)
-    text += "\npaused since " + moment(pause.since) + ": " + harmless(pause.reason) + "\nthe next attempt is at " +
-            moment(pause.next_attempt);
+    text += "\npaused since " + moment(pause.since) + ": " + harmless(pause.reason) +
+            (pause.is_house_replaced() ? "" : "\nthe next attempt is at " + moment(pause.next_attempt));
   context.output().record({{"waiting", status.waiting},
                            {"failed", status.failed},
                            {"sent", status.sent},

@@ -220,6 +220,13 @@ struct ReleaseMail {
   bool discard = false;  ///< Removes the held messages instead of sending them.
   GAVEL_FIELDS(discard);
 };
+/// Holds all mail, because a restored copy of the house has replaced it, or ends that hold. A restore ends it too.
+struct SetHouseReplaced {
+  static constexpr std::uint64_t kKind = 6961;
+  static constexpr Level kSince = level_of(Feature::replaced_houses);
+  bool replaced = false;
+  GAVEL_FIELDS(replaced);
+};
 /// Turns optional kinds on and off for the person who has this account. The reply is MailPreferences.
 struct SetMailPreferences {
   static constexpr std::uint64_t kKind = 6706;
@@ -334,10 +341,12 @@ struct MailPause {
   static constexpr Level kSince = level_of(Feature::mail_pauses);
   bool paused = false;
   WallTime since = {};
-  WallTime next_attempt = {};
-  std::string reason = {};  ///< With the server's whole response.
-  std::uint64_t held = 0;   ///< Jobs that wait for ReleaseMail. MailStatus does not count them.
+  WallTime next_attempt = {};  ///< 0 if the pause lasts until SetHouseReplaced ends it.
+  std::string reason = {};     ///< With the server's whole response.
+  std::uint64_t held = 0;      ///< Jobs that wait for ReleaseMail. MailStatus does not count them.
   GAVEL_FIELDS(paused, since, next_attempt, reason, held);
+
+  bool is_house_replaced() const { return paused && next_attempt == WallTime{}; }
 };
 struct ListedJob {
   Job job = {};
@@ -367,8 +376,9 @@ struct LoginLinks {
   GAVEL_FIELDS(offered);
 };
 
-using Command = std::variant<QueueMail, TakeMail, AddUnsubscribeLink, ReportMail, RetryMail, DiscardMail,
-                             SetMailPreferences, Unsubscribe, ReportMailTrouble, RenewMailLease, ReleaseMail>;
+using Command =
+    std::variant<QueueMail, TakeMail, AddUnsubscribeLink, ReportMail, RetryMail, DiscardMail, SetMailPreferences,
+                 Unsubscribe, ReportMailTrouble, RenewMailLease, ReleaseMail, SetHouseReplaced>;
 using Reply = std::variant<Refused, MailDone, MailTaken, MailPreferences>;
 using Question =
     std::variant<AskMailStatus, AskMailJobs, AskMailPreferences, AskMailRecipient, AskMailPause, AskLoginLinks>;

@@ -68,7 +68,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "there is no complete backup from the last 26 hours; see journalctl -u gavel-backup"}
       - alert: GavelMailLate
-        expr: max(gavel_alarm{code=~"mail_backlog|mail_paused"}) > 0
+        expr: max(gavel_alarm{code=~"mail_backlog|mail_paused|house_replaced"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "e-mail is not being sent; run gavel mail status"}

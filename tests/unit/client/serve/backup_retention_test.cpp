@@ -153,7 +153,7 @@ struct ListedRepository {
     Words tags;
     std::istringstream in(next_snapshot_tags(read(), origin, now));
     for (std::string tag; std::getline(in, tag, ',');) tags.push_back(tag);
-    list.push_back({{"short_id", id},
+    list.push_back({{"id", id},
                     {"hostname", id},
                     {"paths", Words{"/" + id + "/" + kind + "-" + time_stamp(now)}},
                     {"tags", tags}});
@@ -223,6 +223,28 @@ TEST_CASE("a replaced server notices its replacement although its own snapshots 
   repository.copy_after(1h);
   CHECK(is_in_conflict(repository.read(), "old", /*has_copied=*/true));
   CHECK_FALSE(is_in_conflict(repository.read(), "new", /*has_copied=*/true));
+}
+
+TEST_CASE("only another cluster's newer snapshot without a conflict shows that a house was replaced") {
+  ListedRepository repository;
+  const auto copy = [&repository](const char* cluster, bool has_conflict = false) {
+    repository.origin = {.house = "ours", .cluster = cluster, .has_conflict = has_conflict};
+    repository.copy_after(1h);
+    return repository.now;
+  };
+  CHECK_FALSE(is_replaced(repository.read(), "old", repository.now));
+  const WallTime by_old = copy("old");
+  CHECK_FALSE(is_replaced(repository.read(), "old", by_old));
+  CHECK_FALSE(is_replaced(repository.read(), "new", std::nullopt));
+  // The machine that wrote this snapshot has since joined the restored cluster.
+  CHECK_FALSE(is_replaced(repository.read(), "new", by_old));
+
+  const WallTime by_new = copy("new");
+  CHECK(is_replaced(repository.read(), "old", by_old));
+  CHECK(is_replaced(repository.read(), "old", std::nullopt));
+  CHECK_FALSE(is_replaced(repository.read(), "new", by_new));
+  copy("old", /*has_conflict=*/true);
+  CHECK_FALSE(is_replaced(repository.read(), "new", by_new));
 }
 
 TEST_CASE("an unreadable list of snapshots is not taken for an empty repository") {

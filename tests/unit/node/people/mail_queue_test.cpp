@@ -579,6 +579,40 @@ TEST_CASE("after a restore, mail about sales waits for staff, and account links 
   CHECK(office.service.digest() == office.service.count_digest());
 }
 
+TEST_CASE("a replaced house sends no mail until its claim, whatever staff retry or release") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  office.tell(SetHouseReplaced{.replaced = true});
+  office.queue(Kind::reset, "");
+  office.tell(RetryMail{});
+  office.tell(ReleaseMail{});
+  CHECK(office.send_all_after(100h).empty());
+  CHECK(office.pause().is_house_replaced());
+  CHECK(office.status().next_due > office.now);
+  CHECK(office.service.digest() == office.service.count_digest());
+
+  office.tell(SetHouseReplaced{.replaced = false});
+  CHECK_FALSE(office.pause().paused);
+  CHECK(office.send_all_after(1s) == "reset, 1");
+}
+
+TEST_CASE("a restored backup of a replaced house holds only what every restore holds") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  office.tell(SetHouseReplaced{.replaced = true});
+  office.queue(Kind::reset, "");
+  office.slot.value += wire::kSlotsSkipped;
+  CHECK(office.send_all_after(1min) == "reset");
+  CHECK_FALSE(office.pause().paused);
+}
+
+TEST_CASE("a cluster at level 8 does not hold the mail of a replaced house") {
+  PostOffice office(level_of(Feature::replaced_houses) - 1);
+  office.queue(Kind::won, "1");
+  CHECK_FALSE(wire::claims_to_be<Reply>(office.apply(wire::encode_as<Command>(SetHouseReplaced{.replaced = true}))));
+  CHECK(office.send_all_after(1min) == "1");
+}
+
 TEST_CASE("a backup from before level 4 holds its mail, and an upgrade after an old restore does not") {
   PostOffice office(3);
   office.queue(Kind::won, "1");
