@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/base/print.hpp"
+#include "common/text/generated_names.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/links.hpp"
 #include "node/accounts/customers.hpp"
@@ -18,6 +19,8 @@ customers::Refused refusal_for(const shop::Objection& objection) {
 /// Names a login in lists. It gives nothing away, because the session's key is itself a digest.
 std::string login_id(const shop::SessionKey& session) { return in_hex(session.bytes.substr(0, 6)); }
 
+bool has_staff_role(const shop::Profile& profile) { return profile.role == shop::AccountRole::house || profile.clerk; }
+
 }  // namespace
 
 customers::SignInPolicy CustomersService::policy() const {
@@ -27,7 +30,7 @@ customers::SignInPolicy CustomersService::policy() const {
 }
 
 bool CustomersService::needs_totp(const shop::Profile& profile) const {
-  return (profile.role == shop::AccountRole::house || profile.clerk) && policy().staff_totp;
+  return has_staff_role(profile) && policy().staff_totp;
 }
 
 customers::Reply CustomersService::on(const Context& /*context*/, const customers::SetSignInPolicy& set) {
@@ -91,7 +94,21 @@ void CustomersService::notify_owner(const Context& context, const std::string& a
 /// Creating the first admin or clerk, by any command, permanently invalidates the setup token.
 void CustomersService::set_profile(const Context& context, const std::string& account, const shop::Profile& profile) {
   profiles_.set(account, profile);
-  if (context.level >= 3 && (profile.role == shop::AccountRole::house || profile.clerk)) counters_.set("had_staff", 1);
+  if (context.level >= 3 && has_staff_role(profile)) counters_.set("had_staff", 1);
+}
+
+/// Any reader of a mailbox may have a login from a link. An invitation's login looks like a sign-up without a name, so
+/// an account with a generated name loses all its logins. Of another account, only the latest login by link is known.
+/// Its other logins stay, because scripts log in first and get their role afterwards.
+void CustomersService::end_mailed_logins_on_promotion(const Context& context, const std::string& account,
+                                                      const shop::Profile& next) {
+  if (!has(context.level, Feature::staff_promotions) || !has_staff_role(next) || has_staff_role(profiles_.of(account)))
+    return;
+  if (is_generated_name(account)) {
+    end_logins(account);
+  } else if (const auto by_link = link_logins_.find(account)) {
+    if (const auto session = sessions_.find({account, by_link->session})) end(*session);
+  }
 }
 
 customers::Reply CustomersService::on(const Context& context, const customers::OpenAccount& open) {
@@ -134,8 +151,7 @@ customers::Reply CustomersService::on(const Context& context, const customers::B
   if (!account || begin.issued + people::kResetLinkLifetime <= context.time ||
       (is_link_used(account->name, begin.issued) && !is_retry(begin)))
     return customers::Refused{shop::Refusal::link_invalid, std::string(people::kLinkInvalid)};
-  if (const shop::Profile profile = profiles_.of(account->name);
-      profile.role == shop::AccountRole::house || profile.clerk || second_factors_.is_on(account->name))
+  if (has_staff_role(profiles_.of(account->name)) || second_factors_.is_on(account->name))
     return with_code("password_required"_code,
                      customers::Refused{shop::Refusal::forbidden,
                                         "staff and accounts with a second factor cannot log in with a link. Log in "

@@ -118,6 +118,7 @@ Reply CustomersService::on(const Context& context, const SetRights& set) {
   if (profile.role != shop::AccountRole::house)
     if (auto refusal = check_not_last_admin(context, account->name)) return *std::move(refusal);
   profile.limit = set.limit.value_or(profile.limit);
+  end_mailed_logins_on_promotion(context, account->name, profile);
   set_profile(context, account->name, profile);
   return AccountNow{told(*account)};
 }

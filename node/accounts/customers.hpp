@@ -153,6 +153,8 @@ class CustomersService {
   void set_password(const Context& context, const shop::AccountRow& account, const shop::PasswordHash& password);
   void notify_owner(const Context& context, const std::string& account, mail::Notice notice);
   void set_profile(const Context& context, const std::string& account, const shop::Profile& profile);
+  /// Call it before the account gets the profile `next`.
+  void end_mailed_logins_on_promotion(const Context& context, const std::string& account, const shop::Profile& next);
   bool needs_totp(const shop::Profile& profile) const;
   customers::LoggedOut end_logins(const std::string& account, const shop::SessionKey& except = {});
   /// Removes all that the group stores about an account, except for its purchases. Its names stay reserved.

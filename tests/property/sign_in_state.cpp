@@ -168,6 +168,28 @@ TEST_CASE("staff and accounts with a second factor can use a link only to choose
   CHECK(service.outcome(customers::SetPasswordByLink{"ann", issued, {"new"}}) == "ok");
 }
 
+TEST_CASE("a first staff role ends the latest login by link, or every login of an account with a generated name") {
+  AccountsDriver service;
+  service.level = GENERATE(as<Level>(), level_of(Feature::staff_promotions) - 1, kLevel);
+  const std::string name = GENERATE("fay", "bidder-123456789");
+  const auto is_logged_in = [&](char session) {
+    return service.outcome(customers::Stay{{name, session_key(session)}}) == "ok";
+  };
+  REQUIRE(service.outcome(customers::OpenAccount{name, {"hash"}, {}, "home", {session_key('f'), true}}) == "ok");
+  REQUIRE(service.outcome(customers::BeginLoginByLink{name, service.now + 1s, {session_key('g'), true}}) == "ok");
+  REQUIRE(service.outcome(customers::SetRights{.name = name, .role = AccountRole::seller}) == "ok");
+  CHECK((is_logged_in('f') && is_logged_in('g')));
+
+  REQUIRE(service.outcome(customers::SetRights{.name = name, .clerk = true}) == "ok");
+  const bool ends_logins = service.level == kLevel;
+  CHECK(is_logged_in('f') == (!ends_logins || name == "fay"));
+  CHECK(is_logged_in('g') == !ends_logins);
+
+  REQUIRE(service.outcome(customers::BeginLogin{{name, true, {}, "home"}, {session_key('h')}}) == "ok");
+  REQUIRE(service.outcome(customers::SetRights{.name = name, .role = AccountRole::house}) == "ok");
+  CHECK(is_logged_in('h'));
+}
+
 TEST_CASE("a verification link expires, and an account can request five links an hour") {
   Driver<LinksPlay> service;
   service.bytes(
