@@ -9,6 +9,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/people/invitations.hpp"
 #include "common/wire/people/notices.hpp"
+#include "node/people/expired_invitations.hpp"
 #include "node/people/invited_sales.hpp"
 #include "node/people/notified_guests.hpp"
 
@@ -70,6 +71,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
                "CREATE INDEX IF NOT EXISTS invitation_links_by_person ON invitation_links (person);"
                "CREATE INDEX IF NOT EXISTS invitation_links_by_end ON invitation_links (until);"),
         sales_(database, sum),
+        expired_(database, sum),
         notified_(database, sum),
         all_invitations_(database, "ORDER BY person"),
         first_invitations_(database, "ORDER BY until, person LIMIT ?"),
@@ -129,6 +131,19 @@ class GuestInvitations final : public Part, public OpenInvitations {
     return true;
   }
 
+  void resend_expired(const Context& context, const SignInAddress& address) override {
+    if (!has(context.level, Feature::lasting_invitations)) return;
+    // The request may come just before the sweep.
+    if (const auto open = sales_.latest_at(address); open && open->until <= context.time) expire(open->person);
+    const auto expired = expired_.latest_at(address);
+    if (!expired || expired->kept_until <= context.time) return;
+    const Person guest = person_with(expired->person);
+    // Months have passed, so the guest gets a link only if staff could invite them today.
+    if (has_bank_account(guest.id) || is_shared(guest.details.email, true)) return;
+    if (addresses_.allows_link_to(context.time, guest.details.email))
+      mail_.resend_invitation(context.time, guest, expired->sale);
+  }
+
   /// The link only names the account. Its reader must still enter that account's password.
   LinkOwner signed_up_account(const LinkToken& token) const override {
     const auto link = links_.find(token);
@@ -155,24 +170,34 @@ class GuestInvitations final : public Part, public OpenInvitations {
   }
 
   std::optional<WallTime> next_deadline() const override {
-    const auto invitation = first_invitations_.first(1);
-    if (!invitation) return {};
-    WallTime next = invitation->until;
-    if (const auto link = first_links_.first(1)) next = std::min(next, link->until);
-    if (const auto sale = sales_.first_to_end()) next = std::min(next, sale->until);
+    std::optional<WallTime> next;
+    const auto consider = [&next](WallTime time) { next = std::min(next.value_or(time), time); };
+    if (const auto invitation = first_invitations_.first(1)) consider(invitation->until);
+    if (const auto link = first_links_.first(1)) consider(link->until);
+    if (const auto sale = sales_.first_to_end()) consider(sale->until);
+    if (const auto expired = expired_.first_to_end()) consider(expired->kept_until);
     return next;
   }
 
   void sweep(const Context& context) override {
-    for (const InvitationRow& row : first_invitations_.all(kPage))
-      if (row.until <= context.time) cancel(row.person);
+    const bool keeps_expired = has(context.level, Feature::lasting_invitations);
+    if (keeps_expired) list_earlier_invitations();
+    for (const InvitationRow& row : first_invitations_.all(kPage)) {
+      if (row.until > context.time) continue;
+      if (keeps_expired)
+        expire(row.person);
+      else
+        cancel(row.person);
+    }
     for (const InvitationLinkRow& row : first_links_.all(kPage))
       if (row.until <= context.time) remove_link(row);
-    sales_.remove_expired(context.time, kPage);
+    for (const InvitedSaleRow& row : sales_.remove_expired(context.time, kPage))
+      if (keeps_expired) expired_.keep(row);
+    expired_.remove_ended(context.time, kPage);
   }
 
   std::uint64_t count() const override {
-    return invitations_.count() + links_.count() + sales_.count() + notified_.count();
+    return invitations_.count() + links_.count() + sales_.count() + expired_.count() + notified_.count();
   }
 
  private:
@@ -205,19 +230,33 @@ class GuestInvitations final : public Part, public OpenInvitations {
     sales_.put({row.person, row.sale, {address_hash(person_with(row.person).details.email)}, row.until});
   }
 
+  /// The guest's invitation to this sale, or else their latest one. An expired invitation counts, because the sales
+  /// must also cancel that one when they block its guest. The status is `pending` or `ready`.
+  Invitee invitation_of(PersonId person, const std::string& sale) const {
+    const auto as_expired = [](const ExpiredInvitationRow& row) {
+      return Invitee{.sale = row.sale, .until = row.link_until};
+    };
+    if (const auto open = sales_.find(person, sale))
+      return {.status = InviteeStatus::pending, .sale = sale, .until = open->until};
+    if (const auto expired = expired_.find(person, sale)) return as_expired(*expired);
+    if (const auto latest = invitations_.find(person))
+      return {.status = latest->sale == sale ? InviteeStatus::pending : InviteeStatus::ready,
+              .sale = latest->sale,
+              .until = latest->until};
+    return as_expired(expired_.latest_of(person).value_or(ExpiredInvitationRow{}));
+  }
+
   Invitee invitee(const Person& person, const std::string& sale, bool returning) const {
-    const auto to_sale = sales_.find(person.id, sale);
-    const InvitationRow open = to_sale ? InvitationRow{person.id, sale, to_sale->until}
-                                       : invitations_.find(person.id).value_or(InvitationRow{});
+    Invitee found = invitation_of(person.id, sale);
     const auto status = [&] {
       if (person.state != State::active) return InviteeStatus::deleted;
       if (!person.account.empty()) return InviteeStatus::has_login;
       if (person.details.email.empty()) return InviteeStatus::no_address;
       if (has_bank_account(person.id)) return InviteeStatus::consignor;
       if (is_shared(person.details.email, returning)) return InviteeStatus::shared_address;
-      return open.person != 0 && open.sale == sale ? InviteeStatus::pending : InviteeStatus::ready;
+      return found.status;
     };
-    Invitee found{.status = status(), .sale = open.sale, .until = open.until};
+    found.status = status();
     if (returning && found.status == InviteeStatus::has_login) found.notice = notice_status(person, sale);
     return found;
   }
@@ -235,17 +274,20 @@ class GuestInvitations final : public Part, public OpenInvitations {
     return InviteeStatus::invited;
   }
 
+  /// Empty if the guest has no invitation, not even an expired one.
+  std::string latest_sale_of(PersonId person) const { return invitation_of(person, {}).sale; }
+
   InvitedGuest guest_with(const LinkToken& token) const {
     const auto link = links_.find(token);
-    const auto invitation = link ? invitations_.find(link->person) : std::nullopt;
-    if (!invitation) return {};
-    const Details details = person_with(invitation->person).details;
+    const std::string latest_sale = link ? latest_sale_of(link->person) : "";
+    if (!link || latest_sale.empty()) return {};
+    const Details details = person_with(link->person).details;
     // Since the invitation, the guest may have become a consignor.
-    if (has_bank_account(invitation->person)) return {};
+    if (has_bank_account(link->person)) return {};
     const auto listed = sales_.of_link(token);
     // Below feature level 6, an account that has verified the address cannot accept, and no other account may.
     if (!listed && !addresses_.owner_of(details.email).empty()) return {};
-    return {listed ? listed->sale : invitation->sale, name_or_company(details), details.email};
+    return {listed ? listed->sale : latest_sale, name_or_company(details), details.email};
   }
 
   Invitees on(const Context& context, const InviteGuests& invite) {
@@ -281,13 +323,13 @@ class GuestInvitations final : public Part, public OpenInvitations {
   }
 
   LinkOutcome on(const Context& context, const IssueInvitation& issue) {
-    const auto invitation = invitations_.find(issue.person);
-    if (!invitation || address_hash(person_with(issue.person).details.email) != issue.email.bytes)
+    const std::string sale = latest_sale_of(issue.person);
+    if (sale.empty() || address_hash(person_with(issue.person).details.email) != issue.email.bytes)
       return {LinkVerdict::no_address, "the invitation was cancelled"};
     if (links_.find(issue.token)) return {};
-    if (forgives_) return issue_for_sale(context, issue, invitation->sale);
+    if (forgives_) return issue_for_sale(context, issue, sale);
     add_link({issue.token, issue.person, context.time + kInvitationLifetime});
-    renew({issue.person, invitation->sale, context.time + kInvitationLifetime});
+    renew({issue.person, sale, context.time + kInvitationLifetime});
     return {};
   }
 
@@ -299,11 +341,21 @@ class GuestInvitations final : public Part, public OpenInvitations {
     const bool is_from_staff = job && mail::fixed_address_in(*job).empty();
     if (is_from_staff) renew({issue.person, sale, now + kInvitationLifetime});
     const auto open = sales_.find(issue.person, sale);
-    if (!open || open->until <= now) return {LinkVerdict::no_address, "the invitation has expired"};
-    add_link({issue.token, issue.person, open->until});
+    const WallTime until = open ? open->until : grant_late_link(now, issue.person, sale);
+    if (until <= now) return {LinkVerdict::no_address, "the invitation has expired"};
+    add_link({issue.token, issue.person, until});
     sales_.add_link({issue.token, sale, !is_from_staff});
     if (has(context.level, Feature::returning_guests)) notified_.add(now, issue.person, sale);
     return {};
+  }
+
+  /// Returns when the link for an expired invitation ends. That is not after `now` if the guest can get none.
+  WallTime grant_late_link(WallTime now, PersonId person, const std::string& sale) {
+    const auto expired = expired_.find(person, sale);
+    if (!expired) return {};
+    const WallTime until = std::min(now + kResetLinkLifetime, expired->kept_until);
+    expired_.record_link(*expired, until);
+    return until;
   }
 
   /// Resent links make room first, so that a visitor cannot displace the link that staff have sent.
@@ -387,9 +439,20 @@ class GuestInvitations final : public Part, public OpenInvitations {
   }
 
   void cancel(PersonId person) {
-    const auto invitation = invitations_.find(person);
-    if (!invitation) return;
-    invitations_.remove(*invitation);
+    if (latest_sale_of(person).empty()) return;
+    expired_.remove_person(person);
+    close(person);
+  }
+
+  /// Call it only if all of the guest's invitations have expired.
+  void expire(PersonId person) {
+    for (const InvitedSaleRow& row : sales_.of_person(person)) expired_.keep(row);
+    close(person);
+  }
+
+  /// Removes the guest's open invitations, their links and their unsent messages.
+  void close(PersonId person) {
+    if (const auto invitation = invitations_.find(person)) invitations_.remove(*invitation);
     for (const InvitationLinkRow& link : links_of_.all(person)) remove_link(link);
     sales_.remove_person(person);
     mail_.drop_invitation(person);
@@ -401,6 +464,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
   shop::Table<InvitationRow> invitations_;
   shop::Table<InvitationLinkRow> links_;
   InvitedSales sales_;
+  ExpiredInvitations expired_;
   NotifiedGuests notified_;
   shop::Selection<InvitationRow> all_invitations_;
   shop::Selection<InvitationRow> first_invitations_;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/person.hpp"
@@ -48,6 +49,7 @@ class InvitedSales {
   std::optional<InvitedSaleRow> find(PersonId person, const std::string& sale) const {
     return sales_.find(person, sale);
   }
+  std::vector<InvitedSaleRow> of_person(PersonId person) const { return of_person_.all(person); }
   std::optional<InvitedSaleRow> latest_at(const SignInAddress& address) const { return latest_at_.first(address); }
   std::optional<InvitedSaleRow> first_to_end() const { return first_.first(1); }
   std::optional<LinkSaleRow> of_link(const LinkToken& hash) const { return links_.find(hash); }
@@ -64,9 +66,12 @@ class InvitedSales {
   void remove_link(const LinkToken& hash) {
     if (const auto row = links_.find(hash)) links_.remove(*row);
   }
-  void remove_expired(WallTime now, std::size_t limit) {
-    for (const InvitedSaleRow& row : first_.all(limit))
-      if (row.until <= now) sales_.remove(row);
+  /// Returns the rows that it has removed.
+  std::vector<InvitedSaleRow> remove_expired(WallTime now, std::size_t limit) {
+    std::vector<InvitedSaleRow> expired = first_.all(limit);
+    std::erase_if(expired, [now](const InvitedSaleRow& row) { return row.until > now; });
+    for (const InvitedSaleRow& row : expired) sales_.remove(row);
+    return expired;
   }
 
   std::uint64_t count() const { return sales_.count() + links_.count(); }

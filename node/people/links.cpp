@@ -138,6 +138,8 @@ LinkOutcome Links::on(const Context& context, const RequestReset& request) {
   if (owner && allows(context.time, "reset " + request.email.bytes))
     mail_.add(context.time, {.kind = mail::Kind::reset, .person = owner->id});
   if (invitations_->resend(context, request.email)) return {};
+  // An expired invitation may be for a sale that is long over, so it replaces no other message.
+  invitations_->resend_expired(context, request.email);
   if (owner || !has(context.level, Feature::account_safeguards)) return {};
   // The address may be a typing error, so its reader gets only a link that needs the password.
   for (const AddressRow& row : unverified_.all(request.email, kMaxRequests))

@@ -24,6 +24,8 @@ class OpenInvitations {
 
   /// Resends the valid invitation of this address, if the limit on links allows it. Returns false if there is none.
   virtual bool resend(const Context& context, const SignInAddress& address) = 0;
+  /// Sends a short-lived link for the expired invitation of this address, if there is one and the limit allows it.
+  virtual void resend_expired(const Context& context, const SignInAddress& address) = 0;
   /// If the token is an invitation's: the account that has signed up with the invited address.
   virtual LinkOwner signed_up_account(const LinkToken& token) const = 0;
 };

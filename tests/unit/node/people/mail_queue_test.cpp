@@ -15,6 +15,7 @@
 #include "common/wire/restored_slots.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "node/outbox/outbox.hpp"
+#include "node/people/expired_invitations.hpp"
 #include "node/people/people_service.hpp"
 #include "node/sale/live_session.hpp"
 #include "node/sale/mail_jobs.hpp"
@@ -265,10 +266,91 @@ TEST_CASE("a changed address, a merge, a deletion and time each cancel an invita
     office.now = office.now + people::kInvitationLifetime;
     CHECK(office.accept("gus") == people::LinkVerdict::link_invalid);
     office.change(people::Sweep{});
+    office.now = office.now + people::kExpiredInvitationRetention;
+    office.change(people::Sweep{});
   }
   CHECK(office.accept("gus") == people::LinkVerdict::link_invalid);
   CHECK(office.issue("late") == people::LinkVerdict::no_address);
   CHECK(office.status().waiting == 0);
+  CHECK_FALSE(office.service.next_deadline());
+}
+
+TEST_CASE("for six months after an invitation has expired, a request sends a link that works for an hour") {
+  ForgivingOffice office(GENERATE(as<Level>(), kBeforeForgiving, level_of(Feature::lasting_invitations) - 1, kLevel));
+  office.level = kLevel;
+  const WallTime expiry = office.now + people::kInvitationLifetime;
+  office.now = expiry;
+  if (GENERATE(false, true)) office.change(people::Sweep{});
+  for (const WallTime time : {expiry, expiry + people::kExpiredInvitationRetention + -2h}) {
+    office.now = time;
+    const Bytes token = std::to_string(time.micros);
+    CHECK(office.reset() == office.reset("stranger@example.org"));
+    REQUIRE(office.send(token) == "invitation");
+    CHECK(office.sale_of(token) == "winter");
+    CHECK(office.sale_of("first").empty());
+    CHECK(office.invitation_to("winter").status == people::InviteeStatus::ready);
+    CHECK(office.invitation_to("winter").until == time + 1h);
+    CHECK(office.service.next_deadline() == time + 1h);
+    CHECK(office.service.digest() == office.service.count_digest());
+    office.now = time + 1h;
+    CHECK(office.accept("gus", token) == people::LinkVerdict::link_invalid);
+    office.change(people::Sweep{});
+  }
+  office.now = expiry + people::kExpiredInvitationRetention;
+  office.reset();
+  CHECK(office.send("too late").empty());
+  office.change(people::Sweep{});
+  CHECK(office.invitation_to("winter").sale.empty());
+  CHECK_FALSE(office.service.next_deadline());
+}
+
+TEST_CASE("what cancels an open invitation also cancels an expired one, with its link and its unsent message") {
+  ForgivingOffice office;
+  office.now = office.now + people::kInvitationLifetime;
+  office.reset();
+  REQUIRE(office.send("late") == "invitation");
+  office.reset();
+  SECTION("the address changes, and changes back") {
+    for (const char* email : {"new@example.org", "gus@example.org"})
+      office.change(people::PutPeople{{{.id = 3, .details = {.name = "Gus", .email = email}}}});
+  }
+  SECTION("the guest is the duplicate") { office.change(people::MergePeople{3, 4}); }
+  SECTION("the guest remains") { office.change(people::MergePeople{4, 3}); }
+  SECTION("a sale reports a block") { office.change(people::ApprovePerson{{3}, false}); }
+  SECTION("deletion") { office.change(people::DeletePerson{{3}}); }
+  office.reset();
+  CHECK(office.status().waiting == 0);
+  CHECK(office.accept("gus", "late") == people::LinkVerdict::link_invalid);
+  CHECK(office.invitation_to("winter").sale.empty());
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("an expired invitation sends no link to a shared address, to a consignor, or below its feature level") {
+  ForgivingOffice office;
+  SECTION("shared") { office.change(people::PutPeople{{{.details = {.name = "Ida", .email = "gus@example.org"}}}}); }
+  SECTION("consignor") {
+    office.apply(wire::encode_as<people::BankCommand>(people::SetBankAccount{3, {"Gus", "DE89370400440532013000"}}));
+    REQUIRE(office.send("notice") == "bank_account_changed");
+  }
+  SECTION("level") { office.level = level_of(Feature::lasting_invitations) - 1; }
+  office.now = office.now + people::kInvitationLifetime;
+  office.change(people::Sweep{});
+  office.reset();
+  CHECK(office.status().waiting == 0);
+}
+
+TEST_CASE("staff can invite an expired guest again, and the sale of an expired invitation still finds it") {
+  ForgivingOffice office;
+  office.now = office.now + people::kInvitationLifetime;
+  office.change(people::Sweep{});
+  office.invite({3}, false, "spring");
+  CHECK(office.invitation_to("winter").sale == "winter");
+  REQUIRE(office.send("spring") == "invitation");
+  office.invite({3});
+  REQUIRE(office.send("again") == "invitation");
+  CHECK(office.invitation_to("winter").status == people::InviteeStatus::pending);
+  office.now = office.now + 24h;
+  CHECK(office.accept("gus", "again") == people::LinkVerdict::ok);
   CHECK_FALSE(office.service.next_deadline());
 }
 
