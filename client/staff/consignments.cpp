@@ -91,9 +91,11 @@ ClusterResult<std::vector<sale::LotEntry>> consigned_lots(cli::Cluster* cluster,
 }
 
 ClusterResult<std::vector<office::Consignment>> by_consignor(cli::Cluster* cluster,
-                                                             const std::vector<sale::LotEntry>& lots) {
+                                                             const std::vector<sale::LotEntry>& lots,
+                                                             const ledger::Party& house) {
   const auto records = seller_records(cluster, lots);
   if (!records) return fail(records.error());
+  const std::string home = unicode::country_of_house(house.address, house.language);
   std::vector<office::Consignment> all;
   std::map<std::wstring, std::size_t> positions;
   for (const sale::LotEntry& lot : lots) {
@@ -107,7 +109,7 @@ ClusterResult<std::vector<office::Consignment>> by_consignor(cli::Cluster* clust
                       .account = name,
                       .name = details.name,
                       .company = details.company,
-                      .address = unicode::postal_address(at.street, at.postcode, at.city, at.region, at.country),
+                      .address = unicode::postal_address(at.street, at.postcode, at.city, at.region, at.country, home),
                       .email = details.email,
                       .phone = details.phone,
                       .language = details.language}});

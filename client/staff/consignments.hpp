@@ -21,6 +21,7 @@ cli::ClusterResult<std::vector<sale::LotEntry>> consigned_lots(cli::Cluster* clu
                                                                const ConsignmentFilter& filter);
 /// Only a consignor who is linked to a person's record gets an address.
 cli::ClusterResult<std::vector<office::Consignment>> by_consignor(cli::Cluster* cluster,
-                                                                  const std::vector<sale::LotEntry>& lots);
+                                                                  const std::vector<sale::LotEntry>& lots,
+                                                                  const ledger::Party& house);
 
 }  // namespace gavel::staff

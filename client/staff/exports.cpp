@@ -211,12 +211,12 @@ class SaleExporter {
           fetch_pictures(sale_, source_.files(), records_, false, in_step(request_.progress, "reading the pictures"));
       if (!read) return read;
     }
-    const auto consignments = by_consignor(source_.cluster(), records_.lots);
+    const auto settings = request_.printed ? source_.settings() : ledger::Settings();
+    if (!settings) return fail(settings.error());
+    const auto consignments = by_consignor(source_.cluster(), records_.lots, settings->issuer.party);
     if (!consignments) return fail(consignments.error());
     made_.book = office::in_one_part(office::consignments_book(*consignments, made_.currency, is_return));
     if (!request_.printed) return {};
-    const auto settings = source_.settings();
-    if (!settings) return fail(settings.error());
     PrintedDocuments all;
     for (const office::Consignment& one : *consignments)
       all.push_back(office::consignor_receipt(one, is_return, records_, settings->issuer, now_));
