@@ -1,6 +1,7 @@
 // sale bill, invoices, pay, paid.
 #include <algorithm>
 #include <cctype>
+#include <iostream>
 
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/ledger/repeats.hpp"
@@ -10,6 +11,7 @@
 #include "client/cli/sale/step_line.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/office/books/ledger_rows.hpp"
+#include "client/remote/account_queries.hpp"
 #include "client/remote/card_payments.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/cashier.hpp"
@@ -125,12 +127,16 @@ std::optional<std::vector<sale::Invoice>> invoices_of_holder(Context& context, O
   return need(opened.sale.invoices(bidders.front().name));
 }
 
-void keep_invoices_of_paddle(Context& context, OpenedSale& opened, sale::Paddle paddle, Statements& statements) {
+/// `is_partial` means that the user is a clerk, who has read only their own invoices.
+void keep_invoices_of_paddle(Context& context, OpenedSale& opened, sale::Paddle paddle, bool is_partial,
+                             Statements& statements) {
   const auto held = statements.empty() ? std::vector<sale::Invoice>() : invoices_of_holder(context, opened, paddle);
   std::erase_if(statements, [&](const ledger::Statement& one) {
     return one.document.paddle != paddle &&
            (!held || std::ranges::count(*held, one.document.position, &sale::Invoice::number) == 0);
   });
+  if (statements.empty() && is_partial)
+    fail_with(Exit::not_found, "none of your own invoices in " + opened.id() + " has paddle " + std::to_string(paddle));
   if (statements.empty())
     fail_with(Exit::not_found,
               "paddle " + std::to_string(paddle) + " has no invoice in " + opened.id() +
@@ -139,12 +145,21 @@ void keep_invoices_of_paddle(Context& context, OpenedSale& opened, sale::Paddle 
 
 void list_invoices(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
-  const auto own_name = [&context] { return own_bidder(context); };
+  bool lists_own = false;
+  const auto own_name = [&] {
+    lists_own = true;
+    return own_bidder(context);
+  };
   Statements statements = statements_of(opened, need(staff::visible_invoices(opened.sale, typed["--for"], own_name)));
+  const bool is_partial = lists_own && own_session(context.cluster()).value_or(customers::SessionNow()).profile.clerk;
+  if (is_partial)
+    std::cerr << "gavel: only an admin can list all invoices, so this shows your own. For a buyer's invoices, a "
+                 "cashier runs: gavel sale cashier "
+              << opened.id() << " PADDLE\n";
   if (const sale::Paddle paddle = typed_paddle(typed, "--paddle"); paddle != 0)
-    keep_invoices_of_paddle(context, opened, paddle, statements);
+    keep_invoices_of_paddle(context, opened, paddle, is_partial, statements);
   if (!typed.has("--file")) staff::add_ledger_details(context.cluster(), opened.id(), statements);
-  print_invoices(context, statements, "there are no invoices yet");
+  print_invoices(context, statements, lists_own ? "you have no invoices in this sale" : "there are no invoices yet");
 }
 
 std::string in_case(std::string text, int (*convert)(int)) {
