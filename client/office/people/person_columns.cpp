@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
+#include "client/office/import/planned_line.hpp"
 #include "client/office/people/contact_columns.hpp"
 #include "client/office/people/exemption_words.hpp"
 #include "client/office/people/locale_codes.hpp"
+#include "common/text/person_details.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
 #include "common/unicode/unicode.hpp"
@@ -245,6 +248,26 @@ void settle_by_context(const ColumnPlan& plan, ImportColumn& column) {
     column.field = person_field("accountholder");
 }
 
+bool names_donor_ids(const ImportColumn& column) {
+  return is_among(bare_word(column.header), "donorid donorno donornumber");
+}
+
+/// Uses donor IDs as customer numbers, unless two rows share one.
+void settle_donor_ids(ColumnPlan& plan, ImportColumn& column) {
+  if (!column.is_open() || !names_donor_ids(column) || plan.column_for("reference") != nullptr) return;
+  std::set<std::string> seen;
+  for (const SheetRow& row : plan.body()) {
+    const std::string id = PlannedLine{.row = &row}.text(column.index);
+    if (id.empty() || id == "-" || (id.size() <= people::kMaxReference && seen.insert(id).second)) continue;
+    plan.remarks.push_back(column.label() + " is not used as the customer number, because line " +
+                           std::to_string(row.number) + (seen.contains(id) ? " repeats " : " has the long value ") +
+                           gavel::quoted(id));
+    return;
+  }
+  column.field = person_field("reference");
+  column.match = Match::words;
+}
+
 void refine_person_columns(ColumnPlan& plan) {
   const bool is_from_mailchimp = is_mailchimp_export(plan);
   const auto guess = [&plan](ImportColumn& column, const char* field) {
@@ -256,6 +279,7 @@ void refine_person_columns(ColumnPlan& plan) {
   for (ImportColumn& column : plan.columns) {
     const std::string word = bare_word(column.header);
     settle_by_context(plan, column);
+    settle_donor_ids(plan, column);
     question_unclear_exemptions(plan, column);
     // Mailchimp estimates this from an IP address.
     if (is_from_mailchimp && column.header == "REGION" && column.match != Match::mapped) column.unmap();
@@ -294,6 +318,11 @@ const Vocabulary& person_vocabulary() {
 
 bool is_mailchimp_export(const ColumnPlan& plan) {
   return !plan.columns_named("MEMBER_RATING").empty() || !plan.columns_named("LEID").empty();
+}
+
+bool has_donor_ids(const ColumnPlan& plan) {
+  const ImportColumn* column = plan.column_for("reference");
+  return column != nullptr && column->match != Match::mapped && names_donor_ids(*column);
 }
 
 std::string normalized_detail(std::string_view key, const std::string& text) {

@@ -11,6 +11,10 @@ const Vocabulary& person_vocabulary();
 
 bool is_mailchimp_export(const ColumnPlan& plan);
 
+/// Whether the references come from a column such as "Donor ID", without the user's choice. A couple can share such an
+/// ID, so it is weaker evidence than a customer number.
+bool has_donor_ids(const ColumnPlan& plan);
+
 /// Turns the name of a country or a language into its code, such as "Germany" into "DE". Other text is returned as it
 /// is, so that people::check reports it. A VAT number or a tax exemption such as "no" becomes empty.
 std::string normalized_detail(std::string_view key, const std::string& text);

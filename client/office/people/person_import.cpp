@@ -107,7 +107,8 @@ class PeoplePlanner {
         bidders_(bidders),
         columns_(columns),
         may_replace_(may_replace),
-        is_address_book_(is_address_book(columns)) {
+        is_address_book_(is_address_book(columns)),
+        has_donor_ids_(has_donor_ids(columns)) {
     for (const people::Person& person : present) {
       index_.add(person.details);
       by_id_[std::to_string(person.id)] = &person;
@@ -119,6 +120,7 @@ class PeoplePlanner {
   }
 
   Result<void> plan(PersonRow row, PersonLine& line) {
+    if (has_donor_ids_ && !can_use_donor_id(row)) row.values.erase("reference");
     const auto identified = person_with_id(row);
     if (!identified) return tl::unexpected(identified.error());
     if (*identified != nullptr) row.values.erase("name");
@@ -175,6 +177,31 @@ class PeoplePlanner {
   }
 
  private:
+  /// The stored person whom the row describes, if any.
+  const people::Person* stored_person_in(const PersonRow& row) const {
+    PersonLine line;
+    apply_row(row, line.put);
+    line.paddle = bidders_ != nullptr ? paddle_in(row.values).value_or(0) : 0;
+    const auto similar = index_.similar_to(line.put.details);
+    const people::Person* person = match(line, similar);
+    const bool is_nameless = line.put.details.name.empty() && line.put.details.company.empty();
+    return person != nullptr ? person : match_other_form(row, line, similar, is_nameless);
+  }
+
+  /// A donor ID can be a spouse's from an earlier list, or equal a stranger's customer number. So it never overrules a
+  /// match by the other details, and it finds only a person of the same name.
+  bool can_use_donor_id(const PersonRow& row) const {
+    const std::string id = filled_value(row, "reference");
+    if (id.empty() || !filled_value(row, "person").empty() || by_reference_.count(id) > 1) return false;
+    PersonRow without_id = row;
+    without_id.values.erase("reference");
+    if (const people::Person* known = stored_person_in(without_id)) return stored_person_in(row) == known;
+    const auto holder = by_reference_.find(id);
+    return holder == by_reference_.end() ||
+           name_key(holder->second->details) ==
+               name_key({.name = filled_value(row, "name"), .company = filled_value(row, "company")});
+  }
+
   /// The name only checks the ID, which may be that of another house. An export names an account's holder by their
   /// login.
   Result<const people::Person*> person_with_id(const PersonRow& row) const {
@@ -291,6 +318,7 @@ class PeoplePlanner {
   const ColumnPlan& columns_;
   bool may_replace_;
   bool is_address_book_;
+  bool has_donor_ids_;
   DuplicateIndex index_;  ///< The stored people, followed by the new ones.
   std::vector<std::size_t> new_lines_;
   std::multimap<std::string, const people::Person*> by_reference_;
@@ -371,6 +399,31 @@ void note_tax_words(PeoplePlan& plan) {
   }
 }
 
+/// Eventbrite keeps the row of a ticket that was refunded or cancelled.
+bool is_marked_not_attending(const SheetRow& row) {
+  const PlannedLine line{.row = &row};
+  return std::ranges::any_of(row.cells.filled(),
+                             [&line](std::size_t column) { return bare_word(line.text(column)) == "notattending"; });
+}
+
+/// Names the people who have only such rows.
+void note_absent_people(PeoplePlan& plan, const RepeatedPeople& repeated) {
+  std::set<std::size_t> attending;
+  for (const SheetRow& row : plan.body()) {
+    if (is_marked_not_attending(row)) continue;
+    const auto first = repeated.first_lines.find(row.number);
+    attending.insert(first == repeated.first_lines.end() ? row.number : first->second);
+  }
+  for (const PersonLine& line : plan.lines) {
+    if (line.finding == Finding::bad || attending.contains(line.number)) continue;
+    const people::Details& details = line.put.details;
+    plan.remarks.push_back("line " + std::to_string(line.number) + ": " +
+                           (details.name.empty() ? details.company : details.name) +
+                           " is marked 'Not Attending', but is still imported and can be invited; to leave them out, " +
+                           advice_for(plan.audience, "delete the row", "skip the row"));
+  }
+}
+
 }  // namespace
 
 std::size_t PeoplePlan::count(Finding finding) const {
@@ -413,8 +466,8 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
   // The back office lists these values on its page of people.
   if (file.audience == Audience::command_line)
     for (std::string& warning : tax_warnings(present)) plan.remarks.push_back(std::move(warning));
-  if (!is_mailchimp_export(plan) &&
-      std::ranges::none_of(std::array{"name", "last_name", "display_name", "company", "reference"},
+  if (!is_mailchimp_export(plan) && (plan.column_for("reference") == nullptr || has_donor_ids(plan)) &&
+      std::ranges::none_of(std::array{"name", "last_name", "display_name", "company"},
                            [&plan](const char* key) { return plan.column_for(key) != nullptr; }))
     plan.ask_for_column(OpenQuestion::Kind::no_name, "no column has the names", "name", kWords);
   if (bidders == nullptr && plan.column_for("paddle") != nullptr)
@@ -479,6 +532,7 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
                            " without other details, starting with line " + std::to_string(bare_lines.front()) +
                            "; check that none is a heading");
   note_tax_words(plan);
+  note_absent_people(plan, repeated);
   if (with_further > 0)
     plan.remarks.push_back("further phone numbers, e-mail addresses and other details go into the staff notes of " +
                            std::to_string(with_further) + (with_further == 1 ? " person" : " people"));

@@ -20,6 +20,7 @@ struct PersonLine : PlannedLine {
   /// As the row has them. They are not part of the record, so staff::plan_payee_details checks them.
   people::BankAccount bank_account = {};
   std::string commission = {};
+  std::string unlinks = {};  ///< The account that loses the record, as staff::plan_changed_addresses decides.
 };
 
 struct PeoplePlan : ColumnPlan {

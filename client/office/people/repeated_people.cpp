@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_search.hpp"
 #include "common/text/person_details.hpp"
 
@@ -27,7 +28,8 @@ std::vector<std::string> identifying_keys(const PersonRow& row) {
   return keys;
 }
 
-bool are_told_apart(const PersonRow& first, const PersonRow& second) {
+/// A list of donors can have one person under two IDs.
+bool are_told_apart(const PersonRow& first, const PersonRow& second, bool ignores_reference) {
   // After a merge, one person can have two paddles in an export of bidders.
   if (const std::string id = comparable_value(first, "person"); !id.empty())
     return id != comparable_value(second, "person");
@@ -35,7 +37,8 @@ bool are_told_apart(const PersonRow& first, const PersonRow& second) {
                              [&](const std::string& field) {
                                const std::string one = comparable_value(first, field);
                                const std::string other = comparable_value(second, field);
-                               return !one.empty() && !other.empty() && one != other;
+                               return !one.empty() && !other.empty() && one != other &&
+                                      (field != "reference" || !ignores_reference);
                              });
 }
 
@@ -70,7 +73,7 @@ RepeatedPeople find_repeated_people(const ColumnPlan& plan) {
       if (earlier == first_with_key.end()) continue;
       const auto [joined, is_new] = repeated.joined.try_emplace(earlier->second->number);
       if (is_new) joined->second = reader.read(*earlier->second).value();
-      if (are_told_apart(joined->second, *row)) continue;
+      if (are_told_apart(joined->second, *row, has_donor_ids(plan))) continue;
       first = earlier->second;
       join_person_rows(joined->second, *row);
       repeated.first_lines[line.number] = first->number;

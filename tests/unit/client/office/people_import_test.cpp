@@ -6,6 +6,7 @@
 #include "client/office/people/person_search.hpp"
 #include "client/office/people/tax_warnings.hpp"
 #include "common/text/person_details.hpp"
+#include "common/unicode/country.hpp"
 
 namespace gavel::office {
 namespace {
@@ -333,6 +334,55 @@ TEST_CASE("a person who is stored without a middle name or with an apostrophe is
                       {.id = 2, .details = {.name = "Orla Fen"}, .staff = {.reference = "'5501"}}};
   CHECK(plan_for("ID,First,Middle,Last,Email\n,Piet,van,Dam,p@example.org\n'5501,Orla,,Fen,", stored)
             .count(Finding::changed) == 2);
+}
+
+TEST_CASE("donor IDs become customer numbers only if no two rows share one") {
+  const std::string list = "Donor ID,Name,Email\n17,Carla Diaz,c@example.org\n,Dev Patel,d@example.org\n,Eve Lin,\n";
+  const People stored = stored_from(plan_for(list));
+  CHECK(stored.at(0).staff.reference == "17");
+  CHECK(plan_for(list, stored).count(Finding::same) == 3);
+  CHECK(plan_for("Donor ID,Name,Email\n17,Carla Diaz,new@example.org", stored).lines.at(0).put.id == 1);
+
+  const auto couple = plan_for(list + "17,Marco Diaz,m@example.org");
+  CHECK(couple.count(Finding::added) == 4);
+  CHECK(couple.lines.at(0).put.staff.reference.empty());
+  CHECK_THAT(couple.remarks.at(0), Catch::Contains("line 5 repeats '17'"));
+  CHECK(plan_for("Donor ID,Name,Email\n1,Bo Berg,b@example.org\n2,Bo Berg,b@example.org").lines.size() == 1);
+}
+
+TEST_CASE("a donor ID neither turns a stored person into a spouse nor hides a person who has another number") {
+  const People stored{{.id = 1, .details = {.name = "Carla Diaz", .email = "f@example.org"}, .staff = {"17"}},
+                      {.id = 2, .details = {.name = "Dev Patel", .email = "d@example.org"}, .staff = {"C-2"}},
+                      {.id = 3, .details = {.name = "Eve Lin", .email = "e@example.org"}}};
+  const auto plan = plan_for(
+      "Donor ID,Name,Email\n17,Carlo Diaz,f@example.org\n18,Dev Patel,d@example.org\n19,Eve Lin,e@example.org", stored);
+  REQUIRE(plan.can_be_imported());
+  std::vector<std::string> outcomes;
+  for (const PersonLine& line : plan.lines)
+    outcomes.push_back(std::to_string(line.put.id) + ":" + line.put.staff.reference);
+  CHECK(outcomes == std::vector<std::string>{"0:", "2:C-2", "3:19"});
+}
+
+TEST_CASE("the preview names a guest whose every ticket is marked Not Attending") {
+  const auto plan = plan_for(
+      "First Name,Last Name,Email,Attendee Status\nAnn,Ash,a@example.org,Not Attending\nBo,Berg,b@example.org,Not "
+      "Attending\nAnn,Ash,a@example.org,Attending\nCy,Cole,c@example.org,Checked In");
+  std::vector<std::string> named = plan.remarks;
+  std::erase_if(named, [](const std::string& remark) { return remark.find("Not Attending") == std::string::npos; });
+  REQUIRE(named.size() == 1);
+  CHECK_THAT(named.front(), Catch::StartsWith("line 3: Bo Berg is marked"));
+}
+
+TEST_CASE("an address without a country has the order of the house's country") {
+  const auto printed = [](const std::string& code, const std::string& house_address, const std::string& language) {
+    return unicode::postal_address("", "22000", "Testville", "VA", code,
+                                   unicode::country_of_house(house_address, language));
+  };
+  CHECK(printed("", "1 Main St\nAtlanta\nGeorgia", "en-US") == "Testville VA 22000");
+  CHECK(printed("", "1 High St\nUnited Kingdom", "") == "Testville\nVA\n22000");
+  CHECK(printed("", "Kai 12\nDeutschland", "en-US") == "22000 Testville\nVA");
+  CHECK(printed("", "", "") == "22000 Testville\nVA");
+  CHECK(printed("DE", "", "en-US") == "22000 Testville\nVA\nGermany");
 }
 
 TEST_CASE("namesakes with different contacts are not duplicates") {
