@@ -23,10 +23,14 @@ const viewsIn = (/** @type {string} */ id) => [...(saleOf(id)?.lots ?? []), ...w
 const runningIn = (/** @type {string} */ id) => viewsIn(id).filter(view => !hasEnded(view));
 const listedSales = () => [...new Set([...bids.sales, ...watchlist.lots].map(one => one.sale))];
 
-/** Returns the sale's board if it has the lot's latest bids. @param {string} id @param {string} lot */
+/**
+ * Returns the sale's board if it has the lot's latest bids. Only the feed's heartbeats decide that, because some browsers
+ * report that they are offline behind a VPN.
+ * @param {string} id @param {string} lot
+ */
 export function liveBoard(id, lot) {
   const watch = followed.get(id)?.watch;
-  if (!watch?.selective || !watch.connected || watch.behind || !navigator.onLine) return undefined;
+  if (!watch?.selective || !watch.connected || watch.behind) return undefined;
   return watch.board.available && watch.follows(lot) && lot in watch.board.views ? watch.board : undefined;
 }
 

@@ -32,6 +32,8 @@ document.querySelector('main')?.removeAttribute('hidden');
 
 /** The socket notices a lost network only after several seconds, so this lasts from then until its next message. */
 let wasOffline = false;
+/** A message after this time proves that the feed works, although some browsers stay "offline" behind a VPN. */
+let provenFrom = 0;
 export const isConnected = () => watch.connected && board.available && !wasOffline;
 export const isCurrent = () => isConnected() && !watch.behind;
 
@@ -64,11 +66,12 @@ export function follow(draw) {
   onWake(() => watch.wake());
   addEventListener('offline', () => {
     wasOffline = true;
+    provenFrom = performance.now() + 2000;
     tellConnection(false);
     draw();
   });
   watch.onchange = changes => {
-    const isBack = wasOffline && navigator.onLine;
+    const isBack = wasOffline && (navigator.onLine || performance.now() > provenFrom);
     if (isBack) wasOffline = false;
     if (!board.available)
       notice(
