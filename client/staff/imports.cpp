@@ -1,5 +1,6 @@
 #include "client/staff/imports.hpp"
 
+#include "client/staff/changed_addresses.hpp"
 #include "client/staff/imported_payees.hpp"
 
 namespace gavel::staff {
@@ -12,7 +13,7 @@ cli::Failed not_ready_to_import() {
               "the file has bad rows or unclear columns, so nothing was imported; check the preview");
 }
 
-/// Gives the new people's lines their IDs.
+/// Gives the new people's lines their IDs. It skips the lines that unlink an account.
 ClusterResult<void> save_people(cli::Cluster& cluster, std::vector<office::PersonLine>& lines,
                                 const Progress& progress) {
   constexpr std::size_t kBatchBytes = std::size_t{32} << 10U;
@@ -20,7 +21,7 @@ ClusterResult<void> save_people(cli::Cluster& cluster, std::vector<office::Perso
     people::PutPeople batch;
     std::vector<office::PersonLine*> sent;
     for (std::size_t bytes = 0; next < lines.size() && bytes < kBatchBytes && sent.size() < people::kPage; ++next) {
-      if (lines[next].finding == office::Finding::same) continue;
+      if (lines[next].finding == office::Finding::same || !lines[next].unlinks.empty()) continue;
       sent.push_back(&lines[next]);
       batch.people.push_back(lines[next].put);
       bytes += wire::encode(lines[next].put).size();
@@ -56,6 +57,10 @@ ClusterResult<void> import_people(cli::Cluster& cluster, office::PeoplePlan plan
   if (!plan.can_be_imported()) return not_ready_to_import();
   plan.drop_bad_lines();
   if (auto saved = save_people(cluster, plan.lines, progress); !saved) return saved;
+  for (const office::PersonLine& line : plan.lines) {
+    if (line.unlinks.empty()) continue;
+    if (auto saved = unlink_and_save(cluster, line.unlinks, line.put); !saved) return saved;
+  }
   if (auto saved = save_payee_details(cluster, plan.lines, progress); !saved || !registrar) return saved;
   return registrar->add_all(std::move(plan.lines), progress);
 }

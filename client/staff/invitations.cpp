@@ -3,53 +3,16 @@
 #include <algorithm>
 #include <set>
 
-#include "client/remote/ledger_queries.hpp"
 #include "client/staff/buyers.hpp"
 #include "client/staff/drafts.hpp"
+#include "client/staff/known_consignors.hpp"
 #include "common/requests/people.hpp"
-#include "common/sale/parties.hpp"
 #include "common/text/person_details.hpp"
 
 namespace gavel::staff {
 namespace {
 
 using people::InviteeStatus;
-
-/// A donor gets no settlement, and so does not count.
-cli::ClusterResult<std::set<people::PersonId>> consignors_of_current_sales(cli::Cluster& cluster) {
-  const auto sales = cluster.current_sales();
-  if (!sales) return cli::fail(sales.error());
-  std::set<people::PersonId> consignors;
-  for (const directory::Sale& listed : *sales) {
-    if (listed.archived) continue;
-    const auto lots = cli::RemoteSale(cluster, listed).catalogue();
-    if (!lots) return cli::fail(lots.error());
-    auto parties = cli::RemoteSale(cluster, listed).parties();
-    if (!parties) return cli::fail(parties.error());
-    const sale::Roster roster(*std::move(parties));
-    for (const sale::LotEntry& lot : *lots) {
-      if (lot.terms.billing.ownership != sale::Ownership::consigned) continue;
-      consignors.insert(people::id_in(lot.terms.seller));
-      if (const SaleParty* seller = roster.seller(lot.terms.seller)) consignors.insert(seller->key.person);
-    }
-  }
-  return consignors;
-}
-
-/// A consignor's login shows settlements and receives notices about payouts, so a mistyped address would cost too much.
-cli::ClusterResult<bool> is_known_consignor(cli::Cluster& cluster, const people::Person& person,
-                                            const std::set<people::PersonId>& current) {
-  std::vector<people::PersonId> ids = person.merged_ids;
-  ids.push_back(person.id);
-  for (const people::PersonId id : ids) {
-    if (current.contains(id)) return true;
-    const auto statements = cli::read_statements(cluster, {.person = id});
-    if (!statements) return cli::fail(statements.error());
-    for (const ledger::Statement& one : *statements)
-      if (is_for_consignor(one.document.kind)) return true;
-  }
-  return false;
-}
 
 /// Sends the request for these guests in pages, and records each one's status.
 template <class Request>
@@ -121,8 +84,10 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
     if (!person.account.empty() || buyer.entry.party.kind == PartyKind::account) {
       guest.status = InviteeStatus::has_login;
       if (invites_returning) guest.notice = buyer.entry.blocked ? InviteeStatus::blocked : InviteeStatus::no_address;
-      if (!buyer.entry.blocked && !person.account.empty() && person.state == people::State::active)
+      if (!buyer.entry.blocked && !person.account.empty() && person.state == people::State::active) {
+        guest.unverified = !guest.email.empty() && !person.email_verified;
         with_login.push_back(&guest);
+      }
     } else if (buyer.entry.blocked) {
       guest.status = InviteeStatus::blocked;
     } else if (!guest.email.empty()) {

@@ -26,7 +26,8 @@ struct ListedGuest {
   people::InviteeStatus status = people::InviteeStatus::no_address;
   /// For a guest who has a login: the state of their one message about the sale. Empty if the cluster is not upgraded.
   std::optional<people::InviteeStatus> notice = {};
-  GAVEL_FIELDS(paddle, person, name, email, status, notice);
+  bool unverified = false;  ///< The guest has a login, but their address is not verified, and so gets no login link.
+  GAVEL_FIELDS(paddle, person, name, email, status, notice, unverified);
 };
 
 /// Lists every selected guest, including those who were skipped. Repeating an interrupted call completes it.

@@ -10,7 +10,7 @@ from typing import Any
 
 import mail_test
 from harness import ROOT
-from processes import wait_until
+from processes import plain_environment, wait_until
 
 GUIDE = (ROOT / "tools/docs/how-to/run-a-charity-sale.md").read_text()
 USAGE, REJECTED, NOT_FOUND = 2, 3, 4
@@ -77,6 +77,67 @@ class Gala(mail_test.MailTest):
         self.assertIn("did not meet the reserve", self.inbox.wait_for("di@example.org", "Lot 1 was not sold")["text"])
         self.assertEqual(self.inbox.messages(mail_test.ANN, "not sold"), [])
 
+    def warnings_of(self, who: str, line: str) -> str:
+        """Runs a command that succeeds, and returns what it prints for people."""
+        done = subprocess.run(self.client.command("--timeout", mail_test.PATIENCE, *shlex.split(line)), cwd=self.directory, text=True,
+                              stdin=subprocess.DEVNULL, capture_output=True, timeout=mail_test.PATIENCE, check=False,
+                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
+        self.assertEqual(done.returncode, 0, f"{line}: {done.stderr}")
+        return done.stdout + done.stderr
+
+    def test_changed_addresses(self) -> None:
+        """a replaced address keeps its access unless staff unlink it, and staff and consignors stay linked"""
+        self.start_adapter()
+        names = ("ann", "bo", "cy", "di", "ed", "flo")
+        logins = {name: f"bidder-10000000{i}" for i, name in enumerate(names)}
+
+        def write_list(domain: str, *listed: str) -> None:
+            rows = [f"C-{name},{name.title()} Guest,{name}@{domain}\n" for name in listed]
+            (self.directory / "guests.csv").write_text("Customer No,Name,Email\n" + "".join(rows))
+
+        def linked() -> list[str]:
+            accounts = {one["account"] for one in self.office("person list")}
+            return [name for name in names if logins[name] in accounts]
+
+        write_list("example.org", *names)
+        for line in ("sale add gala Gala", "person import guests.csv --sale gala", "sale invite gala --yes"):
+            self.office(line)
+        for name, login in logins.items():
+            link = self.inbox.wait_for(f"{name}@example.org", "invitation")["links"][0]
+            for words in (["account", "create", login], ["login", login], ["account", "accept", link]):
+                self.typed(name, *words)
+        self.office(f"account set {logins['cy']} --role clerk")
+        self.office("lot add gala/1 --title Vase --start 5 --seller person:4")
+
+        self.office("person set 1 --email not-an-address --unlink-changed", USAGE)
+        self.assertIn("stays linked", self.warnings_of("office", "person set 1 --email ANN@example.org --unlink-changed"))
+        self.assertEqual(linked(), list(names))
+        moved = self.warnings_of("office", "person set 1 --email ann@example.net --unlink-changed")
+        self.assertIn("invited ann@example.net to gala", moved)
+        self.assertIn("paddle number is 1", self.inbox.wait_for("ann@example.net", "invitation")["text"])
+        kept = self.warnings_of("office", "person set 2 --email bo@example.net")
+        self.assertRegex(kept, r"bo@example.org keeps its access.*person unlink 2")
+
+        write_list("example.net", "flo")
+        self.assertIn("flo@example.org keeps its access", self.warnings_of("office", "person import guests.csv"))
+        write_list("example.net", "cy", "di", "ed")
+        preview = self.warnings_of("office", "person import guests.csv --dry-run")
+        for line in (r"Cy Guest\), because staff stay", r"Di Guest\), because consignors stay", r"Ed Guest.*--unlink-changed"):
+            self.assertRegex(preview, line)
+        self.office("person import guests.csv --unlink-changed --dry-run")
+        self.assertEqual(linked(), ["bo", "cy", "di", "ed", "flo"])
+        self.office("person import guests.csv --unlink-changed")
+        self.assertEqual(linked(), ["bo", "cy", "di", "flo"])
+        self.assertEqual([one["email"] for one in self.office("person list")], [f"{name}@example.net" for name in names])
+
+        self.assertEqual(re.findall(r"gavel: (\w+) Guest .* gets no login link", self.warnings_of("office", "sale invite gala --yes")),
+                         ["Bo", "Cy", "Di", "Flo"])
+        self.assertIn("/account/invitation", self.inbox.wait_for("ed@example.net", "invitation")["links"][0])
+        notice = self.inbox.wait_for("bo@example.net", "invitation")["text"]
+        self.assertIn("This address is not verified", notice)
+        self.assertNotRegex(notice, "(?i)link|#email")
+        self.assertEqual([self.inbox.messages(f"{name}@example.org", "has changed") for name in ("ann", "ed")], [[], []])
+
     def test_checkout(self) -> None:
         """the printed list names a guest with a generated login, and a guest who has paid gets a receipt with the invoice"""
         self.start_adapter()
@@ -89,11 +150,22 @@ class Gala(mail_test.MailTest):
         self.office(f"sale export gala bidders {printed}")
         self.assertIn("Ann Ash", subprocess.check_output(["pdftotext", printed, "-"], text=True))
 
+        self.office(f"person set {login} --street '5 Elm St' --postcode 22000 --city Testville --region VA")
         self.office("sale cashier gala 101 --bill --yes")
         self.office("sale paid gala-0001 --by cash")
         self.office("ledger send gala-0001")
-        self.assertIn("receipt-gala-0001.pdf", str(self.inbox.wait_for(mail_test.ANN, "gala-0001")["attachments"]))
+        attachments = self.inbox.wait_for(mail_test.ANN, "gala-0001")["attachments"]
+        self.assertIn("receipt-gala-0001.pdf", str(attachments))
+        for file in attachments:  # The address has no country, and the house is American.
+            self.assertIn("Testville VA 22000", text_of(base64.b64decode(file["base64"])))
         self.check_names_in_exports(login)
+
+        self.office("account add cass --role cashier")
+        self.office("cluster settings --accounts required")
+        self.typed("cass", "login", "cass")
+        listed = self.warnings_of("cass", "sale invoices gala")
+        self.assertIn("gavel sale cashier gala PADDLE", listed)
+        self.assertNotIn("no invoices yet", listed)
 
     def check_names_in_exports(self, login: str) -> None:
         self.typed("ann", "bid", "gala/1", 50)

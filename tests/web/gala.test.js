@@ -147,14 +147,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(reader, 'Accept the terms and start bidding');
     await shows(reader, 'dialog', /Eva Reed.*Evi Reed/);
     await look(reader, 'gala-link-names');
-    await press(reader, /^No$/);
-    await shows(reader, '#about', 'Use yours, or ask staff');
+    await press(reader, 'Two people');
+    await shows(reader, '#about', 'give staff your own e-mail address');
     await look(reader, 'gala-link-declined');
     assert.equal(await ownName(), 'Evi Reed');
     await reader.reload();
     await reader.fill('[name=password]', password);
     await press(reader, 'Accept the terms and start bidding');
-    await press(reader, 'Yes, that is me');
+    await press(reader, 'One person');
     await shows(reader, '.card', 'Live auction');
     assert.equal(await ownName(), 'Eva Reed');
     await reader.close();

@@ -1,7 +1,7 @@
 // A guest bids in two sales and on two phones, and never types a password.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, loseResponse, placeBid, press, shows } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, loseResponse, placeBid, press, shows, submit } from './browser.js';
 import { inHouse, password, until } from './house.js';
 import { linkIn, mailboxFor } from './mailbox.js';
 
@@ -67,6 +67,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.match(notice.text, /paddle number is 207/);
     assert.doesNotMatch(notice.text, /token/);
     await newPhone.goto(linkIn(notice, '/sales/second'));
+    await press(newPhone, 'Log in with a password');
+    await shows(newPhone, 'dialog h2', /^Log in$/);
+    await press(newPhone, 'Cancel');
     await newPhone.getByRole('link', { name: /compass/ }).first().click();
     await newPhone.fill('#amount', '175');
     await newPhone.click('#review');
@@ -99,7 +102,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual(await invite('third'), ['invited']);
     await oldPhone.goto(linkIn(await nextMail(ann, /invitation/), '/account/invitation'));
     await press(oldPhone, accept);
-    await press(oldPhone, 'Yes, that is me');
+    await press(oldPhone, 'One person');
     await shows(oldPhone, 'body', 'Paddle 301');
     assert.equal((await admin.get('/api/accounts')).accounts.length, 2);
   });
@@ -146,7 +149,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, 'tbody', 'Has a login');
     assert.doesNotMatch(await office.textContent('tbody'), /not verified/);
     await follow(office, 'Annie Ash');
-    await fillIn(office, 'Edit', { 'E-mail address': 'annie@example.com' });
+    await press(office, 'Edit');
+    await office.getByLabel('E-mail address').fill('annie@example.com');
+    await press(office, 'Save');
+    await shows(office, 'dialog', 'still has access');
+    await submit(office, { 'Keep it linked': true });
+    await shows(office, 'dd', 'annie@example.com');
     await office.goBack();
     await shows(office, 'tbody', 'Address not verified');
     await follow(office, 'Annie Ash');

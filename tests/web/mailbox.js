@@ -3,7 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { root, until } from './house.js';
 
 /**
- * Returns a function that waits for the next message to an address whose subject matches.
+ * Returns a function that waits for the next message to an address whose subject matches. Its member `unread` lists the
+ * subjects of the messages to an address that it has not returned.
  * @param {import('./house.js').House} house @param {string} site
  */
 export async function mailboxFor(house, site) {
@@ -12,12 +13,14 @@ export async function mailboxFor(house, site) {
   const port = await until(() => server.said.match(/^(\d+)\n/m)?.[1]);
   house.start('gavel-mail', '--site', site, '--from', 'bids@example.org', '--smtp', `smtp://127.0.0.1:${port}`, '--no-tls', ...house.key('ops.key'));
   const taken = new Set();
-  return (/** @type {string} */ to, /** @type {RegExp} */ subject) => until(() => {
-    const messages = readdirSync(folder).filter(name => name.endsWith('.json')).map(name => JSON.parse(readFileSync(`${folder}/${name}`)));
-    const found = messages.find(one => !taken.has(one.message_id) && one.to === to && subject.test(one.subject));
+  const unreadBy = (/** @type {string} */ to) => readdirSync(folder).filter(name => name.endsWith('.json'))
+    .map(name => JSON.parse(readFileSync(`${folder}/${name}`))).filter(one => !taken.has(one.message_id) && one.to === to);
+  const next = (/** @type {string} */ to, /** @type {RegExp} */ subject) => until(() => {
+    const found = unreadBy(to).find(one => subject.test(one.subject));
     taken.add(found?.message_id);
     return found;
   });
+  return Object.assign(next, { unread: (/** @type {string} */ to) => unreadBy(to).map(one => one.subject) });
 }
 
 /** @param {{links: string[]}} message @param {string} path */

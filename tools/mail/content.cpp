@@ -10,7 +10,10 @@
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/directory.hpp"
+#include "common/requests/people.hpp"
 #include "common/sale/proof.hpp"
+#include "common/text/generated_names.hpp"
+#include "common/text/person_details.hpp"
 #include "common/wire/people/invitations.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/notices.hpp"
@@ -190,11 +193,27 @@ ClusterResult<sale::Paddle> paddle_of_recipient(const Gathering& from, const cli
   return mine->paddle;
 }
 
-ClusterResult<void> add_guest_paddle(const Gathering& from, const NoticedSale& about, Content& content) {
+/// Only a verified address gets login links. A browser sends no fragment to a server, so no access log has the address.
+ClusterResult<void> add_guest_login(const Gathering& from, Content& content) {
+  const people::AskListedPeople ask{{people::PersonRef{.id = from.recipient.person}}};
+  const auto found = Pending(from.cluster, from.queue, ask).wait();
+  if (!found) return cli::fail(found.error());
+  const people::Person& guest = found->people.at(0);
+  const bool is_verified =
+      guest.email_verified && people::email_key(guest.details.email) == people::email_key(from.recipient.email);
+  Fields& fields = content.values.fields;
+  fields["unverified"] = is_verified ? "" : "yes";
+  if (!is_verified) fields["login_links"].clear();
+  if (!fields["login_links"].empty())
+    fields["login_url"] = fields["sale_url"] + "#email=" + url_segment(from.recipient.email);
+  return {};
+}
+
+ClusterResult<void> add_returning_guest(const Gathering& from, const NoticedSale& about, Content& content) {
   const auto paddle = paddle_of_recipient(from, about.remote);
   if (!paddle) return cli::fail(paddle.error());
   content.values.fields["paddle"] = *paddle == 0 ? "" : std::to_string(*paddle);
-  return {};
+  return add_guest_login(from, content);
 }
 
 ClusterResult<void> add_sale_notice(const Gathering& from, Content& content) {
@@ -215,16 +234,8 @@ ClusterResult<void> add_sale_notice(const Gathering& from, Content& content) {
   content.values.fields["sale_url"] = from.site + "/sales/" + url_segment(id);
   if (document.starts_with(kReopened)) return add_reopened_lots(from, about, content);
   if (document.starts_with(kRestored)) return add_backup_time(from, about, content);
-  if (document.starts_with(kReturningGuest)) return add_guest_paddle(from, about, content);
+  if (document.starts_with(kReturningGuest)) return add_returning_guest(from, about, content);
   return add_schedule(from, about, content);
-}
-
-/// Whether the name has the form that a sign-up without a name gets. It cannot carry a message to a stranger.
-bool is_generated_name(std::string_view account) {
-  constexpr std::string_view kPrefix = "bidder-";
-  constexpr std::size_t kDigits = 9;
-  return account.starts_with(kPrefix) && account.size() == kPrefix.size() + kDigits &&
-         account.find_first_not_of("0123456789", kPrefix.size()) == std::string_view::npos;
 }
 
 ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
@@ -240,6 +251,7 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
   const auto* issued = reply.get_if<people::LinkOutcome>();
   if (!issued) return cli::fail(cli::ErrorKind::internal, cli::unexpected_response(outcome.gateway_name));
   content.obsolete = issued->verdict != people::LinkVerdict::ok;
+  // A generated name cannot carry a message to a stranger.
   if (is_generated_name(from.recipient.account)) content.values.fields["account"] = from.recipient.account;
   const Duration lifetime = verifies ? people::kVerifyLinkLifetime : people::kResetLinkLifetime;
   content.values.fields["link_url"] = from.site + (verifies ? "/account/verify" : "/account/reset") + "?token=" + token;

@@ -63,18 +63,20 @@ void redeem_verification_link(Context& context, const std::string& token) {
 }
 
 /// Throws Failure{rejected} unless the user is at a terminal and confirms.
-void confirm_being_guest(Context& context, const people::LinkToken& token) {
+void confirm_one_person(Context& context, const people::LinkToken& token) {
   const people::Details own = need(context.cluster().call(people::AskOwnPerson{})).people.at(0).details;
   const std::string guest = harmless(need(context.cluster().call(people::AskInvitation{token})).name);
-  const std::string names = "this invitation is for " + guest + ", but your account has the name " +
-                            harmless(own.name.empty() ? own.company : own.name);
-  const std::string advice = "Each bidder needs their own e-mail address. Use yours, or ask staff for help";
-  const std::string effect = "Accepting combines all bids and invoices under the guest's name. That cannot be undone.";
+  const std::string holder = harmless(own.name.empty() ? own.company : own.name);
+  const std::string names = "this invitation is for " + guest + ", but your account has the name " + holder;
+  const std::string advice = "Two people cannot share an account, so ask staff to invite " + guest +
+                             " at their own address, or bid at the desk";
+  const std::string effect = "Accepting replaces the name " + holder + " with " + guest +
+                             ", and combines all their bids and invoices. That cannot be undone.";
   ClusterError refusal{ErrorKind::rejected, "nothing was changed. " + advice};
   refusal.code = "names_differ"_code;
   if (!somebody_is_there(context))
-    refusal.message = names + ". If you are that guest, add --same-person. " + advice;
-  else if (agrees(context, names + ".\n" + effect + "\nare you " + guest + "?"))
+    refusal.message = names + ". If both names are one person, add --same-person. " + advice;
+  else if (agrees(context, names + ".\n" + effect + "\nare " + guest + " and " + holder + " one person?"))
     return;
   fail_with(refusal);
 }
@@ -85,7 +87,7 @@ void accept_guest_invitation(Context& context, const std::string& link, bool sam
   // The first request has no confirmation, because an older cluster cannot decode one.
   auto accepted = context.cluster().call(people::AcceptInvitation{account, token});
   if (!accepted && accepted.error().code == "names_differ"_code) {
-    if (!same_person) confirm_being_guest(context, token);
+    if (!same_person) confirm_one_person(context, token);
     accepted = context.cluster().call(people::AcceptInvitation{account, token, true});
   }
   if (!accepted && accepted.error().code == "address_taken"_code)
@@ -267,7 +269,8 @@ void add_link_commands(args::Command& account, Context& context) {
   auto* invitation = accept->keep<std::string>();
   accept->add_option("LINK", *invitation, "The link from the e-mail")->required()->check(given);
   auto* same_person = accept->keep<bool>(false);
-  accept->add_flag("--same-person", *same_person, "Confirm that you are the guest, although the names differ");
+  accept->add_flag("--same-person", *same_person,
+                   "Confirm that the guest's name and your account's name are one person");
   accept->callback(context.deferred(
       [&context, invitation, same_person] { accept_guest_invitation(context, *invitation, *same_person); }));
 

@@ -11,6 +11,7 @@
 #include "client/remote/account_queries.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/changed_addresses.hpp"
 #include "client/staff/person_lots.hpp"
 #include "common/text/bank_details.hpp"
 #include "common/text/text.hpp"
@@ -96,12 +97,37 @@ void add_person(Context& context, const TypedWords& typed) {
   context.output().record(row, sentence);
 }
 
+void move_access_to_new_address(Context& context, const people::Person& before, const people::Put& put) {
+  need(staff::unlink_and_save(context.cluster(), before.account, put));
+  const people::Person person = need(find_person(context.cluster(), {put.id}));
+  context.output().record(office::person_json(person),
+                          "changed " + describe_person(person) + ", and unlinked the account of the old address");
+  if (const std::string sale = need(staff::invite_to_latest_sale(context.cluster(), put.id)); !sale.empty())
+    std::cerr << "gavel: invited " << harmless(person.details.email) << " to " << harmless(sale) << '\n';
+  else
+    std::cerr << "gavel: sent no invitation, because the person has no paddle in a published sale, or cannot be "
+                 "invited to it. To check, run: gavel sale invite SALE --dry-run\n";
+}
+
 void set_person(Context& context, const TypedWords& typed) {
   const people::Person person = typed_person(context, typed);
   people::Put put{person.id, person.revision, person.details, person.staff};
   if (!read_details(typed, true, put))
     fail_with(Exit::usage, "no change was given; for the options, see gavel person set --help");
+  const bool unlinks = typed.has("--unlink-changed");
+  const auto changed = need(staff::find_changed_addresses(context.cluster(), {put}, unlinks));
+  const bool is_guest = !changed.empty() && changed.front().holder == staff::AccountHolder::guest;
+  if (unlinks && is_guest) return move_access_to_new_address(context, changed.front().person, put);
   change_person(context, people::PutPeople{{put}}, "changed {}");
+  if (!changed.empty())
+    std::cerr << "gavel: " << harmless(staff::describe_old_access(changed.front()));
+  else if (unlinks && !person.account.empty())
+    std::cerr << "gavel: the account stays linked, because --unlink-changed applies only when you replace the verified "
+                 "address of an account with a generated name";
+  else
+    return;
+  std::cerr << ". To end that account's access, run: gavel person unlink " << person.id
+            << (is_guest ? ". Then invite the new address with gavel sale invite\n" : "\n");
 }
 
 void show_record(Context& context, const TypedWords& typed) {
@@ -305,7 +331,10 @@ void add_person_commands(args::Command& app, Context& context) {
       true);
   takes_details(
       of_person({person, context, set_person, "set", "Change a record; the value 'none' clears a field (staff)",
-                 "person set 17 --phone \"+44 20 7946 0000\" --company none"}),
+                 "person set 17 --phone \"+44 20 7946 0000\" --company none\n"
+                 "person set 17 --email ann@example.org --unlink-changed"})
+          .flag("--unlink-changed",
+                "Unlink the guest's account from a replaced address, and invite the new one (admin)"),
       true);
   of_person(
       {person, context, show_record, "show", "Show a person's record (staff)", "person show 17\nperson show ann"});

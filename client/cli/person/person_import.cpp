@@ -11,6 +11,7 @@
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_json.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/changed_addresses.hpp"
 #include "client/staff/imported_payees.hpp"
 #include "client/staff/imports.hpp"
 
@@ -61,6 +62,21 @@ void preview_people(Context& context, const office::PeoplePlan& plan, bool regis
   print_remarks(plan);
 }
 
+/// Adds a remark about each person whose old address has access to their record.
+void plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
+  for (const staff::ChangedAddress& one : need(staff::plan_changed_addresses(context.cluster(), plan, unlinks))) {
+    const bool is_guest = one.holder == staff::AccountHolder::guest;
+    if (is_guest && unlinks)
+      plan.remarks.push_back("the import unlinks the account of " + one.person.details.email + " from person " +
+                             std::to_string(one.person.id) + " (" + office::display_name(one.person) +
+                             "). Afterwards, invite the new address with gavel sale invite");
+    else
+      plan.remarks.push_back(staff::describe_old_access(one) + ". To end it, " +
+                             (is_guest ? "import with --unlink-changed, or afterwards " : "") +
+                             "run: gavel person unlink " + std::to_string(one.person.id));
+  }
+}
+
 void import_people(Context& context, const TypedWords& typed) {
   office::CatalogueFile file = spreadsheet_of(typed, office::person_vocabulary());
   std::optional<OpenedSale> opened;
@@ -68,6 +84,7 @@ void import_people(Context& context, const TypedWords& typed) {
   if (typed.has("--sale")) registrar = registrar_for(context, opened.emplace(open_sale(context, typed["--sale"])));
   office::PeoplePlan plan = plan_people(context, typed, std::move(file), registrar ? &registrar->bidders() : nullptr);
   need(staff::plan_payee_details(context.cluster(), plan));
+  plan_old_access(context, plan, typed.has("--unlink-changed"));
   preview_people(context, plan, registrar.has_value());
   if (!plan.can_be_imported())
     fail_with(Exit::rejected, why_not_imported(typed["FILE"], plan, plan.count(Finding::bad), plan.lines.size()));
@@ -98,7 +115,8 @@ void add_person_import(args::Command& person, Context& context) {
           .needs("FILE", "An xlsx, ods, CSV or TSV file")
           .takes("--sale SALE", "Also register the people for this sale, with the paddles in the file")
           .flag("--yes", "Skip the questions and the confirmation")
-          .flag("--replace", "Allow a row to turn a stored person into a different one"),
+          .flag("--replace", "Allow a row to turn a stored person into a different one")
+          .flag("--unlink-changed", "Unlink the accounts of guests whose verified address the file replaces (admin)"),
       office::person_vocabulary());
 }
 

@@ -31,6 +31,14 @@ std::string_view words_for_guest_notice(people::InviteeStatus notice) {
   return notice == people::InviteeStatus::pending ? "already invited" : words_for(notice);
 }
 
+void name_unverified_guests(const std::vector<staff::ListedGuest>& guests) {
+  for (const staff::ListedGuest& guest : guests)
+    if (guest.unverified)
+      std::cerr << "gavel: " << harmless(guest.name) << " (paddle " << guest.paddle
+                << ") gets no login link, because the address is not verified. If they have no password, run "
+                << "gavel person unlink " << guest.person << ", and invite them again\n";
+}
+
 void invite_sale_guests(Context& context, const TypedWords& typed) {
   const staff::GuestSelection selection{typed_guest_paddles(typed), typed.has("--again"), typed.has("--dry-run")};
   OpenedSale opened = open_sale(context, typed["SALE"]);
@@ -52,8 +60,10 @@ void invite_sale_guests(Context& context, const TypedWords& typed) {
                                .text("email", guest.email)
                                .text("status", words_for(guest.status))
                                .text("notice", guest.notice ? words_for_guest_notice(*guest.notice) : "")
+                               .flag("unverified", guest.unverified)
                                .row);
   context.output().list(section);
+  name_unverified_guests(guests);
   const auto found_no_room = [](const staff::ListedGuest& guest) {
     return guest.notice.value_or(guest.status) == people::InviteeStatus::queue_full;
   };

@@ -416,6 +416,10 @@ export interface components {
             move: string;
             version: number;
         };
+        CorrectedAddress: {
+            holder: string;
+            invited_to: string;
+        };
         CurrencyTotals: {
             currency: string;
             invoiced: number;
@@ -818,6 +822,7 @@ export interface components {
             remarks: string[];
             edition: number;
             ready: boolean;
+            changed_addresses: string[];
         };
         InvitedAccount: {
             exists: boolean;
@@ -1013,6 +1018,7 @@ export interface components {
             /** @enum {string} */
             status: "ready" | "invited" | "pending" | "has_login" | "no_address" | "shared_address" | "deleted" | "queue_full" | "consignor" | "blocked";
             notice: ("ready" | "invited" | "pending" | "has_login" | "no_address" | "shared_address" | "deleted" | "queue_full" | "consignor" | "blocked") | null;
+            unverified: boolean;
         };
         ListedGuests: {
             guests: components["schemas"]["ListedGuest"][];

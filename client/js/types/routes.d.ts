@@ -195,8 +195,9 @@ export interface PostRoutes {
     "/api/people": { request: { people?: Array<Api["Put"]> }; reply: Api["Saved"] };
     "/api/people/approve": { request: { person?: Api["PersonRef"]; approved?: boolean }; reply: Api["Saved"] };
     "/api/people/bank-account": { request: { person?: number; bank_account?: Api["BankAccount"]; seen?: Api["BankAccount"] | null }; reply: Api["Saved"] };
+    "/api/people/correct-address": { request: { person?: Api["Put"]; dry_run?: boolean }; reply: Api["CorrectedAddress"] };
     "/api/people/delete": { request: { person?: Api["PersonRef"]; cancel?: boolean }; reply: Api["Saved"] };
-    "/api/people/import": { request: { file?: string; sheet?: string; encoding?: string; decimal_mark?: string; columns?: Array<Api["ColumnMapping"]>; fixes?: Array<Api["CellFix"]>; skipped?: Array<number>; number_from?: number | null; default_start?: number | null; reason?: string; edition?: number | null; sale?: string; commit?: boolean; no_header?: boolean; skip_bad_rows?: boolean; join_rows?: boolean; replace?: boolean }; reply: Api["ImportPlan"] };
+    "/api/people/import": { request: { file?: string; sheet?: string; encoding?: string; decimal_mark?: string; columns?: Array<Api["ColumnMapping"]>; fixes?: Array<Api["CellFix"]>; skipped?: Array<number>; number_from?: number | null; default_start?: number | null; reason?: string; edition?: number | null; sale?: string; commit?: boolean; no_header?: boolean; skip_bad_rows?: boolean; join_rows?: boolean; replace?: boolean; unlink_changed?: boolean }; reply: Api["ImportPlan"] };
     "/api/people/link": { request: { id?: number; name?: string; seen?: string | null }; reply: Api["Saved"] };
     "/api/people/lookup": { request: { names?: Array<string> }; reply: Api["People"] };
     "/api/people/mail/discard": { request: { job?: number }; reply: Api["MailDone"] };
@@ -227,7 +228,7 @@ export interface PostRoutes {
     "/api/sales/{}/currency": { request: { currency?: string }; reply: Api["SaleChanged"] };
     "/api/sales/{}/delete": { request: { edition?: number | null }; reply: Api["SaleChanged"] };
     "/api/sales/{}/desk": { request: { call?: "here" | "next" | "ask" | "going" | "hammer" | "pass" | "undo"; lot?: string; amount?: number; paddle?: number; bids?: number | null }; reply: Api["Done"] };
-    "/api/sales/{}/import": { request: { file?: string; sheet?: string; encoding?: string; decimal_mark?: string; columns?: Array<Api["ColumnMapping"]>; fixes?: Array<Api["CellFix"]>; skipped?: Array<number>; number_from?: number | null; default_start?: number | null; reason?: string; edition?: number | null; sale?: string; commit?: boolean; no_header?: boolean; skip_bad_rows?: boolean; join_rows?: boolean; replace?: boolean }; reply: Api["ImportPlan"] };
+    "/api/sales/{}/import": { request: { file?: string; sheet?: string; encoding?: string; decimal_mark?: string; columns?: Array<Api["ColumnMapping"]>; fixes?: Array<Api["CellFix"]>; skipped?: Array<number>; number_from?: number | null; default_start?: number | null; reason?: string; edition?: number | null; sale?: string; commit?: boolean; no_header?: boolean; skip_bad_rows?: boolean; join_rows?: boolean; replace?: boolean; unlink_changed?: boolean }; reply: Api["ImportPlan"] };
     "/api/sales/{}/intervene": { request: { lot?: string; action?: "pause" | "resume" | "end" | "withdraw" | "reopen" | "offer_next"; until?: Api["Time"]; reason?: string; lot_id?: string; timed_only?: boolean }; reply: Api["Done"] };
     "/api/sales/{}/invitations": { request: { paddles?: Array<number>; again?: boolean; dry_run?: boolean }; reply: Api["ListedGuests"] };
     "/api/sales/{}/invoices/{}/pay": { request: { bidder?: string }; reply: Api["Done"] };

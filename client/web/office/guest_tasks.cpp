@@ -1,7 +1,9 @@
-// The guests of a charity sale: their invitations and their pledges.
+// The guests of a charity sale: their invitations, their addresses and their pledges.
+#include "client/staff/changed_addresses.hpp"
 #include "client/staff/invitations.hpp"
 #include "client/staff/paddle_raise.hpp"
 #include "client/web/office/tasks.hpp"
+#include "common/requests/people.hpp"
 
 namespace gavel::web {
 namespace {
@@ -14,10 +16,35 @@ struct RaisedPaddles {
   std::vector<staff::RaisedPaddle> paddles = {};
   GAVEL_FIELDS(paddles);
 };
+struct AddressCorrection {
+  people::Put person = {};
+  bool dry_run = false;
+  GAVEL_FIELDS(person, dry_run);
+};
+struct CorrectedAddress {
+  /// "guest", "staff" or "consignor". Empty unless the change replaces the verified address of a generated name.
+  std::string holder = {};
+  std::string invited_to = {};  ///< The sale of the new invitation, if one was sent.
+  GAVEL_FIELDS(holder, invited_to);
+};
 
 ListedGuests invite_selected_guests(TaskCall& call, const staff::GuestSelection& selection) {
   cli::RemoteSale remote = call.open_sale();
   return {must(staff::invite_guests(call.cluster, remote, selection))};
+}
+
+CorrectedAddress correct_guest_address(TaskCall& call, const AddressCorrection& request) {
+  const auto changed = must(staff::find_changed_addresses(call.cluster, {request.person}, !request.dry_run));
+  CorrectedAddress outcome;
+  if (!changed.empty()) outcome.holder = staff::name_of_holder(changed.front().holder);
+  if (request.dry_run) return outcome;
+  if (changed.empty() || changed.front().holder != staff::AccountHolder::guest) {
+    must(call.cluster.call(people::PutPeople{{request.person}}));
+    return outcome;
+  }
+  must(staff::unlink_and_save(call.cluster, changed.front().person.account, request.person));
+  outcome.invited_to = must(staff::invite_to_latest_sale(call.cluster, request.person.id));
+  return outcome;
 }
 
 RaisedPaddles record_raised_paddles(TaskCall& call, const staff::PaddleRaise& pledged) {
@@ -30,6 +57,9 @@ RaisedPaddles record_raised_paddles(TaskCall& call, const staff::PaddleRaise& pl
 void add_guest_tasks(Routes& routes) {
   routes.push_back(task<invite_selected_guests>("POST", "/api/sales/{sale}/invitations", Access::admin,
                                                 "Invite registered bidders by e-mail to set up their logins"));
+  routes.push_back(task<correct_guest_address>(
+      "POST", "/api/people/correct-address", Access::admin,
+      "Save a record; if that replaces a guest's verified address, unlink the account and invite the new address"));
   routes.push_back(task<record_raised_paddles>("POST", "/api/sales/{sale}/pledges", Access::clerk,
                                                "Record a paddle raise: one donation for each paddle"));
 }

@@ -4,8 +4,10 @@
 
 #include "client/office/import/questions.hpp"
 #include "client/office/people/person_columns.hpp"
+#include "client/office/people/person_json.hpp"
 #include "client/office/people/tax_warnings.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/changed_addresses.hpp"
 #include "client/staff/imported_lots.hpp"
 #include "client/staff/imported_payees.hpp"
 #include "client/staff/imports.hpp"
@@ -37,8 +39,9 @@ struct SheetImport {
   bool skip_bad_rows = false;
   bool join_rows = false;  ///< For lots.
   bool replace = false;
+  bool unlink_changed = false;  ///< For people: unlinks the accounts of the plan's `changed_addresses`.
   GAVEL_FIELDS(file, sheet, encoding, decimal_mark, columns, fixes, skipped, number_from, default_start, reason,
-               edition, sale, commit, no_header, skip_bad_rows, join_rows, replace);
+               edition, sale, commit, no_header, skip_bad_rows, join_rows, replace, unlink_changed);
 };
 
 struct PlannedColumn {
@@ -73,7 +76,8 @@ struct ImportPlan {
   std::vector<std::string> remarks = {};
   std::uint64_t edition = 0;
   bool ready = false;
-  GAVEL_FIELDS(known_fields, columns, questions, rows, remarks, edition, ready);
+  std::vector<std::string> changed_addresses = {};  ///< The guests whose old address has access to their record.
+  GAVEL_FIELDS(known_fields, columns, questions, rows, remarks, edition, ready, changed_addresses);
 };
 
 office::CatalogueFile spreadsheet_in(TaskCall& call, const SheetImport& request, const office::Vocabulary& vocabulary) {
@@ -168,6 +172,12 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
     add_planned_row(plan, line, line.put.details.name.empty() ? line.put.details.company : line.put.details.name,
                     cells);
   plan.remarks = people.remarks;
+  for (const auto& one : must(staff::plan_changed_addresses(call.cluster, people, request.unlink_changed))) {
+    if (one.holder == staff::AccountHolder::guest)
+      plan.changed_addresses.push_back(office::display_name(one.person));
+    else
+      plan.remarks.push_back(staff::describe_old_access(one));
+  }
   plan.ready = people.can_be_imported();
   if (request.commit) must(staff::import_people(call.cluster, std::move(people), registrar));
   return plan;

@@ -1,10 +1,10 @@
 // Requests the link that logs a bidder in or resets a password, and resumes what the bidder was doing.
 import { config } from './config.js';
 import { button, el, fill } from './dom.js';
-import { emailField } from './login.js';
+import { emailField, logIn } from './login.js';
 import { ifThere, readPerson } from './person.js';
 import { keepBid, swapPage, typedBid } from './resume.js';
-import { account, ask, gavel, inform, verdictOf } from './site.js';
+import { account, ask, gavel, hasLogin, inform, verdictOf } from './site.js';
 import { t } from './words.js';
 
 /** @import { Api } from './words.js' */
@@ -33,20 +33,26 @@ export async function ownsAddress(email) {
 }
 
 /**
- * @param {string} title @param {string} about @param {string} address
+ * @param {string} title @param {string} about @param {string} address @param {HTMLElement} [note] ends the dialog
  * @returns {Promise<string>} the address that the visitor entered, or '' if they cancel
  */
-async function requestLink(title, about, address) {
+async function requestLink(title, about, address, note) {
   let entered = '';
-  const isSent = await ask(title, [el('p', about), emailField(true, address)], t('Send link'), ({ email }) => {
+  const answer = ask(title, [el('p', about), emailField(true, address), note], t('Send link'), ({ email }) => {
     entered = email.trim();
     return gavel
       .post('/api/person/reset', { email: entered })
       .catch(error => verdictOf(error) === 'not_open' || Promise.reject(error));
   });
+  // With the focus in a field that needs no typing, a phone's keyboard would cover the button.
+  if (address) /** @type {HTMLElement} */ (document.querySelector('dialog:last-of-type button.main')).focus();
+  const isSent = await answer;
   if (isSent)
     inform(t('Check your e-mail'), [
-      el('p', t('If this address belongs to an account, we have sent it a link. The link works for one hour.')),
+      el(
+        'p',
+        t('If this address has an account or an invitation, we have sent it a link. Use the link within one hour.'),
+      ),
     ]);
   return isSent ? entered : '';
 }
@@ -58,14 +64,26 @@ export const askForReset = (address = '') =>
     address,
   );
 
-export const askForLoginLink = (address = '') =>
+/** @param {string} [address] @param {HTMLElement} [note] ends the dialog */
+export const askForLoginLink = (address = '', note) =>
   requestLink(
     t('E-mail me a link'),
     t(
       'With the link, you can log in without a password, or choose one. It logs in only the browser in which you use it.',
     ),
     address,
+    note,
   );
+
+/** Opens the dialog for a returning guest, whose message names their address. @param {string} email */
+export async function offerLinkTo(email) {
+  if (((await hasLogin()) && (await ownsAddress(email))) || !(await hasLoginLinks())) return;
+  const withPassword = button('button.link', t('Log in with a password'), () => {
+    withPassword.closest('dialog')?.close();
+    void logIn(false, email);
+  });
+  keepThisPage(await askForLoginLink(email, el('p', withPassword)));
+}
 
 /**
  * Remembers this page and a typed amount for the link. The bid form over a list stands for its lot.

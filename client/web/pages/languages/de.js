@@ -449,8 +449,9 @@ export default {
   'The link works once, and logs in only this browser, for 30 days. If your e-mail app has opened this page, and you bid in another browser, open the link there instead.':
     'Der Link funktioniert einmal und meldet nur diesen Browser an, für 30 Tage. Falls Ihre E-Mail-App diese Seite geöffnet hat und Sie in einem anderen Browser bieten, öffnen Sie den Link stattdessen dort.',
   'Choose a password': 'Passwort wählen',
-  'If you have already accepted it, we can send you a link that logs you in. Otherwise, ask {0} for a new invitation.':
-    'Falls Sie die Einladung schon angenommen haben, senden wir Ihnen einen Link zum Anmelden. Andernfalls bitten Sie {0} um eine neue Einladung.',
+  'You can request a new link. If none arrives, ask {0} for a new invitation.':
+    'Sie können einen neuen Link anfordern. Kommt keiner an, bitten Sie {0} um eine neue Einladung.',
+  'Log in with a password': 'Mit Passwort anmelden',
   'You need no password. This browser stays logged in for 30 days, and you can get a login link by e-mail at any time.':
     'Sie brauchen kein Passwort. Dieser Browser bleibt 30 Tage angemeldet, und Sie können jederzeit einen Anmeldelink per E-Mail erhalten.',
   'The account with this address gets the paddle.': 'Das Konto mit dieser Adresse erhält die Bieternummer.',
@@ -493,8 +494,8 @@ export default {
   'I already have an account': 'Ich habe bereits ein Konto',
   'I am outbid': 'Ich werde überboten',
   'I win a lot': 'Ich erhalte den Zuschlag',
-  'If this address belongs to an account, we have sent it a link. The link works for one hour.':
-    'Falls diese Adresse zu einem Konto gehört, haben wir einen Link dorthin gesendet. Er gilt eine Stunde.',
+  'If this address has an account or an invitation, we have sent it a link. Use the link within one hour.':
+    'Falls es zu dieser Adresse ein Konto oder eine Einladung gibt, haben wir einen Link dorthin gesendet. Nutzen Sie ihn innerhalb einer Stunde.',
   'If this charge is on a document, bill or settle again to credit it.':
     'Steht dieser Posten schon auf einem Beleg, stellen Sie die Belege erneut aus, um ihn gutzuschreiben.',
   'If you have paid, the confirmation will appear here. Do not pay again.':
@@ -756,6 +757,28 @@ export default {
   'Not sold': 'Unverkauft',
   'Not the account last paid': 'Anderes Konto als zuletzt',
   'Address not verified': 'Adresse nicht bestätigt',
+  'The old address {0} still has access. Anyone who has logged in with it can see the details of {1}, and bid in their name.':
+    'Die alte Adresse {0} hat weiterhin Zugriff. Wer sich damit angemeldet hat, kann die Daten von {1} sehen und in diesem Namen bieten.',
+  'Unlink the old account?': 'Altes Konto trennen?',
+  'Unlink that account, and invite {0}': 'Dieses Konto trennen und {0} einladen',
+  'Unlink that account': 'Dieses Konto trennen',
+  'Keep it linked, because the account is this guest’s': 'Verknüpft lassen, denn das Konto gehört diesem Gast',
+  'The guest keeps their paddles, bids and invoices. Void any bids that a stranger has placed.':
+    'Der Gast behält Bieternummern, Gebote und Rechnungen. Streichen Sie Gebote, die ein Fremder abgegeben hat.',
+  'Staff and consignors stay linked. If the account is not theirs, clear the user name under “Link an account”.':
+    'Mitarbeiter und Einlieferer bleiben verknüpft. Gehört das Konto jemand anderem, leeren Sie den Benutzernamen unter „Konto verknüpfen“.',
+  'The account stays linked': 'Das Konto bleibt verknüpft',
+  'Nothing was saved.': 'Es wurde nichts gespeichert.',
+  'Account unlinked': 'Konto getrennt',
+  'An invitation is on its way to {0}.': 'Eine Einladung an {0} ist unterwegs.',
+  'No invitation was sent. Invite the guest from a sale’s bidders.':
+    'Es wurde keine Einladung gesendet. Laden Sie den Gast über die Bieter einer Auktion ein.',
+  'Changed addresses: {0}': 'Geänderte Adressen: {0}',
+  'The old address of each of these guests still has access to their record: {0}':
+    'Die alte Adresse dieser Gäste hat weiterhin Zugriff auf ihren Datensatz: {0}',
+  'Unlink their accounts': 'Ihre Konten trennen',
+  'The guests keep their paddles, bids and invoices. Invite them again after the import.':
+    'Die Gäste behalten Bieternummern, Gebote und Rechnungen. Laden Sie sie nach dem Import erneut ein.',
   'It gets no login links. If this person has no password, clear the user name under “Link an account”, and invite them again.':
     'Sie erhält keine Anmeldelinks. Hat diese Person kein Passwort, leeren Sie den Benutzernamen unter „Konto verknüpfen“ und laden Sie sie erneut ein.',
   'Not verified': 'Nicht bestätigt',
@@ -1227,15 +1250,17 @@ export default {
     'Dieses Konto erhält die Bieternummer und die Rechnungen von {0}. Das lässt sich nicht rückgängig machen.',
   'An account with this address has another password. If you know it, cancel and enter it. Otherwise, create a new account with the password that you just typed.':
     'Ein Konto mit dieser Adresse hat ein anderes Passwort. Wenn Sie es kennen, brechen Sie ab und geben Sie es ein. Andernfalls legen Sie mit dem eben eingegebenen Passwort ein neues Konto an.',
-  'Are you {0}?': 'Sind Sie {0}?',
-  'This invitation is for {0}, but your account has the name {1}.':
-    'Diese Einladung gilt für {0}, Ihr Konto lautet aber auf {1}.',
-  'If you confirm, we combine all bids and invoices under the name {0}. That cannot be undone.':
-    'Wenn Sie bestätigen, führen wir alle Gebote und Rechnungen unter dem Namen {0} zusammen. Das lässt sich nicht rückgängig machen.',
-  'Yes, that is me': 'Ja, das bin ich',
+  'Are {0} and {1} one person?': 'Sind {0} und {1} dieselbe Person?',
+  'This invitation is for {0}, but this browser is logged in as {1}.':
+    'Diese Einladung gilt für {0}, dieser Browser ist aber als {1} angemeldet.',
+  'If they are one person, we replace the name {0} with {1}, and combine all bids and invoices. That cannot be undone.':
+    'Ist es dieselbe Person, ersetzen wir den Namen {0} durch {1} und führen alle Gebote und Rechnungen zusammen. Das lässt sich nicht rückgängig machen.',
+  'One person': 'Eine Person',
+  'Two people': 'Zwei Personen',
+  'You are logged out.': 'Sie sind abgemeldet.',
   'This invitation is for {0}': 'Diese Einladung gilt für {0}',
-  'Nothing was changed. Each bidder needs their own e-mail address. Use yours, or ask staff for help.':
-    'Es wurde nichts geändert. Wer bietet, braucht eine eigene E-Mail-Adresse. Verwenden Sie Ihre oder wenden Sie sich an unser Team.',
+  'Nothing was changed. Two people cannot share an account. To bid as {0}, give staff your own e-mail address, or bid at the desk.':
+    'Es wurde nichts geändert. Zwei Personen können kein Konto teilen. Um als {0} zu bieten, nennen Sie unserem Team Ihre eigene E-Mail-Adresse oder bieten Sie am Empfang.',
   'Another account has the invited address. If it is yours, log in to it. Otherwise, ask staff to invite you at your own address.':
     'Ein anderes Konto hat die eingeladene Adresse. Wenn es Ihres ist, melden Sie sich damit an. Andernfalls bitten Sie unser Team um eine Einladung an Ihre eigene Adresse.',
   'Have you signed up before?': 'Haben Sie schon ein Konto angelegt?',

@@ -105,21 +105,29 @@ async function createAccount(password) {
   }
 }
 
-/** Asks whether the account’s owner and the guest are one person. @param {string} token */
+/**
+ * Asks whether the two names are one person. A husband who is invited at his wife’s address really is the guest, so that
+ * cannot be the question.
+ * @param {string} token
+ */
 async function confirmSamePerson(token) {
   const [guest, { people }] = await Promise.all([readInvitation(token), gavel.get('/api/person')]);
-  const { name, company } = people[0].details;
+  const holder = people[0].details.name || people[0].details.company;
   const content = [
-    el('p', t('This invitation is for {0}, but your account has the name {1}.', guest.name, name || company)),
+    el('p', t('This invitation is for {0}, but this browser is logged in as {1}.', guest.name, holder)),
     el(
       'p.small',
-      t('If you confirm, we combine all bids and invoices under the name {0}. That cannot be undone.', guest.name),
+      t(
+        'If they are one person, we replace the name {0} with {1}, and combine all bids and invoices. That cannot be undone.',
+        holder,
+        guest.name,
+      ),
     ),
   ];
-  return confirmed(t('Are you {0}?', guest.name), content, t('Yes, that is me'), t('No'));
+  return confirmed(t('Are {0} and {1} one person?', guest.name, holder), content, t('One person'), t('Two people'));
 }
 
-/** @param {string} token @returns {Promise<boolean>} false if the reader is not the guest */
+/** @param {string} token @returns {Promise<boolean>} false if the guest and the account’s owner are two people */
 async function claimPaddle(token) {
   try {
     await gavel.command('/api/person/invitation', { token });
@@ -149,7 +157,7 @@ async function enterAccount(token, way, password) {
 
 /**
  * @param {string} token @param {Way} way @param {string} password @param {Api['SaleView']} sale
- * @returns {Promise<boolean>} false if the reader is not the guest
+ * @returns {Promise<boolean>} false if the guest and the account’s owner are two people
  */
 export async function acceptInvitation(token, way, password, { terms, revision }) {
   if (!hasAccount) {

@@ -4,7 +4,7 @@ import { Refusal } from '../../../../client/js/src/gavel.js';
 import { config, houseName, lotUrl, saleUrl, url } from '../all/config.js';
 import { $, button, el, field, fill, link, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
-import { device, logIn, logInByLink, newPasswordField, passwordField } from '../all/login.js';
+import { device, logIn, logInByLink, logOut, newPasswordField, passwordField } from '../all/login.js';
 import { askForLoginLink, askForReset, hasLoginLinks, returnToKeptPage } from '../all/login_link.js';
 import { readOwnName } from '../all/person.js';
 import { keptBid } from '../all/resume.js';
@@ -181,13 +181,7 @@ async function remedyForInvitation() {
   if (await hasLoginLinks().catch(() => false))
     return el(
       'span.line',
-      el(
-        'span',
-        t(
-          'If you have already accepted it, we can send you a link that logs you in. Otherwise, ask {0} for a new invitation.',
-          houseName,
-        ),
-      ),
+      el('span', t('You can request a new link. If none arrives, ask {0} for a new invitation.', houseName)),
       button('button.main', t('E-mail me a link'), () => askForLoginLink()),
     );
   const enter = async () => ((await hasLogin()) || (await logIn())) && location.assign(url('/'));
@@ -239,6 +233,28 @@ async function loginFields(way, guest) {
   }
 }
 
+/** The browser still has the other person’s login, with which the guest must not bid. @param {string} guest */
+async function showTwoPeople(guest) {
+  const login = set(el('p'), { role: 'status' });
+  const leave = async () => {
+    await logOut();
+    if (account.me) return;
+    fill(login, t('You are logged out.'));
+    control.remove();
+    $('heading').focus();
+  };
+  const control = el('p', button('button.main', t('Log out'), leave));
+  show(
+    t('This invitation is for {0}', guest),
+    t(
+      'Nothing was changed. Two people cannot share an account. To bid as {0}, give staff your own e-mail address, or bid at the desk.',
+      guest,
+    ),
+    fill(login, await whoIsLoggedIn()),
+    control,
+  );
+}
+
 /** @param {Way} [wanted] */
 async function offerInvitation(wanted) {
   const remedy = await remedyForInvitation();
@@ -276,15 +292,11 @@ async function offerInvitation(wanted) {
       async values => {
         if (way !== 'owner' && way !== 'chosen')
           fill(progress, t('Creating your account. This can take up to a minute, so keep this page open.'));
-        const isGuest = await acceptInvitation(token, way, String(values.get('password')), sale).finally(() =>
+        const isAccepted = await acceptInvitation(token, way, String(values.get('password')), sale).finally(() =>
           fill(progress),
         );
-        if (isGuest) return location.replace(saleUrl(guest.sale));
-        show(
-          t('This invitation is for {0}', guest.name),
-          t('Nothing was changed. Each bidder needs their own e-mail address. Use yours, or ask staff for help.'),
-          el('p', settingsLink(t('Your details'), 'details')),
-        );
+        if (isAccepted) return location.replace(saleUrl(guest.sale));
+        await showTwoPeople(guest.name);
       },
       remedy,
     );
@@ -302,7 +314,12 @@ async function offerInvitation(wanted) {
       show(
         t('You are already logged in'),
         t('This invitation has expired or was already used.'),
-        el('p', link('a.button.main', t('All sales'), url('/'))),
+        el(
+          'p.line',
+          link('a.button.main', t('All sales'), url('/')),
+          (await hasLoginLinks().catch(() => false)) &&
+            button('button', t('Request a new link'), () => askForLoginLink()),
+        ),
       );
     else showDeadLink(remedy);
   }

@@ -81,6 +81,7 @@ const emptyRequest = () => ({
   skip_bad_rows: false,
   join_rows: false,
   replace: false,
+  unlink_changed: false,
 });
 
 /** @param {Api['PlannedRow']} row */
@@ -311,6 +312,31 @@ class Import {
     );
   }
 
+  /** @param {Api['ImportPlan']} plan */
+  changedAddresses({ changed_addresses: names }) {
+    const onChange = (/** @type {{currentTarget: HTMLInputElement}} */ event) =>
+      this.update({ unlink_changed: event.currentTarget.checked });
+    return (
+      (names.length > 0 || this.request.unlink_changed) &&
+      section(
+        t('Changed addresses: {0}', names.length),
+        null,
+        h(
+          'p',
+          null,
+          t('The old address of each of these guests still has access to their record: {0}', names.join(', ')),
+        ),
+        h(
+          'label.check',
+          null,
+          h('input', { type: 'checkbox', checked: this.request.unlink_changed, onChange }),
+          t('Unlink their accounts'),
+        ),
+        h('p.cap', null, t('The guests keep their paddles, bids and invoices. Invite them again after the import.')),
+      )
+    );
+  }
+
   draw() {
     const { plan, request } = this;
     const open = (/** @type {File[]} */ [file]) => this.open(file);
@@ -350,6 +376,7 @@ class Import {
           pickFiles(t('Drop photographs here, or choose files'), keepPhotos, { multiple: true }),
           h('p.cap', null, t('Photographs to upload with the lots: {0}', this.photos.length)),
         ),
+      plan && this.changedAddresses(plan),
       plan &&
         section(
           t('Rows'),

@@ -2,7 +2,6 @@
 import { el } from '../all/dom.js';
 import { confirmed, notice } from '../all/site.js';
 import { t } from '../all/words.js';
-import { readPeople } from './data.js';
 import { ListState, action, h, rowAction, runTask, section, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -23,14 +22,14 @@ const whySkipped = guest =>
     deleted: t('The record is being deleted'),
   })[progressOf(guest)];
 
-/** @param {Guest} guest @param {Set<number>} unverified the people whose addresses get no login links */
-function stateOf(guest, unverified) {
+/** @param {Guest} guest */
+function stateOf(guest) {
   if (guest.status === 'has_login') {
     const progress = whySkipped(guest) ?? (guest.notice === 'ready' ? t('Not invited') : t('Invited'));
     return [
       status('lead', t('Has a login')),
       guest.notice && h('span.cap', null, progress),
-      unverified.has(guest.person) && h('div', null, status('out', t('Address not verified'))),
+      guest.unverified && h('div', null, status('out', t('Address not verified'))),
     ];
   }
   if (guest.status === 'pending') return status('move', t('Invited'));
@@ -55,8 +54,6 @@ export async function invitationsTab(sale) {
   const [ready, pending] = ['ready', 'pending'].map(wanted =>
     guests.filter(one => progressOf(one) === wanted && !sale.isDraft),
   );
-  const notified = await readPeople([...ready, ...pending].filter(one => one.notice).map(one => one.person));
-  const unverified = new Set(notified.filter(one => !one.email_verified).map(one => one.id));
   const unanswered = pending.filter(one => !one.notice);
   /** @param {Guest} guest */
   const inviteOne = guest =>
@@ -98,7 +95,7 @@ export async function invitationsTab(sale) {
             [t('Paddle'), one => h('span.paddle', null, one.paddle)],
             [t('Bidder'), one => (one.person ? h('a', { href: `#/people/${one.person}` }, one.name) : one.name)],
             [t('E-mail address'), one => one.email],
-            [t('Status'), one => stateOf(one, unverified)],
+            [t('Status'), stateOf],
             ['', inviteOne],
           ]),
       ),

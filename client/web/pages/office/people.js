@@ -4,6 +4,7 @@ import { gavel, isStaff, notice } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
 import { day, t } from '../all/words.js';
 import { balanceFigures, readBalance } from './balances.js';
+import { savePerson } from './changed_address.js';
 import { currentPerson, nameOf, personFinder, readPeople, saleNameOf, searchPeople, shownName } from './data.js';
 import { edit, editRecord, lines, rare, required, text } from './forms.js';
 import { documentTable } from './money.js';
@@ -68,9 +69,7 @@ export function recordIn(values) {
 function editPerson(title, person) {
   /** @param {Record<string, string>} values @param {Api['Person']} [current] */
   const save = (values, current) =>
-    gavel.command('/api/people', {
-      people: [{ id: person?.id ?? 0, revision: current?.revision, ...recordIn(values) }],
-    });
+    savePerson({ id: person?.id ?? 0, revision: current?.revision, ...recordIn(values) }, current);
   return person
     ? editRecord(title, person, () => currentPerson(person), personFields, save, {
         together: [RegExp(`^(${addressParts.join('|')})$`), /^delivery_/],

@@ -1,0 +1,151 @@
+#include "client/staff/changed_addresses.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <utility>
+
+#include "client/office/people/person_json.hpp"
+#include "client/remote/account_queries.hpp"
+#include "client/remote/people_queries.hpp"
+#include "client/staff/drafts.hpp"
+#include "client/staff/invitations.hpp"
+#include "client/staff/known_consignors.hpp"
+#include "client/staff/parties.hpp"
+#include "common/text/generated_names.hpp"
+#include "common/text/person_details.hpp"
+
+namespace gavel::staff {
+namespace {
+
+/// The cluster refuses a change that is invalid or outdated, so such a change must unlink no account.
+bool replaces_login_address(const people::Person& person, const people::Put& change) {
+  return person.id == change.id && (change.revision == 0 || change.revision == person.revision) &&
+         person.email_verified && is_generated_name(person.account) &&
+         people::email_key(person.details.email) != people::email_key(change.details.email) &&
+         !people::check(change.details) && !people::check(change.staff);
+}
+
+cli::ClusterResult<AccountHolder> holder_of_account(cli::Cluster& cluster, const people::Person& person,
+                                                    const std::vector<customers::Account>& accounts,
+                                                    const std::set<people::PersonId>& consignors) {
+  if (const auto own = std::ranges::find(accounts, person.account, &customers::Account::name); own != accounts.end()) {
+    if (own->profile.role == shop::AccountRole::house || own->profile.clerk) return AccountHolder::staff;
+    if (own->profile.role == shop::AccountRole::seller) return AccountHolder::consignor;
+  }
+  const auto stored = cli::empty_before_upgrade(cluster.call(people::AskBankAccount{person.id}));
+  if (!stored) return cli::fail(stored.error());
+  if (stored->bank_account != people::BankAccount{}) return AccountHolder::consignor;
+  const auto consigns = is_known_consignor(cluster, person, consignors);
+  if (!consigns) return cli::fail(consigns.error());
+  return *consigns ? AccountHolder::consignor : AccountHolder::guest;
+}
+
+cli::ClusterResult<void> identify_account_holders(cli::Cluster& cluster, std::vector<ChangedAddress>& found) {
+  const auto accounts = cli::all_accounts(cluster);
+  if (!accounts) return cli::fail(accounts.error());
+  const auto consignors = consignors_of_current_sales(cluster);
+  if (!consignors) return cli::fail(consignors.error());
+  for (ChangedAddress& one : found) {
+    const auto holder = holder_of_account(cluster, one.person, *accounts, *consignors);
+    if (!holder) return cli::fail(holder.error());
+    one.holder = *holder;
+  }
+  return {};
+}
+
+/// Returns 0 if the person cannot be invited to this sale.
+cli::ClusterResult<sale::Paddle> paddle_to_invite(cli::Cluster& cluster, cli::RemoteSale& remote,
+                                                  const people::Person& person) {
+  const auto registrations = registrations_of(cluster, remote, person);
+  if (!registrations) return cli::fail(registrations.error());
+  if (registrations->empty()) return sale::Paddle{0};
+  const auto is_draft = is_draft_sale(cluster, remote.id());
+  if (!is_draft) return cli::fail(is_draft.error());
+  return *is_draft ? sale::Paddle{0} : registrations->front().paddle;
+}
+
+}  // namespace
+
+std::string_view name_of_holder(AccountHolder holder) {
+  if (holder == AccountHolder::guest) return "guest";
+  return holder == AccountHolder::staff ? "staff" : "consignor";
+}
+
+cli::ClusterResult<std::vector<ChangedAddress>> find_changed_addresses(cli::Cluster& cluster,
+                                                                       const std::vector<people::Put>& changes,
+                                                                       bool will_unlink) {
+  std::vector<ChangedAddress> found;
+  if (changes.empty()) return found;
+  std::vector<people::PersonRef> refs;
+  refs.reserve(changes.size());
+  for (const people::Put& change : changes) refs.push_back({.id = change.id});
+  const auto stored = cli::find_people(cluster, refs);
+  if (!stored) return cli::fail(stored.error());
+  for (std::size_t i = 0; i < changes.size(); ++i)
+    if (replaces_login_address(stored->at(i), changes[i])) found.push_back({.person = stored->at(i)});
+  if (found.empty()) return found;
+  if (const auto identified = identify_account_holders(cluster, found); !identified && will_unlink)
+    return cli::fail(identified.error());
+  return found;
+}
+
+cli::ClusterResult<std::vector<ChangedAddress>> plan_changed_addresses(cli::Cluster& cluster, office::PeoplePlan& plan,
+                                                                       bool will_unlink) {
+  std::vector<people::Put> changes;
+  for (const office::PersonLine& line : plan.lines)
+    if (line.finding == office::Finding::changed &&
+        std::ranges::count(line.changes, "email", &office::FieldChange::field) > 0)
+      changes.push_back(line.put);
+  auto found = find_changed_addresses(cluster, changes, will_unlink);
+  if (!found || !will_unlink) return found;
+  for (const ChangedAddress& one : *found)
+    for (office::PersonLine& line : plan.lines)
+      if (one.holder == AccountHolder::guest && line.put.id == one.person.id) line.unlinks = one.person.account;
+  return found;
+}
+
+std::string describe_old_access(const ChangedAddress& changed) {
+  const people::Person& person = changed.person;
+  std::string words = "the old address " + person.details.email + " keeps its access to person " +
+                      std::to_string(person.id) + " (" + office::display_name(person) + ")";
+  if (changed.holder == AccountHolder::guest) return words;
+  return words + ", because " + (changed.holder == AccountHolder::staff ? "staff" : "consignors") + " stay linked";
+}
+
+cli::ClusterResult<void> unlink_and_save(cli::Cluster& cluster, const std::string& account, people::Put change) {
+  const auto unlinked = cluster.call(people::LinkAccount{.id = change.id, .seen = account});
+  if (!unlinked) return cli::fail(unlinked.error());
+  if (change.revision != 0) ++change.revision;  // The unlinking has changed the record once.
+  const auto saved = cluster.call(people::PutPeople{{change}});
+  if (saved) return {};
+  cli::ClusterError error = saved.error();
+  error.message =
+      "unlinked the account of person " + std::to_string(change.id) +
+      ", but the record may still have the old address. Correct it before you invite them: " + error.message;
+  return cli::fail(error);
+}
+
+cli::ClusterResult<std::string> invite_to_latest_sale(cli::Cluster& cluster, people::PersonId id) {
+  const auto person = cli::find_person(cluster, {.id = id});
+  if (!person) return cli::fail(person.error());
+  auto sales = cluster.current_sales();
+  if (!sales) return cli::fail(sales.error());
+  std::ranges::sort(*sales, std::greater(), &directory::Sale::added);
+  for (const directory::Sale& listed : *sales) {
+    if (listed.archived) continue;
+    cli::RemoteSale remote(cluster, listed);
+    const auto paddle = paddle_to_invite(cluster, remote, *person);
+    if (!paddle) return cli::fail(paddle.error());
+    if (*paddle == 0) continue;
+    // If this sale skips the guest, for example after a block, an older sale must not invite them instead.
+    const auto guests = invite_guests(cluster, remote, {.paddles = {*paddle}});
+    if (!guests) return cli::fail(guests.error());
+    const people::InviteeStatus status = guests->at(0).status;
+    const bool is_invited = status == people::InviteeStatus::invited || status == people::InviteeStatus::pending;
+    return is_invited ? listed.id : std::string();
+  }
+  return std::string();
+}
+
+}  // namespace gavel::staff

@@ -1,0 +1,76 @@
+// Saves a person's record. If that replaces the address with which a guest has logged in, it asks who keeps the access.
+import { checkbox, el } from '../all/dom.js';
+import { ask, confirmed, gavel, isStaff, notice } from '../all/site.js';
+import { isGenerated, nameOf } from '../all/user_names.js';
+import { t } from '../all/words.js';
+import { runTask } from './view.js';
+
+/** @import { Api } from '../all/words.js' */
+/** @typedef {ReturnType<typeof import('./people.js').recordIn> & {id: number, revision?: number}} Change */
+
+/** @param {Api['Person']} person */
+const oldAccess = person =>
+  el(
+    'p',
+    t(
+      'The old address {0} still has access. Anyone who has logged in with it can see the details of {1}, and bid in their name.',
+      person.details.email,
+      nameOf(person),
+    ),
+  );
+
+/**
+ * @param {Api['Person']} person @param {string} email the new address, which may be empty
+ * @returns {Promise<string>} 'unlink' or 'keep', or '' if the user cancels
+ */
+async function askAboutGuest(person, email) {
+  let chosen = '';
+  const option = (/** @type {string} */ label, /** @type {string} */ value) =>
+    checkbox(label, { type: 'radio', name: 'access', value, required: '' });
+  await ask(
+    t('Unlink the old account?'),
+    [
+      oldAccess(person),
+      option(email ? t('Unlink that account, and invite {0}', email) : t('Unlink that account'), 'unlink'),
+      option(t('Keep it linked, because the account is this guest’s'), 'keep'),
+      el('p.small', t('The guest keeps their paddles, bids and invoices. Void any bids that a stranger has placed.')),
+    ],
+    t('Save'),
+    ({ access }) => (chosen = access),
+  );
+  return chosen;
+}
+
+/** @param {Api['Person']} person @returns {Promise<string>} 'keep', or '' if the user cancels */
+async function warnAboutStaffOrConsignor(person) {
+  const remedy = t(
+    'Staff and consignors stay linked. If the account is not theirs, clear the user name under “Link an account”.',
+  );
+  return (await confirmed(t('The account stays linked'), [oldAccess(person), el('p', remedy)], t('Save')))
+    ? 'keep'
+    : '';
+}
+
+/** @param {Api['Person']} person @param {Change} change @returns {Promise<boolean>} */
+async function choosesToUnlink(person, change) {
+  const { email } = change.details;
+  // Only an admin can replace an address.
+  if (!isStaff() || !person.email_verified || !isGenerated(person.account) || email === person.details.email)
+    return false;
+  const { holder } = await runTask('/api/people/correct-address', { person: change, dry_run: true });
+  if (!holder) return false;
+  const chosen = await (holder === 'guest' ? askAboutGuest(person, email) : warnAboutStaffOrConsignor(person));
+  if (!chosen) throw new Error(t('Nothing was saved.'));
+  return chosen === 'unlink';
+}
+
+/** @param {Change} change @param {Api['Person']} [current] absent for a new person */
+export async function savePerson(change, current) {
+  if (!current || !(await choosesToUnlink(current, change)))
+    return void (await gavel.command('/api/people', { people: [change] }));
+  const { holder, invited_to } = await runTask('/api/people/correct-address', { person: change });
+  if (holder !== 'guest') notice('watch', t('The account stays linked'));
+  else if (invited_to)
+    notice('lead', t('Account unlinked'), t('An invitation is on its way to {0}.', change.details.email));
+  else notice('watch', t('Account unlinked'), t('No invitation was sent. Invite the guest from a sale’s bidders.'));
+}
