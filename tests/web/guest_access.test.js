@@ -259,4 +259,16 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual(await requestAs('eve', '/api/people'), {});
     await checkAccess('second', { eve: '', dev: 'Dev Patel' });
   });
+
+  await claim('the form warns that a clerk stays linked, and saves her new address', async () => {
+    const { id, account } = await recordOf('Eve Lin');
+    const office = await openOffice(`people/${id}`);
+    await press(office, 'Edit');
+    await office.getByLabel('E-mail address').fill('eve@example.org');
+    await press(office, 'Save');
+    await shows(office, 'dialog', 'Staff and consignors stay linked');
+    await submit(office);
+    await shows(office, 'dd', 'eve@example.org');
+    assert.equal((await recordOf('Eve Lin')).account, account);
+  });
 });
