@@ -1,5 +1,6 @@
 #include "client/staff/bank_import.hpp"
 
+#include "client/office/bank/book_index.hpp"
 #include "client/office/bank/kept_lines.hpp"
 #include "client/office/bank/stored_layouts.hpp"
 #include "client/remote/ledger_queries.hpp"
@@ -8,9 +9,12 @@
 #include "client/staff/bank_lines.hpp"
 #include "client/staff/closing.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/parties.hpp"
+#include "common/ledger/totals.hpp"
 #include "common/requests/bank.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/requests/payouts.hpp"
+#include "common/requests/people.hpp"
 #include "common/requests/transfers.hpp"
 
 namespace gavel::staff {
@@ -40,6 +44,7 @@ cli::ClusterResult<void> add_lines_and_runs(cli::Cluster& cluster, bank::LedgerV
   const auto level = cluster.level();
   if (!level) return cli::fail(level.error());
   books.keeps_lines = has(*level, Feature::open_bank_lines);
+  books.keeps_all_debits = has(*level, Feature::kept_debits);
   auto lines = read_statement_lines(cluster, false);
   if (!lines) return cli::fail(lines.error());
   books.lines = *std::move(lines);
@@ -109,6 +114,24 @@ cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
 
 bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& options, const bank::LedgerView& books) {
   return bank::read_statement_file(bytes, options, bank::facts_of(books, bus::wall_now()));
+}
+
+void add_account_holders(cli::Cluster& cluster, const bank::StatementFile& file, bank::LedgerView& books) {
+  std::set<ledger::Amount> debited;
+  for (const bank::Line& line : file.lines)
+    if (line.amount.minor < 0) debited.insert(line.amount.minor);
+  if (debited.empty() || !books.keeps_lines) return;
+  const bank::BookIndex index(books);
+  const auto is_debited = [&debited](const ledger::BankRecord& one) { return debited.contains(one.amount.minor); };
+  for (const ledger::Statement& one : books.documents) {
+    const people::PersonId person = ledger::recipient_of(one.document).person;
+    if (one.document.kind != ledger::DocumentKind::settlement || person == 0 || books.holders.contains(person) ||
+        (ledger::balance_of(one) <= 0 && std::ranges::none_of(index.records_on({one.document.number}), is_debited)))
+      continue;
+    const auto stored = cluster.call(people::AskBankAccount{person});
+    if (!stored && stored.error().kind != cli::ErrorKind::not_found) return;
+    books.holders[person] = stored ? stored->bank_account.holder : "";
+  }
 }
 
 Result<std::vector<bank::Proposal>> preview_bank_lines(const bank::StatementFile& file, const bank::LedgerView& books,

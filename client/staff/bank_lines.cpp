@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/office/bank/book_index.hpp"
 #include "client/office/books/ledger_books.hpp"
 #include "client/remote/pages.hpp"
 #include "client/staff/bank_import.hpp"
@@ -79,6 +80,22 @@ cli::ClusterResult<void> dismiss_bank_lines(cli::Cluster& cluster, const std::ve
     command.lines.clear();
   }
   return {};
+}
+
+cli::ClusterResult<std::vector<ledger::StatementLine>> read_closed_debits(cli::Cluster& cluster) {
+  const auto books = read_ledger_view(cluster);
+  if (!books) return cli::fail(books.error());
+  const bank::BookIndex index(*books);
+  const auto is_reversed = [&records = index.records()](ledger::TransferId id) {
+    return records.contains(id) && records.at(id).reversed_by != 0;
+  };
+  std::vector<ledger::StatementLine> closed;
+  std::copy_if(books->lines.rbegin(), books->lines.rend(), std::back_inserter(closed), [&](const auto& line) {
+    return line.amount.minor < 0 && line.state != ledger::BankLineState::open && line.duplicate_of == 0 &&
+           std::ranges::all_of(line.transfers, is_reversed);
+  });
+  std::ranges::stable_sort(closed, std::greater(), &ledger::StatementLine::day);
+  return closed;
 }
 
 std::string debited_lots_warning(cli::Cluster& cluster, const std::string& sale, std::vector<std::string> lots) {

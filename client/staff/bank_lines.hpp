@@ -22,6 +22,9 @@ cli::ClusterResult<std::vector<ledger::StatementLine>> lines_to_dismiss(cli::Clu
                                                                         const std::string& before);
 cli::ClusterResult<void> dismiss_bank_lines(cli::Cluster& cluster, const std::vector<ledger::StatementLine>& lines);
 
+/// The debits that are dismissed, or whose transfers are all reversed. The latest come first.
+cli::ClusterResult<std::vector<ledger::StatementLine>> read_closed_debits(cli::Cluster& cluster);
+
 /// A warning for the pickup desk if an open debit may take back the payment for some of these lots. Otherwise empty.
 std::string debited_lots_warning(cli::Cluster& cluster, const std::string& sale, std::vector<std::string> lots);
 

@@ -4,6 +4,7 @@
 
 #include "client/print/zones.hpp"
 #include "client/remote/ledger_queries.hpp"
+#include "client/staff/open_debits.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/lot_funds.hpp"
 #include "common/ledger/reversals.hpp"
@@ -204,6 +205,10 @@ ClusterResult<RunFindings> check_payout_run(cli::Cluster& cluster, const payouts
   if (!findings) return findings;
   const auto checks = check_run_parts(cluster, run, latest, *findings);
   if (!checks) return cli::fail(checks.error());
+  std::set<std::string> sales;
+  for (const auto& [number, check] : *checks) sales.insert(check.settlement.sale);
+  if (const DebitWarning debits = check_open_debits(cluster, sales); !debits.message.empty())
+    add_run_finding(*findings, debits.lines.empty() ? "debits_unchecked" : "open_debits", false, 0, debits.message);
   auto to_refund = lots_awaiting_refund(cluster, *checks, run.created);
   if (!to_refund) return cli::fail(to_refund.error());
   const auto own = cluster.call(payouts::AskHouseAccount{});

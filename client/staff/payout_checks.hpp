@@ -24,7 +24,7 @@ bool needs_payer_address(const payouts::HouseAccount& house, const people::BankA
 
 struct RunFinding {
   /// One of unchecked, account_changed, house_account_changed, balance_changed, held, lots, invalid_iban, past_date,
-  /// no_payer_address and house_outside_sepa.
+  /// no_payer_address, house_outside_sepa, open_debits and debits_unchecked.
   std::string problem = {};
   bool stops = false;          ///< The file leaves only if staff override this.
   std::uint32_t transfer = 0;  ///< Counted from 1. 0: the whole run.

@@ -26,6 +26,10 @@ GAVEL_REQUEST(ledger::DismissBankLines, ledger::Done, Group::ledger, needs(Role:
               kNoSubject,
               log_as("dismiss_bank_lines", request.lines.size() == 1 ? std::to_string(request.lines[0]) : ""),
               kAllSecret, kNoRoute);
+GAVEL_REQUEST(ledger::ReopenBankLine, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
+              log_as("reopen_bank_line", std::to_string(request.line)), secret_except("line"),
+              post("/api/ledger/bank/lines/reopen",
+                   "Reopen a debit that is dismissed, or whose bookings are reversed"));
 GAVEL_REQUEST(ledger::AskStatementLines, ledger::StatementLines, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("after only_open"), kNoRoute);
 GAVEL_REQUEST(ledger::AskDebitedLots, ledger::DebitedLots, Group::ledger, needs(Role::cashier, "the cashier's desk"),

@@ -31,6 +31,7 @@ StatementLines LineTable::page(const AskStatementLines& ask) const {
   StatementLines found;
   std::size_t bytes = 0;
   for (const Row& row : (ask.only_open ? open_page_ : page_).all(ask.after, kLinesPerPage)) {
+    if (ask.only_open && !row.fits && shop::broken(shop::Mistake::hides_unmatched_debits)) continue;
     found.lines.push_back(decoded<StatementLine>(row.record));
     bytes += row.record.bytes.size();
     if (found.lines.size() < kLinesPerPage && bytes < kBytesPerPage) continue;
@@ -48,13 +49,21 @@ std::vector<StatementLine> LineTable::fitting() const {
 
 void LineTable::put(StatementLine line) {
   const bool is_open = line.state == BankLineState::open;
-  if (!is_open) {
+  if (!is_open || is_unmatched_debit(line)) {
     line.name.clear();
     line.text.clear();
   }
   for (const TransferId transfer : line.transfers) links_.insert_if_new({transfer, line.id});
   const bool fits = !line.documents.empty() || !line.runs.empty();
   put_row(rows_, rows_.find(line.id), Row{line.id, line.key, is_open, fits, {wire::encode(line)}});
+}
+
+void LineTable::reopen(StatementLine line) {
+  for (const TransferId transfer : line.transfers)
+    if (const auto link = links_.find(transfer); link && link->line == line.id) links_.remove(*link);
+  line.transfers.clear();
+  line.state = BankLineState::open;
+  put(std::move(line));
 }
 
 }  // namespace gavel::ledger

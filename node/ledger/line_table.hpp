@@ -20,8 +20,10 @@ class LineTable {
   std::vector<StatementLine> fitting() const;
   bool is_linked(TransferId transfer) const { return links_.find(transfer).has_value(); }
 
-  /// Adds or replaces the line. Only an open line keeps its name and text.
+  /// Adds or replaces the line. A closed line and an unmatched debit lose their name and text.
   void put(StatementLine line);
+  /// Opens the line, and frees its transfers to explain other lines.
+  void reopen(StatementLine line);
 
   std::uint64_t count() const { return rows_.count() + links_.count(); }
 

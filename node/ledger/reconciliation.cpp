@@ -25,6 +25,14 @@ tl::unexpected<Error> too_many_line_items(std::size_t most = kMaxLineItems) {
               "one request can have at most " + std::to_string(most) + " bank lines, documents or transfers");
 }
 
+/// Whether `line` replaces the stored line that has its key.
+bool replaces_stored_line(const StatementLine& line, const StatementLine& stored) {
+  if (line.duplicate_of != 0) return false;
+  // A later statement can show that a supposed duplicate is a transfer of its own.
+  if (stored.duplicate_of != 0) return true;
+  return stored.state == BankLineState::open && is_unmatched_debit(stored) && line.amount.minor < 0;
+}
+
 }  // namespace
 
 std::optional<Bytes> Reconciliation::apply(const Context& context, BytesView bytes) {
@@ -32,9 +40,10 @@ std::optional<Bytes> Reconciliation::apply(const Context& context, BytesView byt
   const wire::Decoded<BankCommand> command(bytes, context.level);
   if (const auto* one = command.get_if<ReconcileBankLine>()) return done_or_refused(reconcile(context, *one));
   if (const auto* some = command.get_if<DismissBankLines>()) return done_or_refused(dismiss(*some));
+  if (const auto* one = command.get_if<ReopenBankLine>()) return done_or_refused(reopen(*one));
   const auto* lines = command.get_if<KeepBankLines>();
   if (lines == nullptr) return {};
-  const auto kept = keep(*lines);
+  const auto kept = keep(*lines, context.level);
   return kept ? wire::encode_as<BankReply>(BankLinesKept{store_.lines().last_id()}) : done_or_refused(kept);
 }
 
@@ -65,20 +74,23 @@ void Reconciliation::close_if_paid(const std::string& key) {
   store_.lines().put(*line);
 }
 
-Result<StatementLine> Reconciliation::find_open(std::uint64_t id) const {
-  auto line = store_.lines().find(id);
-  const std::string name = "bank line " + std::to_string(id);
-  if (!line)
-    return fail("unknown_bank_line"_code, "there is no " + name + ". List the lines with gavel ledger bank lines",
-                ErrorCode::not_found);
-  if (line->state != BankLineState::open)
-    return fail("bank_line_closed"_code, name + " is no longer open. Check the open lines again");
-  return *std::move(line);
+Result<StatementLine> Reconciliation::find(std::uint64_t id) const {
+  if (auto line = store_.lines().find(id)) return *std::move(line);
+  return fail("unknown_bank_line"_code,
+              "there is no bank line " + std::to_string(id) + ". List the lines with gavel ledger bank lines",
+              ErrorCode::not_found);
 }
 
-// Storing and dismissing.
+Result<StatementLine> Reconciliation::find_open(std::uint64_t id) const {
+  auto line = find(id);
+  if (!line || line->state == BankLineState::open) return line;
+  return fail("bank_line_closed"_code,
+              "bank line " + std::to_string(id) + " is no longer open. Check the open lines again");
+}
 
-bool Reconciliation::is_valid(const StatementLine& line) const {
+// Storing, dismissing and reopening.
+
+bool Reconciliation::is_valid(const StatementLine& line, Level level) const {
   constexpr std::size_t kMaxDigestBytes = 64;
   const Amount amount = line.amount.minor;
   if (!is_plain_text(line.key, 1, kMaxDigestBytes) || !is_plain_text(line.source, 0, kMaxDigestBytes) ||
@@ -91,25 +103,30 @@ bool Reconciliation::is_valid(const StatementLine& line) const {
     if (const auto row = store_.documents().row(number); !row || row->number != number) return false;
   for (const std::uint64_t run : line.runs)
     if (runs_.contents_of(run).reference.empty()) return false;
-  if (line.duplicate_of == 0) return amount > 0 || !line.documents.empty() || !line.runs.empty();
+  if (line.duplicate_of == 0) return has(level, Feature::kept_debits) || !is_unmatched_debit(line);
   const auto original = store_.lines().find(line.duplicate_of);
   return original && original->duplicate_of == 0 && original->amount == line.amount;
 }
 
-Result<void> Reconciliation::keep(const KeepBankLines& command) {
+Result<void> Reconciliation::keep(const KeepBankLines& command, Level level) {
   LineTable& table = store_.lines();
   if (command.lines.size() > kMaxLineItems) return too_many_line_items();
   // The same transfer has another key in a colleague's file, so the client must have seen every line.
   if (command.last != table.last_id()) return fail("edit_conflict"_code, "another user has just imported a statement");
-  if (!std::ranges::all_of(command.lines, [this](const StatementLine& line) { return is_valid(line); }))
-    return fail("bank_line_invalid"_code,
-                "a bank line needs a key, a day, an amount and plain text. A debit also needs a document or a run");
+  const bool keeps_all = has(level, Feature::kept_debits);
+  if (!std::ranges::all_of(command.lines, [&](const StatementLine& line) { return is_valid(line, level); }))
+    return fail("bank_line_invalid"_code, std::string("a bank line needs a key, a day, an amount and plain text") +
+                                              (keeps_all ? "" : ". A debit also needs a document or a run"));
   std::vector<StatementLine> added;
   std::vector<std::string> returned;
   for (StatementLine line : command.lines) {
+    if (is_unmatched_debit(line) && shop::broken(shop::Mistake::drops_unmatched_debits)) continue;
+    // Clients of version 1.6.0 take a payout for the duplicate of a wage that has the same day and amount.
+    if (keeps_all && line.duplicate_of != 0 &&
+        (is_unmatched_debit(line) || is_unmatched_debit(table.find(line.duplicate_of).value())))
+      line.duplicate_of = 0;
     const auto stored = table.with_key(line.key);
-    // A later statement can show that a supposed duplicate is a transfer of its own.
-    if (stored && (stored->duplicate_of == 0 || line.duplicate_of != 0)) continue;
+    if (stored && !replaces_stored_line(line, *stored)) continue;
     line.id = stored ? stored->id : table.last_id() + 1;
     line.state = line.duplicate_of != 0 ? BankLineState::duplicate : BankLineState::open;
     line.transfers.clear();
@@ -141,6 +158,30 @@ Result<void> Reconciliation::dismiss(const DismissBankLines& command) {
     lines.emplace_back(*line).state = BankLineState::dismissed;
   }
   for (StatementLine& line : lines) store_.lines().put(std::move(line));
+  return {};
+}
+
+Result<void> Reconciliation::reopen(const ReopenBankLine& command) {
+  auto line = find(command.line);
+  if (!line) return tl::unexpected(line.error());
+  const auto refuse = [&command](const std::string& why) {
+    return fail("bank_line_not_reopenable"_code,
+                "cannot reopen bank line " + std::to_string(command.line) + ", because " + why);
+  };
+  if (line->state == BankLineState::open) return {};
+  if (line->amount.minor > 0) return refuse("it is a credit. To book it, import its file again and assign it");
+  if (line->duplicate_of != 0)
+    return refuse("it repeats bank line " + std::to_string(line->duplicate_of) + ". Reopen that line");
+  LineLinker links = linker();
+  for (const TransferId transfer : line->transfers) {
+    const BankRecord record = links.record_of(transfer).value_or(BankRecord());
+    if (record.reversed_by != 0) continue;
+    const std::string number = store_.documents().row(transfers_.rows_of(transfer).at(0).document).value().number;
+    return refuse(record.is_reversal
+                      ? "it has reversed a payment of " + number + ". If that was a mistake, record the payment again"
+                      : "it is booked on " + number + ". Reverse that booking first, with gavel ledger reverse");
+  }
+  store_.lines().reopen(*std::move(line));
   return {};
 }
 

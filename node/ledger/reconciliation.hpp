@@ -28,12 +28,14 @@ class Reconciliation {
 
  private:
   LineLinker linker() const { return {store_, transfers_, runs_}; }
+  Result<StatementLine> find(std::uint64_t id) const;
   Result<StatementLine> find_open(std::uint64_t id) const;
-  bool is_valid(const StatementLine& line) const;
+  bool is_valid(const StatementLine& line, Level level) const;
   void close_if_paid(const std::string& key);
 
-  Result<void> keep(const KeepBankLines& command);
+  Result<void> keep(const KeepBankLines& command, Level level);
   Result<void> dismiss(const DismissBankLines& command);
+  Result<void> reopen(const ReopenBankLine& command);
   Result<void> reconcile(const Context& context, const ReconcileBankLine& command);
 
   /// Returns the sum of the recorded transfers, with the sign of a statement.

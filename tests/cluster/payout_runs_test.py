@@ -93,7 +93,7 @@ class OpenBankLines(PayoutTest):
         self.typed(statement + " --dry-run")
         self.assertEqual(self.data("ledger bank lines"), [])
         self.assertEqual([(row["id"], row["state"]) for row in self.data(statement + " --yes")],
-                         [(1, "open"), (2, "open"), (3, "open"), (None, None)])
+                         [(1, "open"), (2, "open"), (3, "open"), (4, "open")])
         self.assertRegex(self.typed("ledger payouts create --new-accounts"), r"(?s)may-S0001: bank line 1.*may-S0002: bank line 2")
         self.assertEqual(self.transfers(1), {iban(3): 270})
         for line in ("sale cashier may 2", "ledger collected may 2"):
@@ -101,7 +101,7 @@ class OpenBankLines(PayoutTest):
             self.assertIn("take back the payment for lot 2", warning)
             self.assertNotIn("Secret", warning)
         self.assertRegex(self.typed("ledger payout may-S0002 10 --by cash"), "warning: .*may-S0002: bank line 2")
-        self.assertIn("2 open bank lines", self.run_line(f"ledger close {day}").stderr)
+        self.assertIn("3 open bank lines", self.run_line(f"ledger close {day}").stderr)
 
         before = self.data("ledger bank lines")
         self.typed("cluster backup --to lines.gavel")
@@ -115,11 +115,55 @@ class OpenBankLines(PayoutTest):
         for line, code in (("book 1 --dry-run", 0), ("book 1", 0), ("book 1", REJECTED), ("book 9", NOT_FOUND), ("book 2", REJECTED),
                            ("book 2 --as reversal", 0), ("dismiss", USAGE), ("dismiss 3 9", NOT_FOUND), ("dismiss --before soon", USAGE)):
             self.typed("ledger bank " + line, code)
-        for limit, dismissed in ((day, []), (today, [3])):
+        for limit, dismissed in ((day, []), (today, [3, 4])):
             self.assertEqual(self.data(f"ledger bank dismiss --before {limit}"), {"dismissed": dismissed})
         self.assertNotIn("ledger reverse", self.typed(statement))
         self.assertEqual(self.data("ledger bank lines"), [])
         self.assertEqual(self.balances(), {"may-0002": 20000, "may-S0002": 17000, "may-S0003": 27000})
+
+    def test_unusual_payouts(self) -> None:
+        """every debit is a line that holds or warns a run, and staff dismiss wages in one step and reopen mistakes"""
+        self.typed(HOUSE)
+        self.add_people(3, 1)
+        self.typed(f"person bank 2 --holder 'Miller Client Account' --number {iban(2)}")
+        today = datetime.datetime.now(datetime.timezone.utc).date()
+        rows = [f"{today},-300.00,Jörg Weiß 1,Advance", f"{today},-150.00,Miller Client Account,Proceeds", f"{today},-270.00,,Cheque 77",
+                f"{today},-70.00,Lee Lord,Wages", f"{today - datetime.timedelta(days=5)},-9.00,,VAT RETURN"]
+        statement = "ledger bank import " + self.write("bank.csv", "Date,Amount,Name,Text", rows)
+        self.assertNotIn("ledger reverse", self.typed(statement + " --currency EUR"))
+        self.hold_sale("may", [(1, 4, 1000), (2, 4, 200), (3, 4, 300)])
+        self.typed("sale paid may-0001 --by cash")
+
+        def selected() -> list[str]:
+            return [row["settlement"] for row in self.data("ledger payouts due --new-accounts") if row["selected"]]
+
+        self.assertEqual(len(selected()), 3)
+        self.assertRegex(self.typed("ledger payouts due"), "warning: 4 open debits .* line 1, line 2, line 3, line 4\\.")
+        self.assertRegex(self.typed(statement), r"bank line 4: \S+ -70.00 EUR, Lee Lord, Wages")
+        self.assertEqual([(row["text"] or "", row["book_as"] or "") for row in self.data("ledger bank lines")],
+                         [("", ""), ("Advance", ""), ("Proceeds", ""), ("", ""), ("", "")])
+        self.assertEqual(selected(), ["may-S0003"])
+        for line in ("create --new-accounts", "export 1"):
+            self.assertIn("warning: 4 open debits", self.typed("ledger payouts " + line))
+        self.typed("ledger payouts cancel 1")
+
+        self.typed(statement + " --dismiss-unmatched-debits --dry-run")
+        self.assertEqual(self.data("ledger bank lines --closed"), [])
+        for line in ("book 1 --as payout", "book 2 --as payout", "book 3 may-S0001"):
+            self.typed("ledger bank " + line)
+        self.assertEqual([row["state"] for row in self.data(statement + " --dismiss-unmatched-debits")],
+                         ["reconciled"] * 3 + ["dismissed"] * 2)
+        self.assertNotIn("open debit", self.typed("ledger payouts due"))
+
+        self.assertIn("booked on may-S0001", self.typed("ledger bank reopen 3", REJECTED))
+        self.typed("ledger reverse may-S0001 --reference 'bank line 3'")
+        self.typed("sale archive may --unsettled")
+        self.assertEqual([row["id"] for row in self.data("ledger bank lines --closed")], [4, 3, 5])
+        for line, code in (("reopen 9", NOT_FOUND), ("reopen 3", 0), ("reopen 4", 0), ("book 3 may-S0003", 0)):
+            self.typed("ledger bank " + line, code)
+        self.assertIn("1 open debit may", self.typed("ledger payouts due"))
+        self.assertEqual(self.balances(), {"may-S0001": 60000, "may-S0002": 3000})
+        self.typed("verify house/ledger")
 
 
 class PayoutRuns(PayoutTest):

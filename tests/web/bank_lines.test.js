@@ -28,6 +28,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual(await house.gavel('ledger bank lines'), []);
     await look(page, 'office-bank-debits');
     await press(page, 'Keep the open lines');
+    await shows(page, 'tr', /Bank line 6.*Lee.*Wages.*fits nothing/);
+    await press(page, 'Dismiss the debits that fit nothing (1)');
+    await look(page, 'office-bank-dismiss-unmatched');
+    await confirm('Lee, Wages');
+    await shows(page, 'tr', /Wages.*dismissed earlier.*Reopen/);
     await follow(page, 'Finish the open lines (5)');
     await shows(page, 'tr', /Jan.*Payout to a consignor.*may-S0001/);
     await look(page, 'office-bank-lines');
@@ -57,7 +62,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('each booking is shown before it is confirmed', async () => {
-    await follow(page, 'Open bank lines');
+    await follow(page, 'Open bank lines (5)');
     await press(page, 'Confirm: Bank line 1');
     await confirm('The period is closed');
     await press(page, 'Assign: Bank line 2');
@@ -84,5 +89,42 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Preview');
     await confirm('Credits: 1. Debits: 0.');
     await shows(page, 'p', 'No bank line is open');
+  });
+
+  await claim('staff reopen a dismissed debit, and book it on a settlement that it does not fit', async () => {
+    await follow(page, 'Closed debits');
+    await look(page, 'office-bank-closed-debits');
+    await press(page, 'Reopen: Bank line 6');
+    await shows(page, 'p', 'No debit is dismissed or reversed');
+    await follow(page, 'Open bank lines');
+    await shows(page, 'tr', /Bank line 6.*fits nothing/);
+    assert.doesNotMatch(await page.locator('#screen').innerText(), /Lee|Wages/);
+    await look(page, 'office-bank-unmatched-line');
+    await press(page, 'Assign: Bank line 6');
+    await page.getByLabel('Book as').selectOption('payout');
+    await page.getByLabel('Invoices or settlements').fill('may-S0001');
+    await press(page, 'Preview');
+    await confirm('the consignor will owe you the rest');
+    await shows(page, 'p', 'No bank line is open');
+    assert.equal((await house.gavel('ledger list')).at(-1).open_minor, -90000);
+  });
+
+  await claim('a payout run warns of an open debit that fits nothing', async () => {
+    writeFileSync(`${house.directory}/cheque.csv`, `Date,Amount,Text\n${new Date().toISOString().slice(0, 10)},-77.00,Cheque 12`);
+    for (const line of ['person add --name Eva', 'person bank 4 --holder Eva --number 12345678', 'sale add june June',
+      'lot add june/1 --title Desk --start 100 --seller person:4', 'sale register june --person 3 --paddle 1',
+      'lot sell june/1 --paddle 1 --price 300 --reason Sheet', 'sale bill june', 'sale paid june-0001 --by cash', 'ledger settle june',
+      'ledger bank import cheque.csv',
+    ]) await house.gavel(line);
+    await page.goto(`${url}/office#/books/payouts`);
+    await shows(page, '[role=alert]', 'An open debit');
+    await page.getByLabel('june-S0001').check();
+    await look(page, 'office-payouts-open-debit');
+    await press(page, 'Create a payout run');
+    await page.getByLabel('Format').selectOption('csv');
+    await confirm('An open debit');
+    await shows(page, 'h1', 'Payout run 1');
+    await shows(page, 'p.wrong', 'An open debit');
+    await look(page, 'office-payout-run-open-debit');
   });
 });

@@ -12,6 +12,7 @@
 #include "client/sheet/text_file.hpp"
 #include "client/staff/bank_dates.hpp"
 #include "client/staff/bank_import.hpp"
+#include "client/staff/bank_lines.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -127,7 +128,12 @@ std::string bank_note(const bank::Proposal& proposal) {
   if (!proposal.refusal.empty()) return proposal.refusal;
   if (group_of(proposal) == bank::kNameAndAmount) return "same name and amount";
   if (is_finished_unbooked(proposal))
-    return proposal.state == ledger::BankLineState::dismissed ? "dismissed earlier" : "already recorded";
+    return (proposal.state == ledger::BankLineState::dismissed ? "dismissed earlier" : "already recorded") +
+           (proposal.status == bank::Status::debit && proposal.kept_id() != 0
+                ? ", bank line " + std::to_string(proposal.kept_id())
+                : "");
+  if (proposal.is_unmatched_debit())
+    return proposal.kept_id() == 0 ? "fits nothing" : "fits nothing, bank line " + std::to_string(proposal.kept_id());
   std::string note(bank_reason_note(proposal.reason));
   if (const std::string& words = proposal.line.unknown_words;
       !words.empty() && proposal.status != bank::Status::imported)
@@ -208,6 +214,41 @@ void explain_unknown_words(const std::vector<bank::Proposal>& proposals) {
   }
 }
 
+/// The ledger does not store their words, so staff see them only here. Returns the stored lines.
+std::vector<ledger::StatementLine> list_unmatched_debits(const std::vector<bank::Proposal>& proposals) {
+  std::vector<ledger::StatementLine> stored;
+  for (const bank::Proposal& one : proposals) {
+    if (!one.is_unmatched_debit() || one.kept_id() == 0) continue;
+    if (stored.empty()) std::cerr << "gavel: these debits fit nothing in the books, so they hold no payout:\n";
+    stored.push_back(one.kept);
+    std::vector<std::string> parts{one.kept.day, format(one.kept.amount), one.line.name, one.line.text};
+    std::erase(parts, "");
+    std::cerr << "  bank line " << one.kept_id() << ": " << harmless(joined(parts)) << '\n';
+  }
+  return stored;
+}
+
+void dismiss_unmatched_debits(Context& context, const TypedWords& typed, std::vector<bank::Proposal>& proposals) {
+  const auto stored = list_unmatched_debits(proposals);
+  if (stored.empty()) return;
+  const std::string counted = plural(stored.size(), "debit");
+  if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, "dismiss " + counted + "?")) return;
+  need(staff::dismiss_bank_lines(context.cluster(), stored));
+  for (bank::Proposal& one : proposals)
+    if (one.is_unmatched_debit()) one.state = ledger::BankLineState::dismissed;
+  std::cerr << "gavel: dismissed " << counted << ". To reopen one, run gavel ledger bank reopen ID\n";
+}
+
+void report_unmatched_debits(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books) {
+  if (!list_unmatched_debits(proposals).empty())
+    std::cerr << "gavel: book any payout or refund among them with gavel ledger bank book ID DOCUMENT. To dismiss the "
+                 "rest, repeat this import with --dismiss-unmatched-debits\n";
+  if (books.keeps_lines && !books.keeps_all_debits &&
+      std::ranges::any_of(proposals, &bank::Proposal::is_unmatched_debit))
+    std::cerr << "gavel: debits that fit nothing are not kept until the cluster has feature level 9, so record any "
+                 "payout or refund among them before the next payout run\n";
+}
+
 void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books, bool is_dry_run) {
   if (!books.keeps_lines)
     std::cerr << "gavel: no lines are kept until the cluster has feature level 8, so record this file's debits before "
@@ -217,7 +258,7 @@ void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank:
     const bank::Proposal& one = proposals[i];
     const bool is_open = one.state == ledger::BankLineState::open;
     open += is_open ? 1 : 0;
-    if (one.status != bank::Status::debit) continue;
+    if (one.status != bank::Status::debit || one.is_unmatched_debit()) continue;
     if (one.kept.duplicate_of != 0)
       std::cerr << "gavel: line " << i + 1 << " repeats bank line " << one.kept_id()
                 << " of another statement. If it is a further transfer, import a statement that has both\n";
@@ -232,7 +273,7 @@ void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank:
     std::cerr << "gavel: this file leaves " << plural(open, "line") << " open. See gavel ledger bank lines\n";
 }
 
-void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
+void summarize_bank_lines(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books) {
   std::map<bank::Status, std::size_t> counts;
   for (const bank::Proposal& proposal : proposals) ++counts[proposal.status];
   std::vector<std::string> parts;
@@ -249,7 +290,7 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const bank::Proposal& one = proposals[i];
     if (one.status == bank::Status::refused) std::cerr << "gavel: line " << i + 1 << ": " << one.refusal << '\n';
-    if (one.state) continue;
+    if (books.keeps_lines) continue;
     if (one.reason == bank::Reason::payout_returned)
       std::cerr << "gavel: line " << i + 1
                 << " names a payout. If the bank returned it, run gavel ledger payouts return, or gavel ledger reverse "
@@ -311,6 +352,7 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   const Bytes bytes = read_typed_bank_file(typed);
   bank::LedgerView books = need(staff::read_ledger_view(context.cluster()));
   bank::StatementFile file = read_bank_lines(bytes, typed, books);
+  staff::add_account_holders(context.cluster(), file, books);
   auto proposals = typed_right("", staff::preview_bank_lines(file, books, assignments));
   const std::string fingerprint = bank::fingerprint_of(proposals);
   if (typed.has("--preview") && typed["--preview"] != fingerprint)
@@ -342,12 +384,15 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
     need(staff::keep_bank_lines(context.cluster(), books, proposals, step_line()));
     refuse_early_matches(proposals, choices);
   }
+  if (typed.has("--dismiss-unmatched-debits") && !typed.has("--dry-run"))
+    dismiss_unmatched_debits(context, typed, proposals);
   if (!prompts) {
     list_bank_lines(context, proposals);
     explain_bank_dates(proposals, books);
   }
   report_kept_lines(proposals, books, typed.has("--dry-run"));
-  summarize_bank_lines(proposals);
+  report_unmatched_debits(proposals, books);
+  summarize_bank_lines(proposals, books);
   if (typed.has("--dry-run") && !proposals.empty())
     std::cerr << "gavel: to book only if this preview is still current, add --preview " << fingerprint << '\n';
 }
@@ -362,6 +407,7 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       "Book the credits of a statement that match invoices, and keep its open lines. No line is booked twice",
       "ledger bank import december.xml --dry-run\nledger bank import december.xml --accept 3,7 --assign 9=winter-0012\n"
       "ledger bank import december.xml --accept name_and_amount\n"
+      "ledger bank import december.xml --dismiss-unmatched-debits\n"
       "ledger bank import export.csv --currency GBP --map Memo=text --booked-word Status=Final")
       .needs("FILE", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, with at most 50,000 lines and 64 MiB")
       .flag("--dry-run", "Show the preview and change nothing")
@@ -372,6 +418,7 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       .takes("--preview CODE", "Book nothing unless the lines are still as the dry run with this code showed them")
       .takes("--assign LINE=INVOICES", "Book a line on these invoices, separated by commas (repeatable)")
       .takes("--skip LINES", "Do not book these lines")
+      .flag("--dismiss-unmatched-debits", "Show this file's debits that fit nothing, such as wages, and dismiss them")
       .takes("--currency CODE", "Use this currency if the file names none (default: the house's, if it has only one)")
       .takes("--map COLUMN=FIELD",
              "Read a CSV column, by header or position, as one of these fields (repeatable): " +

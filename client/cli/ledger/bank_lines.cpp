@@ -7,6 +7,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/bank_lines.hpp"
+#include "common/requests/bank.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -14,6 +15,8 @@ namespace {
 std::string note_on_plan(const bank::LinePlan& plan) {
   std::vector<std::string> notes;
   if (plan.reason != bank::Reason::assigned) notes.emplace_back(bank_reason_note(plan.reason));
+  if (plan.action == bank::LineAction::none && ledger::is_unmatched_debit(plan.line))
+    notes.emplace_back("fits nothing, so only its file has its text");
   if (plan.line.has_unknown_word)
     notes.emplace_back("its row had an unknown word, so check that the money has arrived");
   if (plan.confirmation)
@@ -58,7 +61,20 @@ std::string describe_line_plan(const bank::LinePlan& plan) {
                   (documents.empty() ? "" : " for ") + joined(documents) + (note.empty() ? "" : "; " + note));
 }
 
-void list_open_bank_lines(Context& context, const TypedWords& /*typed*/) {
+void list_closed_debits(Context& context) {
+  Section section = sale_section("lines", "id date amount state documents", "no debit can be reopened");
+  for (const ledger::StatementLine& line : need(staff::read_closed_debits(context.cluster()))) {
+    SaleRow one(line.amount.currency);
+    one.count("id", line.id).text("date", line.day).money("amount", line.amount.minor);
+    one.text("state", words_for(line.state));
+    one.row["documents"] = line.documents;
+    section.rows.push_back(std::move(one.row));
+  }
+  context.output().list(section);
+}
+
+void list_open_bank_lines(Context& context, const TypedWords& typed) {
+  if (typed.has("--closed")) return list_closed_debits(context);
   Section section = sale_section("lines", "id date amount name text book_as documents note", "no bank line is open");
   section.columns[3].shown = section.columns[4].shown = short_bank_text;
   for (const bank::LinePlan& plan :
@@ -97,9 +113,15 @@ void dismiss_open_bank_lines(Context& context, const TypedWords& typed) {
   }
   if (debits > 0) std::cerr << "gavel: warning: payout runs ignore a dismissed debit, and can pay its settlements\n";
   const std::string counted = plural(lines.size() - debits, "credit") + " and " + plural(debits, "debit");
-  if (!lines.empty()) confirm(context, "dismiss " + counted + " permanently?");
+  if (!lines.empty()) confirm(context, "dismiss " + counted + "?");
   need(staff::dismiss_bank_lines(context.cluster(), lines));
   context.output().record(Row{{"dismissed", dismissed}}, "dismissed " + counted);
+}
+
+void reopen_bank_line(Context& context, const TypedWords& typed) {
+  const std::uint64_t id = typed.number("ID");
+  need(context.cluster().call(ledger::ReopenBankLine{id}));
+  context.output().record(Row{{"reopened", id}}, "bank line " + std::to_string(id) + " is open");
 }
 
 }  // namespace
@@ -139,8 +161,10 @@ std::string short_bank_text(const Row& value) {
 }
 
 void add_bank_lines(args::Command& noun, Context& context) {
-  const SaleCommand lines(noun, context, list_open_bank_lines, "lines",
-                          "List the lines that imports have left open, with suggestions", "ledger bank lines");
+  SaleCommand(noun, context, list_open_bank_lines, "lines",
+              "List the lines that imports have left open, with suggestions",
+              "ledger bank lines\nledger bank lines --closed")
+      .flag("--closed", "List the debits that you can reopen instead");
   SaleCommand(noun, context, book_open_bank_line, "book", "Book an open line, or link it to a recorded transfer",
               "ledger bank book 12\nledger bank book 13 --as reversal\nledger bank book 14 winter-S0002 --as payout")
       .needs("ID", "An ID from gavel ledger bank lines")
@@ -153,6 +177,9 @@ void add_bank_lines(args::Command& noun, Context& context) {
               "ledger bank dismiss 15 16\nledger bank dismiss --before 2026-12-01")
       .takes_many("ID", "IDs from gavel ledger bank lines")
       .takes("--before DATE", "Dismiss all open lines before this day");
+  SaleCommand(noun, context, reopen_bank_line, "reopen",
+              "Reopen a debit that is dismissed, or whose bookings are all reversed", "ledger bank reopen 15")
+      .needs("ID", "An ID from gavel ledger bank lines --closed, or from the import");
 }
 
 }  // namespace gavel::cli

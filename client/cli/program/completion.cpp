@@ -96,6 +96,7 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
     "ledger accounts") words+=" $(gavel --timeout 1 ledger accounts -o jsonl 2>/dev/null | cut -d'"' -f4 | tr ' ' -)" ;;
     "ledger card "*) words+=" $(gavel --timeout 1 ledger card list -o jsonl 2>/dev/null | cut -d'"' -f4) $(gavel --timeout 1 ledger list -o jsonl 2>/dev/null | cut -d'"' -f4)" ;;
     "ledger bank book"|"ledger bank dismiss") words+=" $(gavel --timeout 1 ledger bank lines -o jsonl 2>/dev/null | cut -d, -f1 | cut -d: -f2)" ;;
+    "ledger bank reopen") words+=" $(gavel --timeout 1 ledger bank lines --closed -o jsonl 2>/dev/null | cut -d, -f1 | cut -d: -f2)" ;;
     "ledger bank forget") words+=" $(gavel --timeout 1 ledger bank layouts -o jsonl 2>/dev/null | cut -d, -f1 | cut -d: -f2)" ;;
     "ledger report") words+=" takings tax open-items consignors" ;;
     "ledger house"|"ledger close"|"ledger bank"*|"ledger tax"*|"ledger journal") ;;

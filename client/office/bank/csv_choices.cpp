@@ -272,16 +272,29 @@ class ReadingChooser {
             }));
   }
 
+  /// Whether a balance that runs through all rows shows that these codes are not its currency. A payment service
+  /// converts each foreign balance to zero, so only money that stays across a change of the code is evidence.
+  bool is_ruled_out(const ColumnEvidence& codes, const AmountReading& amounts) const {
+    const bool has_original = std::ranges::any_of(table_.columns, &ColumnEvidence::is_original);
+    const std::vector<std::int64_t> values = amounts.values(table_);
+    for (std::size_t row = 1; row < values.size(); ++row) {
+      if (table_.cell(row, codes) == table_.cell(row - 1, codes)) continue;
+      const std::int64_t above = amounts.balance->number(row - 1);
+      const std::int64_t own = amounts.balance->number(row);
+      if ((above + values[row] == own ? above : own) != 0 || (has_original && may_be_foreign(codes))) return true;
+    }
+    return false;
+  }
+
   Result<void> choose_currency(const AmountReading& amounts) {
     if (layout_.has(Field::currency) || amounts.money_columns().front().first->currency) return {};
     EvidenceColumns columns = table_.best_for(Field::currency);
     if (columns.empty() || may_be_foreign(*columns.front()))
       for (const ColumnEvidence& column : table_.columns)
         if (column.is_unknown() && column.has_currencies) columns.push_back(&column);
-    // A balance that runs through all rows has one currency.
     if (amounts.balance && amounts.confirmed_steps + 1 == table_.rows.size())
-      std::erase_if(columns, [](const ColumnEvidence* one) {
-        return one->values.size() != 1 && (one->is_unknown() || one->values.size() - one->values.count("") != 1);
+      std::erase_if(columns, [&](const ColumnEvidence* one) {
+        return (one->is_unknown() || one->values.size() - one->values.count("") != 1) && is_ruled_out(*one, amounts);
       });
     const auto fallback = default_currency();
     const std::string usual = fallback ? std::string(fallback->code()) : "-";

@@ -51,7 +51,7 @@ class LineKeeper {
       original.line = &line;
       original.day = parse_day(line.day, "ymd").value_or(0);
       // The matcher finds the duplicates of booked payments.
-      if (line.state != BankLineState::reconciled || !line.transfers.empty())
+      if ((line.state != BankLineState::reconciled || !line.transfers.empty()) && !ledger::is_unmatched_debit(line))
         by_amount_.emplace(std::pair(line.amount.minor, original.day), &original);
     }
   }
@@ -67,7 +67,7 @@ class LineKeeper {
     for (const bool is_duplicate : {false, true})
       for (Proposal& proposal : proposals_) find_by_key(proposal, is_duplicate);
     for (Proposal& proposal : proposals_)
-      if (!proposal.state) describe_new(proposal);
+      if (!proposal.state || proposal.is_unmatched_debit()) describe(proposal);
     const DuplicateDates dates(lines);
     for (const bool needs_same_day : {true, false})
       for (Proposal& proposal : proposals_)
@@ -109,7 +109,8 @@ class LineKeeper {
     return noon_in_zone(day, named == nullptr ? "" : named->document.zone);
   }
 
-  void describe_new(Proposal& proposal) const {
+  /// Describes a new line, or refits an open debit that has fitted nothing so far.
+  void describe(Proposal& proposal) const {
     fits_.separate_included_fee(proposal.line);
     const Line& line = proposal.line;
     if (line.amount.minor == 0 || std::abs(line.amount.minor) > sale::kMaxAmount) return;
@@ -119,7 +120,9 @@ class LineKeeper {
     LineFit fit = fits_.fit_of(line);
     fit.documents.resize(std::min(fit.documents.size(), ledger::kMaxLineItems));
     fit.runs.resize(std::min(fit.runs.size(), ledger::kMaxLineItems));
-    proposal.kept = {.key = line.key,
+    const std::uint64_t id = proposal.kept.id;
+    proposal.kept = {.id = id,
+                     .key = line.key,
                      .source = line.source,
                      .date_order = line.date_order,
                      .day = print_day(line.day),
@@ -132,7 +135,10 @@ class LineKeeper {
                      .resembles_import = proposal.reason == Reason::other_statement,
                      .documents = fit.documents,
                      .runs = fit.runs};
-    proposal.is_new = line.amount.minor > 0 || !fit.documents.empty() || !fit.runs.empty();
+    // A suggestion needs the number, which may be in an unused column or beyond the limit.
+    if (fit.is_by_settlement_number && !has_settlement_number(proposal.kept))
+      proposal.kept.text = storable_text(fit.documents.front() + ' ' + line.text, ledger::kMaxLineTextBytes);
+    proposal.is_new = !ledger::is_unmatched_debit(proposal.kept) || (books_.keeps_all_debits && id == 0);
     if (proposal.is_new) proposal.state = BankLineState::open;
   }
 
@@ -149,10 +155,11 @@ class LineKeeper {
         if (index_.records().contains(id)) add_numbers(known, index_.documents_of(id));
       return std::ranges::find_first_of(line.documents, index_.with_reissues(known)) != line.documents.end();
     }
+    if (line.amount.minor < 0) return false;
     const Line earlier = line_from(stored);
-    if (line.amount.minor > 0 && !(earlier.name + earlier.text).empty() && !(line.name + line.text).empty())
+    if (!(earlier.name + earlier.text).empty() && !(line.name + line.text).empty())
       return repeats_words_of(earlier, proposal.line) || repeats_words_of(proposal.line, earlier);
-    // A closed line has no words left, so only another format or reading of its date explains the new key.
+    // A closed credit has no words left, so only another format or reading of its date explains the new key.
     const auto source = original.sources.find(line.source);
     if (original.day == proposal.line.day) return source == original.sources.end();
     return std::ranges::count(proposal.line.other_days, original.day) > 0 ||
@@ -211,7 +218,7 @@ class LineKeeper {
       proposal.status = Status::suggestion;
       proposal.reason = Reason::dismissed;
       proposal.has_name_and_amount = proposal.is_early_match = false;
-    } else if (proposal.status == Status::debit && proposal.state &&
+    } else if (proposal.status == Status::debit && proposal.state && !ledger::is_unmatched_debit(proposal.kept) &&
                (proposal.shares.empty() || proposal.reason == Reason::payout)) {
       proposal.shares.clear();
       for (const std::string& number : proposal.kept.documents) proposal.shares.push_back(index_.share_of(number));
@@ -250,8 +257,8 @@ std::vector<ledger::KeepBankLines> lines_to_keep(const std::vector<Proposal>& pr
       bytes = 0;
     }
     StatementLine& line = commands.back().lines.emplace_back(proposal.kept);
-    // The ledger's log is not overwritten, so it gets no words of a line that cannot be open.
-    if (is_in_books(proposal) || line.duplicate_of != 0) {
+    // The ledger's log is not overwritten, so it gets no words that the ledger would not store.
+    if (is_in_books(proposal) || line.duplicate_of != 0 || ledger::is_unmatched_debit(line)) {
       line.name.clear();
       line.text.clear();
     }

@@ -1,4 +1,5 @@
-// Finds the documents and payout runs that a line fits. The ledger stores no debit that fits nothing.
+// Finds the documents and payout runs that a line fits. That decides what an open debit holds, and not whether the
+// ledger stores it.
 #pragma once
 
 #include "client/office/bank/book_index.hpp"
@@ -9,6 +10,7 @@ namespace gavel::bank {
 struct LineFit {
   DocumentNumbers documents = {};
   std::vector<std::uint64_t> runs = {};
+  bool is_by_settlement_number = false;
 };
 
 class LineFits {
@@ -22,14 +24,6 @@ class LineFits {
   void separate_included_fee(Line& line) const;
 
  private:
-  /// A transfer that the house has made or may make to a consignor.
-  struct Expected {
-    DocumentNumbers documents = {};
-    std::optional<Day> recorded = {};
-    bool is_due = false;
-    std::string holder = {};  ///< Of the bank account, if a run has it.
-  };
-
   /// A buyer's payment that the file or an open line shows, and the books lack.
   struct UnbookedCredit {
     Money amount = {};
@@ -39,23 +33,19 @@ class LineFits {
 
   enum class Closeness : std::uint8_t { none, other_amount, same_amount };
 
-  void index_documents();
-  void index_credits(const std::vector<Proposal>& proposals);
+  void add_payee(const ledger::Document& settlement);
   void add_credit(const Line& line, const std::vector<Share>& shares);
-  std::vector<UnbookedCredit> credits_of_payee(const Line& debit, const Clues& clues) const;
-  InvoiceList invoices_of_payers(const Line& line, const Clues& clues) const;
-  void index_records();
   void add_reference(const std::string& reference, const DocumentNumbers& documents);
-  DocumentNumbers by_number(const Line& line, const Clues& clues, const std::string& text) const;
-  DocumentNumbers by_amount_and_consignor(const Line& line, const Words& words) const;
+  DocumentNumbers invoices_of_payers(const Line& line, const Clues& clues) const;
+  DocumentNumbers settlements_of_payee(const Line& line) const;
+
+  LineFit by_number(const Line& line, const Clues& clues, const std::string& text) const;
   DocumentNumbers by_typed_reference(const Line& line, const std::vector<std::string>& words) const;
-  DocumentNumbers by_returned_amount(const Line& line, const Clues& clues) const;
-  DocumentNumbers by_amount_alone(const Line& line) const;
-  DocumentNumbers by_overpayment(const Line& line, const Clues& clues) const;
-  DocumentNumbers by_moved_excess(const Line& line, const Clues& clues) const;
-  DocumentNumbers by_recent_payment(const Line& line, const Clues& clues) const;
-  DocumentNumbers by_refund(const Line& line, const Clues& clues) const;
   std::vector<std::uint64_t> by_total(const Line& line) const;
+  DocumentNumbers by_consignor(const Line& line) const;
+  DocumentNumbers by_buyer(const Line& line, const Clues& clues) const;
+  DocumentNumbers by_overpayment(const Line& line, const std::map<DocumentNumbers, ledger::Amount>& unbooked) const;
+  DocumentNumbers by_amount_alone(const Line& line) const;
   Closeness closeness_of(const Line& debit) const;
   bool is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const;
 
@@ -64,7 +54,8 @@ class LineFits {
   const BookIndex& index_;
   InvoiceNumbers credit_notes_;
   std::map<std::string, DocumentNumbers> references_;
-  std::multimap<std::pair<ledger::Amount, Currency>, Expected> payouts_;
+  std::map<Words, DocumentNumbers> settlements_by_payee_;
+  std::map<std::string, std::set<Words>> payees_by_word_;
   std::vector<UnbookedCredit> credits_;
   std::multimap<std::string, std::size_t> credits_by_invoice_;
   std::multimap<Words, std::size_t> credits_by_name_;

@@ -6,6 +6,7 @@
 
 #include "client/office/bank/clues.hpp"
 #include "client/office/bank/values.hpp"
+#include "common/ledger/bank_records.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/text/text.hpp"
 
@@ -82,13 +83,26 @@ class Matcher {
     if (line.amount.minor == 0) return;
     Debit debit{{line, books_}, proposal};
     if (debit.names_payout && !line.is_return) return mark_payout(debit, Reason::payout);
-    debited_.insert(debit.named.invoices.begin(), debit.named.invoices.end());
+    for (const std::size_t i : debit.named.invoices) debited_.emplace(i, &proposal);
+    if (has_reversal(debit)) reversed_debits_.insert(&proposal);
     if (line.is_return) {
       mention(proposal, debit.named.invoices);
-      returns_.emplace(-line.amount.minor, &proposal);
-      returned_amounts_.emplace(-line.amount.minor, line.amount.currency);
+      returns_.emplace(std::pair(-line.amount.minor, line.amount.currency), &proposal);
     }
     debits_.push_back(std::move(debit));
+  }
+
+  /// Whether staff have reversed a payment that this debit can be the bounce of.
+  bool has_reversal(const Debit& debit) const {
+    const InvoiceList& named = debit.named.invoices;
+    if (named.empty() && !debit.line().is_return) return false;
+    return std::ranges::any_of(books_.transfers, [&](const auto& entry) {
+      const ReceivedTransfer& one = entry.second;
+      return one.is_reversed &&
+             ledger::covers_with_usual_fee(debit.line().amount, {-one.amount.minor, one.amount.currency}) &&
+             (named.empty() ? !is_of_other_buyer(one, debit)
+                            : std::ranges::find_first_of(named, one.invoices) != named.end());
+    });
   }
 
   void mark_payout(const Credit& transfer, Reason reason) const {
@@ -274,7 +288,7 @@ class Matcher {
 
   void find_return(Credit& credit) {
     const Line& line = credit.line();
-    auto [one, last] = returns_.equal_range(line.amount.minor);
+    auto [one, last] = returns_.equal_range({line.amount.minor, line.amount.currency});
     for (std::size_t tried = 0; tried < kMaxComparisons && one != last; ++tried, ++one) {
       const std::vector<Share>& shares = one->second->shares;
       const Line& debit = one->second->line;
@@ -284,7 +298,7 @@ class Matcher {
       const bool is_same = shares.empty() ? (!line.name.empty() && line.name == debit.name) ||
                                                 (!line.reference.empty() && line.reference == debit.reference)
                                           : std::ranges::any_of(credit.named.invoices, is_named);
-      if (!is_same || debit.day < line.day || debit.amount.currency != line.amount.currency) continue;
+      if (!is_same || debit.day < line.day) continue;
       credit.proposal.reason = Reason::returned;
       mention(credit.proposal, credit.named.invoices);
       returns_.erase(one);
@@ -484,10 +498,15 @@ class Matcher {
   Reason doubt_about(const Credit& credit, InvoiceList invoices) const {
     const Line& line = credit.line();
     if (line.is_in_future) return Reason::future_date;
-    if (returned_amounts_.contains({line.amount.minor, line.amount.currency})) return Reason::debited;
+    const auto may_take_back = [&](const auto& debits) {
+      return std::any_of(debits.first, debits.second, [&](const auto& debit) {
+        return debit.second->line.day >= line.day || !reversed_debits_.contains(debit.second);
+      });
+    };
+    if (may_take_back(returns_.equal_range({line.amount.minor, line.amount.currency}))) return Reason::debited;
     for (const std::size_t i : credit.named.invoices) add_once(invoices, i);
     for (const std::size_t paid : invoices) {
-      if (debited_.contains(paid)) return Reason::debited;
+      if (may_take_back(debited_.equal_range(paid))) return Reason::debited;
       for (const std::size_t i : books_.buyers[books_.invoices[paid].buyer].invoices)
         if (i == paid || replaces(paid, i))
           for (const ledger::TransferId id : books_.invoices[i].transfers)
@@ -559,11 +578,11 @@ class Matcher {
   DuplicateDates dates_;
   std::vector<Credit> credits_;
   std::vector<Debit> debits_;
-  std::set<std::size_t> debited_;  ///< The invoices that debits name.
-  std::set<std::pair<Amount, Currency>> returned_amounts_;
+  std::multimap<std::size_t, const Proposal*> debited_;  ///< The debits that name each invoice.
+  std::set<const Proposal*> reversed_debits_;
   std::map<const Proposal*, InvoiceList> proposed_;
   std::multimap<std::string, ledger::TransferId> known_;
-  std::multimap<Amount, const Proposal*> returns_;
+  std::multimap<std::pair<Amount, Currency>, const Proposal*> returns_;  ///< Those that no credit is paired with.
   std::map<std::pair<Amount, Currency>, InvoiceList> open_by_amount_;
   std::multimap<std::pair<Amount, Day>, ReceivedTransfer*> transfers_by_amount_;
 };

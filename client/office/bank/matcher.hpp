@@ -23,6 +23,8 @@ struct LedgerView {
   std::vector<ledger::StatementLine> lines = {};
   /// Oldest first. A confirmed run needs no transfers, because the documents have them.
   std::vector<payouts::PayoutRun> runs = {};
+  bool keeps_all_debits = false;                         ///< False below feature level 9.
+  std::map<people::PersonId, std::string> holders = {};  ///< Of the bank accounts of consignors.
 };
 
 /// `books` must outlive the result.
@@ -117,12 +119,16 @@ struct Proposal {
 
   // compare_with_kept_lines() sets these.
   ledger::StatementLine kept = {};
-  bool is_new = false;  ///< The import adds `kept` to the ledger.
+  bool is_new = false;  ///< The import adds `kept` to the ledger, or refits the stored line.
   /// For a duplicate, the state of its original. Nothing if the ledger does not keep the line.
   std::optional<ledger::BankLineState> state = {};
 
   /// The ID under which staff find the line. 0 until the ledger has it.
   std::uint64_t kept_id() const { return kept.duplicate_of != 0 ? kept.duplicate_of : kept.id; }
+  /// Whether it is a debit that fits nothing, and that staff have not finished.
+  bool is_unmatched_debit() const {
+    return ledger::is_unmatched_debit(kept) && (!state || state == ledger::BankLineState::open);
+  }
   std::string_view state_name() const { return state ? words_for(*state) : ""; }
 };
 

@@ -4,8 +4,10 @@
 #include <functional>
 
 #include "client/office/bank/book_index.hpp"
+#include "client/office/bank/receivables.hpp"
 #include "client/office/bank/values.hpp"
 #include "common/base/digest.hpp"
+#include "common/ledger/books.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/text/text.hpp"
 
@@ -136,9 +138,18 @@ class LinePlanner {
   LinePlan payout(bool is_wanted) const {
     if (line_.amount.minor > 0) return nothing();
     if (LinePlan repeated = repeated_in_run(); is_wanted && repeated.action != LineAction::none) return repeated;
-    return spread(
+    LinePlan paid = spread(
         LineAction::payout, candidates_, ledger::DocumentKind::settlement,
         [](const ledger::Statement& one) { return ledger::balance_of(one); }, is_wanted);
+    if (paid.action == LineAction::none || is_chosen_ || has_settlement_number(line_)) return paid;
+    // A name alone also fits a wage or a namesake, so it must single out one consignor's whole balances.
+    const auto is_rival = [&](const std::string& number) {
+      const ledger::Statement& one = *index_.find(number);
+      return !ledger::is_same_party(one.document.party, index_.find(paid.shares.front().invoice)->document.party) &&
+             ledger::balance_of(one) > 0 && (ledger::balance_of(one) == size_ || paid.shares.front().open != size_);
+    };
+    const bool is_whole = std::ranges::all_of(paid.shares, [](const Share& one) { return one.amount == one.open; });
+    return (is_wanted || is_whole) && std::ranges::none_of(candidates_, is_rival) ? paid : nothing();
   }
 
   LinePlan refund(bool is_wanted) const {

@@ -19,14 +19,30 @@ Day day_in_zone(WallTime time, const std::string& zone) {
   return parse_day(cli::moment_at(time, zone).substr(0, 10)).value_or(0);
 }
 
+/// The "S" of "winter-S0001" belongs to the name of the series.
+std::string with_series_apart(std::string settlement) {
+  return settlement.insert(settlement.find_last_not_of("0123456789") + 1, "-");
+}
+
 }  // namespace
 
-Words name_words(const std::string& name) {
-  Words words = word_set(name);
+std::vector<std::string> words_without_titles(std::string_view text) {
+  std::vector<std::string> words = words_in(text);
   std::erase_if(words, [](const std::string& word) {
     return sheet::is_among(word, "mr mrs ms dr herr frau the and und gmbh ltd limited llc inc co ag kg bv");
   });
   return words;
+}
+
+Words name_words(const std::string& name) {
+  const std::vector<std::string> words = words_without_titles(name);
+  return {words.begin(), words.end()};
+}
+
+bool has_settlement_number(const ledger::StatementLine& line) {
+  InvoiceNumbers numbers;
+  for (const std::string& number : line.documents) numbers.add(with_series_apart(number), 0);
+  return !numbers.find(line.text + ' ' + line.name).invoices.empty();
 }
 
 std::string searchable_reference(std::string_view reference) {
@@ -137,9 +153,7 @@ void Receivables::add_payments(const ledger::Statement& statement,
 }
 
 void Receivables::add_settlement(const ledger::Statement& statement) {
-  // The "S" of "winter-S0001" belongs to the name of the series.
-  std::string number = statement.document.number;
-  settlement_numbers.add(number.insert(number.find_last_not_of("0123456789") + 1, "-"), settlements.size());
+  settlement_numbers.add(with_series_apart(statement.document.number), settlements.size());
   for (const ledger::Payment& payment : statement.payments) {
     const std::string reference = searchable_reference(payment.reference);
     if (payment.amount > 0 && ledger::is_recorded_by_staff(payment.method) && !reference.empty())

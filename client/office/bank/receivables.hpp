@@ -74,8 +74,11 @@ struct Receivables {
 };
 
 Words word_set(std::string_view text);
-/// The words of a name, without titles and legal forms.
+/// The words of a text in their order, without titles and legal forms.
+std::vector<std::string> words_without_titles(std::string_view text);
 Words name_words(const std::string& name);
+/// Whether the stored name or text has the number of one of the line's settlements.
+bool has_settlement_number(const ledger::StatementLine& line);
 
 /// A payment's reference as a key for find_reference(). Empty if it could appear in any text.
 std::string searchable_reference(std::string_view reference);

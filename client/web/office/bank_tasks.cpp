@@ -77,12 +77,14 @@ struct BankPreviewLine {
   std::string state = {};
   std::uint64_t id = 0;
   bool is_duplicate = false;
+  bool is_unmatched_debit = false;
   GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text, unknown_words,
-               moved_to, before_sale, new_words, state, id, is_duplicate);
+               moved_to, before_sale, new_words, state, id, is_duplicate, is_unmatched_debit);
   static constexpr FieldNote kNotes[]{
       {"state", "open, reconciled or dismissed. Empty if the ledger does not keep the line"},
       {"id", "Of the stored line, or 0"},
       {"is_duplicate", "It repeats the stored line, which came from another statement"},
+      {"is_unmatched_debit", "It is an unfinished debit that fits nothing. The ledger does not store its words"},
       {"group", "For a suggestion: name_and_amount if both agree, or else its reason"},
       {"moved_to", "The first open day, on which a line of the closed period is booked"},
       {"before_sale", "The day of the sale, if the line is dated before it"},
@@ -156,6 +158,7 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
   shown.state = proposal.state_name();
   shown.id = proposal.kept_id();
   shown.is_duplicate = proposal.kept.duplicate_of != 0;
+  shown.is_unmatched_debit = proposal.is_unmatched_debit();
   return shown;
 }
 
@@ -196,6 +199,7 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
       preview.statements.back().difference = Money{*difference, one.currency};
   }
   preview.open_invoices = open_invoices_in(books);
+  staff::add_account_holders(call.cluster, file, books);
   bank::Assignments assignments;
   for (const BankAssignment& one : request.assign) assignments[one.line] = one.invoices;
   auto proposals = must(staff::preview_bank_lines(file, books, assignments));
@@ -274,6 +278,24 @@ struct DismissedBankLines {
   GAVEL_FIELDS(dismissed);
 };
 
+struct OpenBankLineCount {
+  std::uint64_t count = 0;
+  GAVEL_FIELDS(count);
+};
+struct ClosedDebit {
+  std::uint64_t id = 0;
+  std::string date = {};
+  Money amount = {};
+  std::string state = {};
+  std::vector<std::string> documents = {};
+  GAVEL_FIELDS(id, date, amount, state, documents);
+  static constexpr FieldNote kNotes[]{{"state", "dismissed, or reconciled if its bookings are all reversed"}};
+};
+struct ClosedDebits {
+  std::vector<ClosedDebit> lines = {};
+  GAVEL_FIELDS(lines);
+};
+
 OpenBankLine shown_bank_plan(const bank::LinePlan& plan) {
   const ledger::StatementLine& line = plan.line;
   OpenBankLine shown{.id = line.id,
@@ -298,6 +320,17 @@ OpenBankLines get_open_bank_lines(TaskCall& call, const NoFields& /*none*/) {
   OpenBankLines open{.open_invoices = open_invoices_in(books)};
   for (const bank::LinePlan& plan : bank::suggest_for_open_lines(books)) open.lines.push_back(shown_bank_plan(plan));
   return open;
+}
+
+OpenBankLineCount count_open_bank_lines(TaskCall& call, const NoFields& /*none*/) {
+  return {must(staff::read_statement_lines(call.cluster, true)).size()};
+}
+
+ClosedDebits get_closed_debits(TaskCall& call, const NoFields& /*none*/) {
+  ClosedDebits closed;
+  for (const ledger::StatementLine& line : must(staff::read_closed_debits(call.cluster)))
+    closed.lines.push_back({line.id, line.day, line.amount, std::string(words_for(line.state)), line.documents});
+  return closed;
 }
 
 OpenBankLine book_chosen_bank_line(TaskCall& call, const BankLineRequest& request) {
@@ -328,6 +361,10 @@ void add_bank_tasks(Routes& routes) {
                                           "Preview a bank statement, or book its matching and accepted lines"));
   routes.push_back(task<get_open_bank_lines>("POST", "/api/ledger/bank/lines/review", Access::admin,
                                              "List the open lines of bank statements, with suggestions"));
+  routes.push_back(task<count_open_bank_lines>("GET", "/api/ledger/bank/lines/count", Access::admin,
+                                               "Count the open lines of bank statements"));
+  routes.push_back(task<get_closed_debits>("POST", "/api/ledger/bank/lines/closed", Access::admin,
+                                           "List the debits that staff can reopen"));
   routes.push_back(task<book_chosen_bank_line>("POST", "/api/ledger/bank/lines/book", Access::admin,
                                                "Preview or confirm the booking of an open line"));
   routes.push_back(task<dismiss_chosen_bank_lines>("POST", "/api/ledger/bank/lines/dismiss", Access::admin,

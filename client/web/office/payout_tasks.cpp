@@ -1,4 +1,5 @@
 // Payout runs and the house's bank account.
+#include "client/staff/open_debits.hpp"
 #include "client/staff/payout_runs.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -7,11 +8,16 @@ namespace {
 
 struct DuePayouts {
   std::vector<staff::DuePayout> due = {};
-  GAVEL_FIELDS(due);
+  staff::DebitWarning open_debits = {};
+  GAVEL_FIELDS(due, open_debits);
 };
 
 DuePayouts list_due_payouts(TaskCall& call, const NoFields& /*none*/) {
-  return {must(staff::due_payouts(call.cluster))};
+  DuePayouts reply{must(staff::due_payouts(call.cluster))};
+  std::set<std::string> sales;
+  for (const staff::DuePayout& one : reply.due) sales.insert(one.settlement.sale);
+  reply.open_debits = staff::check_open_debits(call.cluster, sales);
+  return reply;
 }
 
 payouts::PayoutRun add_payout_run(TaskCall& call, const staff::NewPayoutRun& request) {

@@ -88,8 +88,8 @@ struct ForgetBankLayout {
   std::uint32_t id = 0;
   GAVEL_FIELDS(id);
 };
-using BankCommand =
-    std::variant<BookBankLines, StoreBankLayout, ForgetBankLayout, KeepBankLines, ReconcileBankLine, DismissBankLines>;
+using BankCommand = std::variant<BookBankLines, StoreBankLayout, ForgetBankLayout, KeepBankLines, ReconcileBankLine,
+                                 DismissBankLines, ReopenBankLine>;
 
 struct RefusedBankLine {
   std::uint32_t index = 0;  ///< In BookBankLines::lines.

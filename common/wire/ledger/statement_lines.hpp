@@ -35,7 +35,7 @@ struct StatementLine {
   std::string day = {};         ///< Such as "2027-01-31".
   WallTime date = {};           ///< Noon of that day.
   Money amount = {};            ///< Positive for a credit.
-  std::string name = {};        ///< Empty unless the line is open, like `text`.
+  std::string name = {};        ///< Empty if the line was ever closed, or is an unmatched debit. So is `text`.
   std::string text = {};
   bool is_return = false;
   bool has_unknown_word = false;
@@ -48,7 +48,13 @@ struct StatementLine {
                resembles_import, documents, runs, duplicate_of, transfers);
 };
 
-/// Stores the lines whose keys are new, and links those that a record explains.
+/// Whether the line is a debit that fits no document and no run, such as a wage. It holds nothing.
+inline bool is_unmatched_debit(const StatementLine& line) {
+  return line.amount.minor < 0 && line.documents.empty() && line.runs.empty();
+}
+
+/// Stores the lines whose keys are new, and links those that a record explains. From feature level 9, it accepts
+/// unmatched debits, and a line replaces the open unmatched debit that has its key.
 struct KeepBankLines {
   static constexpr std::uint64_t kKind = 7143;
   static constexpr Level kSince = kOpenLinesLevel;
@@ -91,6 +97,14 @@ struct DismissBankLines {
   static constexpr Level kSince = kOpenLinesLevel;
   std::vector<std::uint64_t> lines = {};
   GAVEL_FIELDS(lines);
+};
+
+/// Opens a debit that is dismissed, or whose transfers are all reversed. The reply is Done.
+struct ReopenBankLine {
+  static constexpr std::uint64_t kKind = 7148;
+  static constexpr Level kSince = level_of(Feature::kept_debits);
+  std::uint64_t line = 0;
+  GAVEL_FIELDS(line);
 };
 
 struct AskStatementLines {

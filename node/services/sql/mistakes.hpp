@@ -32,9 +32,14 @@ namespace gavel::shop {
   X(accepts_used_code, "a TOTP code works again") \
   X(accepts_used_link, "a reset link works again")
 
+// tests/property/house/house_test.cpp looks for these.
+#define GAVEL_BANK_MISTAKES(X)                                         \
+  X(drops_unmatched_debits, "a debit that fits nothing is not stored") \
+  X(hides_unmatched_debits, "the list of open lines omits the debits that fit nothing")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_SHOP_MISTAKES(X) GAVEL_CARD_MISTAKES(X) GAVEL_SIGN_IN_MISTAKES(X)
+  GAVEL_SHOP_MISTAKES(X) GAVEL_CARD_MISTAKES(X) GAVEL_SIGN_IN_MISTAKES(X) GAVEL_BANK_MISTAKES(X)
 #undef X
       none
 };

@@ -22,6 +22,7 @@ Actions lot_actions();
 Actions shop_actions();
 Actions bank_actions();
 Actions statement_actions();
+Actions unusual_payout_actions();
 Actions billing_actions();
 Actions terms_actions();
 Actions payout_actions();

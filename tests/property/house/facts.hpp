@@ -124,6 +124,8 @@ struct BankTransfer {
   Amount amount = 0;      ///< Positive if it came in.
   std::string text = {};  ///< Empty if it is on the account of `bank_rows`.
   Amount fee = 0;
+  bool is_unusual = false;  ///< Only staff know which settlement it pays. Its text is unique.
+  std::uint64_t line = 0;   ///< The line under which staff first saw an unusual one.
 };
 
 /// The facts that a restore of the sale takes back.

@@ -37,7 +37,7 @@ Options find_violation(Rule rule, const std::string& symptom, Level level, const
     options.draws_bookkeeping = bookkeeping;
     options.draws_payout_risks = rule == Rule::payout;
     options.draws_closings = rule == Rule::closing;
-    options.draws_statements = rule == Rule::bank;
+    options.draws_statements = options.draws_unusual_payouts = rule == Rule::bank;
     const Report report = run(options);
     if (report.broken != rule || report.failure.find(symptom) == std::string::npos) continue;
     SUCCEED("seed " << options.seed << ": " << report.failure);
@@ -78,7 +78,7 @@ std::string replay_case(Options options, std::initializer_list<std::string_view>
   return report.story;
 }
 
-/// The options of the main test, whose seeds GAVEL_HOUSE_SEEDS selects.
+/// The options with which the main test found the replayed seeds. GAVEL_HOUSE_SEEDS selects its seeds.
 Options with_all_actions(std::uint64_t seed) {
   return {.seed = seed,
           .draws_bookkeeping = true,
@@ -104,6 +104,7 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   int failures = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
     Options options = with_all_actions(seed);
+    options.draws_unusual_payouts = true;
     // Many actions compete for open trades, so this one rarely finds one by chance.
     if (seed % 24 == 23) options.focus = {"consign", "sell", "pay a cancelled run"};
     const Report report = run(options);
@@ -285,6 +286,9 @@ TEST_CASE("the rule about the bank catches its injected bugs") {
                 {"consign", "sell", "bounce unnoticed"});
   check_catches(Rule::bank, sale::Mistake::links_record_twice, "but the books show",
                 {"consign", "sell", "pay out by hand"});
+  const Focus cheques{"consign", "sell", "pay out by cheque"};
+  check_catches(Rule::bank, shop::Mistake::drops_unmatched_debits, "has no line", cheques);
+  check_catches(Rule::bank, shop::Mistake::hides_unmatched_debits, "without a hold or a warning", cheques);
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {

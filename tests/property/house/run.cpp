@@ -66,6 +66,8 @@ class Director {
       for (Action& action : closing_actions()) actions_.push_back(std::move(action));
     if (world.options.draws_statements && has(world.options.level, Feature::open_bank_lines))
       for (Action& action : statement_actions()) actions_.push_back(std::move(action));
+    if (world.options.draws_unusual_payouts)
+      for (Action& action : unusual_payout_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
     for (const Action& action : actions_) {
       world.saw(action.name, false);

@@ -19,7 +19,7 @@ enum class Rule : std::uint8_t {
   billing,  ///< Billing again changes nothing unless a result or an agreed term changed.
   balance,  ///< Every balance can be brought to zero by documented commands.
   closing,  ///< The totals of a closed period never change.
-  bank,     ///< No run pays what a stored debit shows. Once no line is open, the books agree with the bank.
+  bank,     ///< Every debit is a line, and holds or warns a run. Once none is open, the books agree with the bank.
   payout  ///< No lot is paid out twice or without its buyer's money, except after that warning. Every paid lot can be.
 };
 
@@ -31,10 +31,11 @@ struct Options {
   bool draws_corrections = true;  ///< Staff also unlink accounts and correct sellers.
   /// Adds the actions of bookkeeping, such as changed terms. Without them, a seed that found a fault stays the same.
   bool draws_bookkeeping = false;
-  bool draws_payout_risks = false;  ///< In the same way, adds bank fees, large credits and changes to open runs.
-  bool draws_closings = false;      ///< In the same way, days pass, and staff backdate entries and close periods.
-  bool draws_statements = false;    ///< In the same way, the bank moves money that staff have not recorded.
-  bool prints_ledger = false;       ///< The story ends with the ledger even if the run passes.
+  bool draws_payout_risks = false;     ///< In the same way, adds bank fees, large credits and changes to open runs.
+  bool draws_closings = false;         ///< In the same way, days pass, and staff backdate entries and close periods.
+  bool draws_statements = false;       ///< In the same way, the bank moves money that staff have not recorded.
+  bool draws_unusual_payouts = false;  ///< In the same way, it also pays advances, rounded sums and cheques.
+  bool prints_ledger = false;          ///< The story ends with the ledger even if the run passes.
   /// These actions, by name, make up most of the run.
   std::set<std::string> focus = {};
 };

@@ -1,8 +1,10 @@
 // The bank moves money that staff have not recorded, and staff learn of it from overlapping statements. Each action
-// checks the rule about the bank: no run pays what a stored debit shows, and the books agree once no line is open.
+// checks the rule about the bank: every debit is a line, no run pays beside an open one without a hold or a warning,
+// and the books agree with the bank once no line is open.
 #include "client/office/bank/kept_lines.hpp"
 #include "client/office/bank/open_lines.hpp"
 #include "client/office/bank/values.hpp"
+#include "client/staff/open_debits.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/totals.hpp"
 #include "tests/property/house/actions.hpp"
@@ -10,6 +12,8 @@
 
 namespace gavel::house {
 namespace {
+
+constexpr Amount kWages = -98'765'432;
 
 Response send_about_bank(World& world, wire::MessageRef<ledger::BankCommand> command) {
   return world.client.send<ledger::BankCommand>(ServiceKind::ledger, command);
@@ -24,6 +28,7 @@ std::vector<ledger::StatementLine> stored_lines(World& world, bool only_open) {
 bank::LedgerView view_with_lines(World& world) {
   bank::LedgerView books = read_bank_view(world);
   books.keeps_lines = true;
+  books.keeps_all_debits = has(world.options.level, Feature::kept_debits);
   books.lines = stored_lines(world, false);
   for (const PayoutFile& file : world.payout_files)
     books.runs.push_back(world.client.ask<payouts::Question>(ServiceKind::ledger, payouts::AskPayoutRun{file.run})
@@ -43,14 +48,43 @@ std::string download_statement(World& world) {
   };
   for (const BankTransfer& one : world.bank)
     if (one.day >= first && !one.text.empty()) add_row(one.day, one.amount - one.fee, one.text);
-  add_row(world.today(), -98'765'432, "Wages");
+  add_row(world.today(), kWages, "Wages");
   world.narrate("staff import the statement\n" + csv);
   return csv;
 }
 
+/// Compares the ledger with the bank's own list, whose debits have all been on a statement.
+void check_debits_are_lines(World& world, const std::vector<ledger::StatementLine>& lines) {
+  const auto day_of = [](std::int64_t day) { return bank::print_day(static_cast<bank::Day>(day)); };
+  std::map<std::pair<std::string, Amount>, int> missing{{{day_of(world.today()), kWages}, 1}};
+  for (const BankTransfer& one : world.bank)
+    if (one.amount < 0 && !one.text.empty()) ++missing[{day_of(one.day), one.amount - one.fee}];
+  for (const ledger::StatementLine& one : lines) {
+    if (one.duplicate_of == 0) --missing[{one.day, one.amount.minor}];
+    if (one.amount.minor == kWages && !one.text.empty()) world.violated(Rule::bank, "the ledger has a wage's text");
+  }
+  for (const auto& [debit, count] : missing)
+    if (count > 0) world.violated(Rule::bank, euros(debit.second) + " on " + debit.first + " has no line");
+}
+
+/// Staff read the words that the import shows. They dismiss the wages, and unusual payouts that they have seen before.
+void dismiss_known_debits(World& world, const std::vector<bank::Proposal>& proposals) {
+  ledger::DismissBankLines known;
+  for (const bank::Proposal& one : proposals) {
+    const auto unusual = std::ranges::find_if(world.bank, [&one](const BankTransfer& moved) {
+      return moved.is_unusual && moved.amount == one.line.amount.minor && one.line.text.ends_with(moved.text);
+    });
+    if (unusual != world.bank.end() && unusual->line == 0) unusual->line = one.kept_id();
+    if (one.state == ledger::BankLineState::open &&
+        (unusual != world.bank.end() ? unusual->line != one.kept_id() : one.line.amount.minor == kWages))
+      known.lines.push_back(one.kept_id());
+  }
+  if (!known.lines.empty()) world.did("staff dismiss wages and repeated debits", send_about_bank(world, known));
+}
+
 /// Staff have typed all of its credits, so they book none.
 void import_next_statement(World& world) {
-  const bank::LedgerView books = view_with_lines(world);
+  bank::LedgerView books = view_with_lines(world);
   const bank::StatementFile file = bank::read_statement_file(download_statement(world), {"EUR"});
   if (!file.problem.empty()) throw std::runtime_error(file.problem);
   auto proposals = bank::match_lines(file.lines, books).value();
@@ -61,6 +95,24 @@ void import_next_statement(World& world) {
     last = send_about_bank(world, command).as<ledger::BankLinesKept, ledger::BankReply>().last;
   }
   for (const bank::Proposal& one : proposals) world.saw("a line repeats in another format", one.kept.duplicate_of != 0);
+  if (!books.keeps_all_debits) return;
+  books.lines = stored_lines(world, false);
+  check_debits_are_lines(world, books.lines);
+  bank::compare_with_kept_lines(proposals, books);
+  dismiss_known_debits(world, proposals);
+}
+
+/// The bank's latest transfer is a debit that staff have imported and not finished.
+void check_runs_are_told(World& world) {
+  const std::vector<ledger::StatementLine> open = stored_lines(world, true);
+  for (const Paper& paper : read_papers(world)) {
+    if (!paper.is_settlement() || paper.balance <= 0) continue;
+    std::vector<directory::Sale> listed;
+    if (!paper.sale.empty()) listed.push_back(world.cluster.listing_of(paper.sale));
+    if (staff::debits_since(open, {paper.sale}, listed).empty() &&
+        shown_before_payout(world, paper.number).settlement.hold.empty())
+      world.violated(Rule::bank, "a run can pay " + paper.number + " without a hold or a warning");
+  }
 }
 
 /// The bank's latest transfer must be the only open debit, because staff have recorded all others.
@@ -155,6 +207,33 @@ bool pay_out_by_hand(World& world) {
   return finish_statement(world);
 }
 
+enum class Unusual : std::uint8_t { advance, rounded_sum, cheque };
+
+/// No number and no amount in the books explains these. Staff sometimes dismiss one by mistake, and reopen it.
+template <Unusual kKind>
+bool pay_out_unusually(World& world) {
+  constexpr Amount kTenEuros = 1'000;
+  const Paper settlement = pick_unreserved_trade(world).settlement;
+  const Amount amount = kKind == Unusual::advance       ? settlement.balance / 3 + 1
+                        : kKind == Unusual::rounded_sum ? (settlement.balance / kTenEuros + 1) * kTenEuros
+                                                        : settlement.balance;
+  const std::string payee = kKind == Unusual::cheque ? "Cheque" : display_name(settlement.party);
+  world.bank_moves(-amount, payee + " ref " + std::to_string(++world.serial));
+  world.bank.back().is_unusual = true;
+  find_unrecorded_debit(world);
+  const std::uint64_t line = world.bank.back().line;
+  if (world.random.chance(0.3)) {
+    world.did("staff dismiss it by mistake", send_about_bank(world, ledger::DismissBankLines{{line}}));
+    import_next_statement(world);
+    world.saw("a debit is reopened",
+              world.did("staff reopen it", send_about_bank(world, ledger::ReopenBankLine{line})));
+  }
+  check_runs_are_told(world);
+  if (kKind != Unusual::cheque) check_runs_refuse(world, settlement);
+  if (book_open_debit(world, {line, "payout", {settlement.number}})) settlement.human().paid_out += amount;
+  return finish_statement(world);
+}
+
 bool refund_by_hand(World& world) {
   const Paper invoice = pick_unreserved_trade(world).invoice;
   if (!transfer(world, invoice, invoice.balance)) return false;
@@ -202,6 +281,12 @@ Actions statement_actions() {
   return {{"pay out by hand", 5, pay_out_by_hand},
           {"refund by hand", 2, refund_by_hand},
           {"bounce unnoticed", 3, bounce_unnoticed}};
+}
+
+Actions unusual_payout_actions() {
+  return {{"pay an advance", 2, pay_out_unusually<Unusual::advance>},
+          {"pay out a rounded sum", 2, pay_out_unusually<Unusual::rounded_sum>},
+          {"pay out by cheque", 2, pay_out_unusually<Unusual::cheque>}};
 }
 
 }  // namespace gavel::house

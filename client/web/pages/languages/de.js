@@ -136,6 +136,24 @@ export default {
   'Stored the lines of a bank statement': 'Umsätze eines Kontoauszugs gespeichert',
   'Booked a bank line': 'Bankumsatz gebucht',
   'Dismissed bank lines': 'Bankumsätze verworfen',
+  'Reopened a bank line': 'Bankumsatz wieder geöffnet',
+  'Closed debits': 'Geschlossene Ausgänge',
+  'A closed line has no name or text. To see them, import its file again.':
+    'Ein geschlossener Umsatz hat weder Namen noch Text. Um sie zu sehen, importieren Sie seine Datei erneut.',
+  'Dismissed': 'Verworfen',
+  'Its booking was reversed': 'Die Buchung wurde storniert',
+  'No debit is dismissed or reversed.': 'Kein Ausgang ist verworfen oder storniert.',
+  'Dismiss the debits that fit nothing ({0})': 'Ausgänge ohne Zuordnung verwerfen ({0})',
+  'If one of them is a payout or a refund, book it first.':
+    'Ist eine Auszahlung oder Erstattung darunter, buchen Sie diese zuerst.',
+  'It fits nothing in the books, so it holds no payout.':
+    'Der Ausgang passt zu nichts in den Büchern und hält keine Auszahlung zurück.',
+  'It fits nothing in the books, and is not kept until the upgrade is complete.':
+    'Der Ausgang passt zu nichts in den Büchern und wird erst nach Abschluss des Upgrades gespeichert.',
+  'It fits nothing in the books. To see its name and text, import its file again.':
+    'Der Ausgang passt zu nichts in den Büchern. Um Namen und Text zu sehen, importieren Sie seine Datei erneut.',
+  'An open debit on a bank statement may have paid a consignor already. Book or dismiss it before you pay.':
+    'Ein offener Ausgang auf einem Kontoauszug hat vielleicht schon einen Einlieferer bezahlt. Buchen oder verwerfen Sie ihn, bevor Sie zahlen.',
   'It was dismissed earlier.': 'Der Umsatz wurde bereits verworfen.',
   'It repeats bank line {0}. If it is a further transfer, import a statement that has both.':
     'Das wiederholt Bankumsatz {0}. Ist es eine weitere Überweisung, importieren Sie einen Auszug mit beiden.',

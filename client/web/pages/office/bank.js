@@ -1,6 +1,7 @@
 // Imports a bank statement. The server matches the lines again after each change to a column or an assignment.
 import { notice } from '../all/site.js';
 import { day, money, t, wordsFor } from '../all/words.js';
+import { dismissUnmatched, reopen } from './bank_debits.js';
 import { DATE_ORDERS, decimalMarks, fieldNames, saveInBrowser, savedInBrowser, storedLayout } from './bank_layout.js';
 import { choice, edit, editMoney, required, text } from './forms.js';
 import { earlyNote, movedNote, readClosedPeriod } from './closing.js';
@@ -73,6 +74,8 @@ function reasonOf(line) {
   if (line.status === 'debit' && line.is_duplicate)
     return t('It repeats bank line {0}. If it is a further transfer, import a statement that has both.', line.id);
   if (isFinished(line)) return line.state === 'dismissed' ? reasonText('dismissed') : t('It is already recorded.');
+  if (line.is_unmatched_debit && line.state) return t('It fits nothing in the books, so it holds no payout.');
+  if (line.is_unmatched_debit) return t('It fits nothing in the books, and is not kept until the upgrade is complete.');
   if (line.status === 'debit' && line.state) return t('The books lack this debit. Finish it after the import.');
   return line.group === UNKNOWN_WORD ? unknownWordsOf(line) : reasonText(line.group || line.reason);
 }
@@ -445,13 +448,46 @@ class BankImport {
     return h('input', { type: 'checkbox', 'aria-label': label, checked, indeterminate, onChange });
   }
 
+  /** @param {Line} line */
+  actionFor(line) {
+    const row = t('Row {0}', line.line);
+    if (line.status === 'imported' && line.invoices.length > 0)
+      return rowAction(t('Book again'), row, () => bookAgain(line));
+    if (line.status === 'debit' && line.state === 'dismissed')
+      return rowAction(t('Reopen'), row, () => this.updateAfter(reopen(line.id)));
+    return isOpenCredit(line) && rowAction(t('Assign'), row, () => this.editAssignment(line));
+  }
+
+  /** @param {Promise<unknown>} change resolves to false if nothing has changed */
+  async updateAfter(change) {
+    if ((await change) !== false) await this.update();
+    return false;
+  }
+
+  /** @param {Line[]} lines */
+  dismissAction(lines) {
+    const stored = lines.filter(line => line.is_unmatched_debit && line.id > 0);
+    return (
+      stored.length > 0 &&
+      action(t('Dismiss the debits that fit nothing ({0})', stored.length), () =>
+        this.updateAfter(dismissUnmatched(stored)),
+      )
+    );
+  }
+
   /** @param {string} label @param {Line[]} lines */
   table(label, lines) {
     return table(
       label,
       lines,
       [
-        [t('Booking date'), line => day(new Date(`${line.date}T12:00`))],
+        [
+          t('Booking date'),
+          line => [
+            day(new Date(`${line.date}T12:00`)),
+            line.status === 'debit' && line.id > 0 && h('span.cap', null, t('Bank line {0}', line.id)),
+          ],
+        ],
         [t('Name'), line => [line.name, h('span.cap', null, line.text), h('span.cap', null, line.extra_text)]],
         [t('Amount'), line => money(line.amount, true), 'num fig'],
         [
@@ -469,13 +505,7 @@ class BankImport {
         ],
         [t('Invoice'), invoicesOf],
         [t('Confirm'), line => canConfirm(line) && this.tickBox([line], t('Confirm line {0}', line.line))],
-        [
-          '',
-          line =>
-            line.status === 'imported' && line.invoices.length > 0
-              ? rowAction(t('Book again'), t('Row {0}', line.line), () => bookAgain(line))
-              : isOpenCredit(line) && rowAction(t('Assign'), t('Row {0}', line.line), () => this.editAssignment(line)),
-        ],
+        ['', line => this.actionFor(line)],
       ],
       { name: 'table.data.transfers', props: line => ({ key: line.line }) },
     );
@@ -529,7 +559,7 @@ class BankImport {
     );
     return section(
       t('Transfers'),
-      this.list.search(t('Search')),
+      [this.list.search(t('Search')), this.dismissAction(lines)],
       filters,
       lines.some(line => line.status === 'imported') &&
         h(

@@ -40,6 +40,10 @@ const kindsOf = line => ({
 const notesOf = line =>
   [
     line.reason !== 'assigned' && reasonText(line.reason),
+    isDebit(line) &&
+      !line.documents.length &&
+      !line.runs.length &&
+      t('It fits nothing in the books. To see its name and text, import its file again.'),
     line.has_unknown_word && t('Its row had an unknown word. Check that the money has arrived.'),
     line.fee > 0 && t('The bank’s fee of {0} is not booked.', money({ ...line.amount, minor: line.fee }, true)),
     line.book_as === 'payout' &&
@@ -188,6 +192,7 @@ export async function bankLinesScreen() {
       heading(
         t('Open bank lines'),
         h('a', { href: '#/books' }, t('Books')),
+        h('a.button', { href: '#/books/bank/closed' }, t('Closed debits')),
         h('a.button', { href: '#/books/bank' }, t('Import a bank statement')),
       ),
       lines.length

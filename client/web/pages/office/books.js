@@ -218,12 +218,17 @@ export async function booksScreen() {
     uninvoiced = sales;
     screen.draw();
   }, report);
+  let openLines = 0;
+  void gavel.get('/api/ledger/bank/lines/count').then(({ count }) => {
+    openLines = count;
+    screen.draw();
+  }, report);
   return () => [
     heading(
       t('Books'),
       t('All sales and the shop'),
       h('a.button', { href: '#/books/bank' }, t('Import a bank statement')),
-      h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines')),
+      h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines'), openLines > 0 && ` (${openLines})`),
       h('a.button', { href: '#/books/reports' }, t('Reports')),
       action(t('Export the journal'), exportJournal, 'button.main'),
     ),

@@ -43,6 +43,7 @@ const actionNames = () => ({
   keep_bank_lines: t('Stored the lines of a bank statement'),
   book_bank_line: t('Booked a bank line'),
   dismiss_bank_lines: t('Dismissed bank lines'),
+  reopen_bank_line: t('Reopened a bank line'),
   import_bank_statement: t('Imported a bank statement'),
   pause: t('Paused bidding'),
   resume: t('Resumed bidding'),

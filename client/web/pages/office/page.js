@@ -8,6 +8,7 @@ import { account, explain, gavel, isStaff, recognise } from '../all/site.js';
 import { hasUnsavedWork, mayDiscard, openForms, protectTypedWork } from '../all/unsaved.js';
 import { t, translatePage } from '../all/words.js';
 import { bankScreen } from './bank.js';
+import { closedDebitsScreen } from './bank_debits.js';
 import { bankLinesScreen } from './bank_lines.js';
 import { booksScreen } from './books.js';
 import { peopleImport } from './import.js';
@@ -53,6 +54,7 @@ async function load([area, id, tab]) {
   if (area === 'books' && id === 'payouts') return tab ? payoutRunScreen(Number(tab)) : payoutsScreen();
   if (area === 'shop') return shopScreen();
   if (area === 'settings') return id === 'mail' ? mailScreen() : settingsScreen();
+  if (area === 'books' && id === 'bank' && tab === 'closed') return closedDebitsScreen();
   if (area === 'books' && id === 'bank') return tab === 'lines' ? bankLinesScreen() : bankScreen();
   if (area === 'books' && id === 'reports') return reportScreen(tab);
   if (area === 'books') return booksScreen();

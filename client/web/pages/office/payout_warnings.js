@@ -18,6 +18,13 @@ export function describeLots({ risk, document, lots, since_run }) {
   return `${lots.length === 1 ? t('Lot') : t('Lots')} ${lots.join(', ')}: ${reason}`;
 }
 
+const openDebitsText = () =>
+  t('An open debit on a bank statement may have paid a consignor already. Book or dismiss it before you pay.');
+
+/** @param {Api['DebitWarning']} warning @returns {string} empty if there is nothing to check */
+export const describeDebits = ({ lines, message }) =>
+  lines.length ? openDebitsText() : message && wordsFor({ message });
+
 /** @param {Api['RunFinding']} finding @returns {string} */
 export function describeFinding({ problem, transfer, message, warning }) {
   /** @type {Record<string, string>} */
@@ -26,6 +33,7 @@ export function describeFinding({ problem, transfer, message, warning }) {
     account_changed: t('The consignor’s bank account has changed.'),
     house_account_changed: t('Your own bank account has changed.'),
     balance_changed: t('The balance of a settlement has changed.'),
+    open_debits: openDebitsText(),
     invalid_iban: t('Invalid IBAN'),
     past_date: t('The day of payment has passed. If your bank pays on another day, enter it when you confirm the run.'),
     no_payer_address: t('Needs your address'),

@@ -7,7 +7,7 @@ import { showBooked } from './booking.js';
 import { movedNote } from './closing.js';
 import { calendarDay, choice, edit, editMoney, text } from './forms.js';
 import { editHouseAccount, editPayerAddress, readHouseAccount, usesSepa } from './house_account.js';
-import { describeFinding, describeLots } from './payout_warnings.js';
+import { describeDebits, describeFinding, describeLots } from './payout_warnings.js';
 import {
   ListState,
   act,
@@ -176,8 +176,8 @@ async function findCreatedRun(rows, lastRun) {
   return undefined;
 }
 
-/** @param {Due[]} rows @param {string} currency @param {number} lastRun the newest run on the screen */
-async function createRun(rows, currency, lastRun) {
+/** @param {Due[]} rows @param {string} currency @param {number} lastRun the newest run on the screen @param {string} debitNote */
+async function createRun(rows, currency, lastRun, debitNote) {
   const chosen = rows
     .filter(isChosen)
     .map(one => ({
@@ -212,6 +212,7 @@ async function createRun(rows, currency, lastRun) {
           'p',
           `${summaryOf(rows)}. ${chosen.some(one => one.debt) ? t('Deductions stay booked if you cancel the run.') : ''}`,
         ),
+        debitNote && el('p.wrong', debitNote),
         ...rows
           .filter(isChosen)
           .flatMap(({ settlement, warnings }) =>
@@ -222,8 +223,8 @@ async function createRun(rows, currency, lastRun) {
   );
 }
 
-/** @param {Due[]} rows @param {string} currency @param {number} lastRun */
-function dueSection(rows, currency, lastRun) {
+/** @param {Due[]} rows @param {string} currency @param {number} lastRun @param {string} debitNote */
+function dueSection(rows, currency, lastRun, debitNote) {
   const title = t('Due in {0}', currency);
   return section(
     title,
@@ -234,7 +235,7 @@ function dueSection(rows, currency, lastRun) {
       acceptAction(rows, 'account', t('Accept new bank accounts')),
       acceptAction(rows, 'unpaid', t('Accept unpaid lots')),
       action(t('Select none'), () => setTicks(rows.flatMap(allKeysOf), false)),
-      action(t('Create a payout run'), () => createRun(rows, currency, lastRun), 'button.main'),
+      action(t('Create a payout run'), () => createRun(rows, currency, lastRun, debitNote), 'button.main'),
     ],
     h('p', { role: 'status' }, summaryOf(rows)),
     table(
@@ -266,12 +267,13 @@ async function readRuns(before = 0) {
 export async function payoutsScreen() {
   const restored = await wasRestored();
   /** @type {[Api['DuePayouts'], Api['PayoutRun'][], Api['HouseAccount'] | null]} */
-  const [{ due }, runs, house] = await Promise.all([
+  const [{ due, open_debits }, runs, house] = await Promise.all([
     gavel.get('/api/ledger/due-payouts'),
     readRuns(),
     readHouseAccount(),
   ]);
   due.sort((a, b) => a.settlement.name.localeCompare(b.settlement.name));
+  const debitNote = describeDebits(open_debits);
   const currencies = [...new Set(due.map(one => one.settlement.balance.currency))];
   return () => [
     heading(
@@ -283,12 +285,20 @@ export async function payoutsScreen() {
       house?.iban && action(t('Your address for SEPA'), editPayerAddress),
     ),
     restored && restoreWarning(),
+    debitNote &&
+      h(
+        'div.spread',
+        { role: 'alert' },
+        h('p.wrong', null, debitNote),
+        h('a.button', { href: '#/books/bank/lines' }, t('Open bank lines')),
+      ),
     due.length
       ? currencies.map(currency =>
           dueSection(
             due.filter(one => one.settlement.balance.currency === currency),
             currency,
             runs[0]?.run ?? 0,
+            debitNote,
           ),
         )
       : h('p.quiet', null, t('Every settlement is paid out or in a run.')),

@@ -699,6 +699,42 @@ TEST_CASE_METHOD(BankDesk, "bank: contrary evidence turns a match into a suggest
   CHECK(proposal("650,,winter-0002") == "suggestion equal_reversed winter-0002");
 }
 
+TEST_CASE_METHOD(BankDesk, "bank: a bounce that is paired with its own credit leaves equal payments alone") {
+  invoice("winter-0004", "Cy Cole", 650);
+  CHECK(proposals(lines({"650,Anna Probe,winter-0002", "650,Cy Cole,winter-0004", "-650,Anna Probe,NSF"})) ==
+        Texts{"unmatched returned winter-0002", "match winter-0004", "debit returned"});
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: an older bounce that staff have reversed cannot take back a new payment") {
+  std::vector<Line> file = lines({"650,,winter-0002", GENERATE("-650,,Returned item", "-655,,Cheque winter-0002")});
+  const ledger::Payment payment = pay(2, 650);
+  books.documents[1].payments.push_back(ledger::reversal_of(payment, noon));
+  CHECK(proposals(file)[0] == "suggestion debited winter-0002");
+  file[0].day += 10;
+  CHECK(proposals(file)[0] == "suggestion equal_reversed winter-0002");
+}
+
+TEST_CASE("bank: a running balance rules out a column of currencies only if money stays across their change") {
+  const auto amounts = [](const std::string& header, Texts rows, bool is_newest_first) {
+    if (is_newest_first) std::ranges::reverse(rows);
+    std::string csv = header + '\n';
+    for (const std::string& row : rows) csv += "2026-12-01," + row + '\n';
+    const StatementFile file = read_statement_file(csv, {"EUR"});
+    std::set<std::string> all;
+    for (const Line& line : file.lines) all.insert(format(line.amount));
+    return file.choices.empty() ? Texts(all.begin(), all.end()) : Texts{"asks"};
+  };
+  const bool order = GENERATE(false, true);
+  const Texts converted{"USD,12.00,12.00,9.00", "USD,-12.00,0.00,8.00", "EUR,10.00,10.00,", "EUR,5.00,15.00,"};
+  const Texts in_euros{"-12.00 EUR", "10.00 EUR", "12.00 EUR", "5.00 EUR"};
+  CHECK(amounts("Date,Currency,Amount,Balance,X", converted, order) ==
+        Texts{"-12.00 USD", "10.00 EUR", "12.00 USD", "5.00 EUR"});
+  CHECK(amounts("Date,Y,Amount,Balance,X", converted, order) == Texts{"asks"});
+  CHECK(amounts("Date,Original currency,Amount,Balance,Original amount", converted, order) == in_euros);
+  const Texts carried{"USD,12.00,13.00", "USD,-12.00,1.00", "EUR,10.00,11.00", "EUR,5.00,16.00"};
+  CHECK(amounts("Date,Currency,Amount,Balance", carried, order) == in_euros);
+}
+
 TEST_CASE_METHOD(BankDesk, "bank: one buyer's money is not offered for another") {
   invoice("winter-0004", "Dora Test", 650);
   for (const std::string payer : {"Dora Test", "TEST D"})

@@ -10,6 +10,7 @@ namespace gavel::sale::open_lines_test {
 namespace {
 
 using Texts = std::vector<std::string>;
+using Euros = std::vector<Amount>;
 
 /// Mei owes 100 euros on each of winter-0001 and winter-0002. Jan is owed winter-S0001, and Eva winter-S0002.
 struct BankRoom : PartyRoom {
@@ -24,6 +25,7 @@ struct BankRoom : PartyRoom {
   }
 
   std::uint64_t runs = 0;
+  std::map<people::PersonId, std::string> holders{{2, "Eva Dean"}};
 
   /// Returns the code of the refusal, if any.
   template <class Family>
@@ -45,7 +47,9 @@ struct BankRoom : PartyRoom {
                 .payments,
         .known = fetch<ledger::KnownBankLines>(ledger::AskBankLines{}).lines,
         .keeps_lines = has(level, Feature::open_bank_lines),
-        .lines = fetch<ledger::StatementLines>(ledger::AskStatementLines{}).lines};
+        .lines = fetch<ledger::StatementLines>(ledger::AskStatementLines{}).lines,
+        .keeps_all_debits = has(level, Feature::kept_debits),
+        .holders = holders};
     for (std::uint64_t run = 1; run <= runs; ++run)
       all.runs.push_back(fetch<payouts::PayoutRun, payouts::Reply, payouts::Question>(payouts::AskPayoutRun{run}));
     return all;
@@ -85,13 +89,24 @@ struct BankRoom : PartyRoom {
     return import_csv(csv_of(rows, is_other_format));
   }
 
-  /// Each open line's ID and suggestion.
+  /// The ID and suggestion of each open line, apart from the debits that fit nothing.
   Texts open_lines() const {
     Texts texts;
     for (const bank::LinePlan& plan : bank::suggest_for_open_lines(books()))
-      texts.push_back(std::to_string(plan.line.id) + ':' + std::string(words_for(plan.action)));
+      if (!ledger::is_unmatched_debit(plan.line))
+        texts.push_back(std::to_string(plan.line.id) + ':' + std::string(words_for(plan.action)));
     return texts;
   }
+  /// The amounts of the open debits that fit nothing, in euros.
+  std::vector<Amount> unmatched() const {
+    std::vector<Amount> amounts;
+    for (const ledger::StatementLine& line : books().lines)
+      if (line.state == ledger::BankLineState::open && ledger::is_unmatched_debit(line))
+        amounts.push_back(-line.amount.minor / 100);
+    return amounts;
+  }
+  void dismiss(std::uint64_t line) { REQUIRE(submit<ledger::BankCommand>(ledger::DismissBankLines{{line}}) == ""); }
+  std::string reopen(std::uint64_t line) { return submit<ledger::BankCommand>(ledger::ReopenBankLine{line}); }
   std::string book_line(const bank::LineChoice& choice) {
     const auto plan = bank::plan_open_line(books(), choice);
     if (!plan) return plan.error().refusal.name;
@@ -128,8 +143,7 @@ struct BankRoom : PartyRoom {
 TEST_CASE("a payout on a statement holds its settlement until it is booked, recorded or dismissed") {
   BankRoom room;
   const Texts rows{GENERATE("-100.00,,winter-S0001", "-100.00,J ROE,Proceeds"), "-100.00,Lee Lord,Wages"};
-  CHECK(room.import_rows(rows) == Texts{"debit open", "debit"});
-  CHECK(room.books().lines.size() == 1);
+  CHECK(room.import_rows(rows) == Texts{"debit open", "debit open"});
   CHECK(room.held() == Texts{"winter-S0001"});
   CHECK(room.create_run() == "payout_held");
   const int way = GENERATE(0, 1, 2);
@@ -141,6 +155,155 @@ TEST_CASE("a payout on a statement holds its settlement until it is booked, reco
   CHECK(room.held().empty());
   CHECK(room.euros_open("winter-S0001") == (way == 2 ? 100 : 0));
   for (const ledger::StatementLine& line : room.books().lines) CHECK(line.name + line.text == "");
+}
+
+TEST_CASE("a debit that fits nothing stays open without its words, holds nothing, and can be booked") {
+  BankRoom room;
+  const Texts rows{"-40.00,,Cheque 1001",           "-41.00,MRS ROE,Proceeds",     "-42.00,Lee Lord,Wages for Jan Roe",
+                   "-43.00,Eva Maria Bank,Charges", "-44.00,,Roe deer for 15 Jan", "-45.00,,VAT RETURN"};
+  CHECK(room.import_rows(rows) == Texts(rows.size(), "debit open"));
+  room.import_rows(rows);
+  CHECK(room.unmatched() == Euros{40, 41, 42, 43, 44, 45});
+  for (const ledger::StatementLine& line : room.books().lines) CHECK(line.name + line.text == "");
+  CHECK(room.held().empty());
+  CHECK(room.book_line({1}) == "bank_line_unclear");
+  CHECK(room.book_line({1, "", {"winter-S0001"}}) == "");
+  room.type("winter-S0001", 41);
+  CHECK(room.book_line({2, "", {"winter-S0001"}}) == "");
+  CHECK(room.euros_open("winter-S0001") == 19);
+  CHECK(room.unmatched() == Euros{42, 43, 44, 45});
+}
+
+TEST_CASE("neither the command nor the ledger has the words of a debit that fits nothing") {
+  BankRoom room;
+  const bank::StatementFile file = bank::read_statement_file(room.csv_of({"-900.00,Lee Lord,Wages"}), {"EUR"});
+  auto proposals = bank::match_lines(file.lines, room.books()).value();
+  bank::compare_with_kept_lines(proposals, room.books());
+  ledger::KeepBankLines command = bank::lines_to_keep(proposals).at(0);
+  CHECK(command.lines.at(0).name + command.lines.at(0).text == "");
+  command.lines[0].name = "Lee Lord";
+  REQUIRE(room.submit<ledger::BankCommand>(command) == "");
+  CHECK(room.books().lines.at(0).name == "");
+}
+
+TEST_CASE("a consignor's or account holder's whole name holds the settlement at any amount") {
+  BankRoom room;
+  room.holders[1] = "Miller Client Account";
+  const std::string amount = GENERATE("-30.00,", "-110.00,");
+  room.import_rows({amount + GENERATE("Mr Jan P Roe,Advance", "ROE J,", "MILLER CLIENT ACCOUNT,", ",Paid to Jan Roe")});
+  CHECK(room.held() == Texts{"winter-S0001"});
+  CHECK(room.open_lines() == Texts{"1:"});
+  CHECK(room.book_line({1, "payout"}) == "");
+  CHECK(room.euros_open("winter-S0001") == 100 + room.books().lines.at(0).amount.minor / 100);
+}
+
+TEST_CASE("a partial payout is suggested by its number, wherever the row has it") {
+  BankRoom room;
+  if (GENERATE(false, true))
+    room.import_rows({"-30.00,Jan Roe," + std::string(300, 'x') + " winter-S0001"});
+  else
+    room.import_csv("Date,Amount,Name,Text,Info 9\n" + room.today() + ",-30.00,Jan Roe,Advance,winter-S0001\n");
+  CHECK(room.book_line({1}) == "");
+  CHECK(room.euros_open("winter-S0001") == 70);
+}
+
+TEST_CASE("a name that two consignors share holds both settlements, and staff choose one") {
+  BankRoom room;
+  room.holders[2] = "Jan Roe";
+  room.import_rows({GENERATE("-100.00,Jan Roe,", "-200.00,Jan Roe,", "-30.00,Jan Roe,")});
+  CHECK(room.held() == Texts{"winter-S0001", "winter-S0002"});
+  for (const char* action : {"", "payout"}) CHECK(room.book_line({1, action}) == "bank_line_unclear");
+  CHECK(room.book_line({1, "payout", {"winter-S0002"}}) == "");
+  CHECK(room.euros_open("winter-S0001") == 100);
+}
+
+TEST_CASE("importing a file again refits an open debit, but not a dismissed one") {
+  BankRoom room;
+  room.type("winter-S0001");
+  const std::string csv = room.csv_of({"-30.00,Jan Roe,Advance", "-31.00,Jan Roe,Wages"});
+  room.import_csv(csv);
+  REQUIRE(room.unmatched() == Euros{30, 31});
+  room.dismiss(2);
+  room.trade("3", "person:1", "person:3");
+  room.bill_and_settle();
+  CHECK(room.held().empty());
+  CHECK(room.import_csv(csv) == Texts{"debit open", "debit dismissed"});
+  CHECK(room.held() == Texts{"winter-S0003"});
+  REQUIRE(room.books().lines.size() == 2);
+  CHECK(room.books().lines[0].text == "Advance");
+  CHECK(room.books().lines[1].text == "");
+}
+
+TEST_CASE("a dismissed wage does not swallow an equal payout in another format") {
+  BankRoom room;
+  room.import_rows({"-100.00,Lee Lord,Wages"});
+  room.dismiss(1);
+  if (GENERATE(false, true)) {
+    room.import_rows({"-100.00,Jan Roe,Proceeds"}, true);
+  } else {
+    // This is what a client of version 1.6.0 sends.
+    ledger::StatementLine line = room.books().lines.at(0);
+    line.key = "other";
+    line.documents = {"winter-S0001"};
+    line.duplicate_of = 1;
+    REQUIRE(room.submit<ledger::BankCommand>(ledger::KeepBankLines{{line}, 1}) == "");
+  }
+  CHECK(room.held() == Texts{"winter-S0001"});
+  room.import_rows({"-100.00,,Cheque 1001"}, true);
+  CHECK(room.unmatched() == Euros{100});
+}
+
+TEST_CASE("staff reopen a dismissed debit, and it holds its settlement again") {
+  BankRoom room;
+  const Texts rows{"-100.00,,winter-S0001", "5.00,,Interest"};
+  room.import_rows(rows);
+  for (const std::uint64_t line : {1U, 2U}) room.dismiss(line);
+  room.import_rows(rows);
+  REQUIRE(room.held().empty());
+  for (int times = 0; times < 2; ++times) CHECK(room.reopen(1) == "");
+  CHECK(room.held() == Texts{"winter-S0001"});
+  CHECK(room.reopen(2) == "bank_line_not_reopenable");
+  CHECK(room.reopen(3) == "unknown_bank_line");
+  CHECK(room.book_line({1}) == "");
+}
+
+TEST_CASE("a booked debit reopens only on request, and after all its bookings are reversed") {
+  BankRoom room;
+  for (const char* number : {"winter-S0001", "winter-S0002"}) room.type(number, 40);
+  const Texts rows{"-80.00,,Cheque 1001"};
+  room.import_rows(rows);
+  REQUIRE(room.book_line({1, "link", {"winter-S0001", "winter-S0002"}}) == "");
+  for (const char* number : {"winter-S0001", "winter-S0002"}) {
+    CHECK(room.reopen(1) == "bank_line_not_reopenable");
+    room.reverse(number);
+  }
+  CHECK(room.import_rows(rows) == Texts{"debit reconciled"});
+  CHECK(room.reopen(1) == "");
+  CHECK(room.book_line({1, "", {"winter-S0002"}}) == "");
+  CHECK(room.euros_open("winter-S0001") == 100);
+  CHECK(room.euros_open("winter-S0002") == 20);
+}
+
+TEST_CASE("below level 9, an import stores only the debits that fit, and none can be reopened") {
+  BankRoom room;
+  room.level = 8;
+  const Texts rows{"-30.00,Jan Roe,Advance", "-900.00,Lee Lord,Wages"};
+  CHECK(room.import_rows(rows) == Texts{"debit open", "debit"});
+  ledger::StatementLine line = room.books().lines.at(0);
+  line.documents.clear();
+  CHECK(room.submit<ledger::BankCommand>(ledger::KeepBankLines{{line}, 1}) == "bank_line_invalid");
+  room.dismiss(1);
+  CHECK(room.reopen(1) == "request_unknown");
+  room.level = kLevel;
+  CHECK(room.import_rows(rows) == Texts{"debit dismissed", "debit open"});
+}
+
+TEST_CASE("a return with a buyer's name holds all their lots if no payment has its amount") {
+  BankRoom room;
+  room.type("winter-0001");
+  room.import_rows({"-8.00,Mei Abel,Return fee"});
+  CHECK(room.held() == Texts{"winter-S0001", "winter-S0002"});
+  CHECK(room.open_lines() == Texts{"1:"});
 }
 
 TEST_CASE("a record explains one debit, and a second payout is booked only on request") {
@@ -193,20 +356,20 @@ TEST_CASE("a bounce with a fee holds the lots through reissued documents, and re
   CHECK(room.euros_open("winter-0004") == 100);
 }
 
-TEST_CASE("a bounce without a number is stored although its payment is not booked yet") {
+TEST_CASE("a bounce without a number fits although its payment is not booked yet") {
   BankRoom room;
   const auto [credit, bounce] =
       GENERATE(table<std::string, std::string>({{"100.00,Mei Abel,winter-0001", "-108.00,Mei Abel,Returned cheque"},
                                                 {"100.00,Mei Abel,winter-0001", "-100.00,Mei Abel,Returned cheque"},
                                                 {"40.00,Mei Abel,winter-0001", "-48.00,M ABEL,Returned cheque"},
                                                 {"100.00,Aunt May,winter-0001", "-108.00,Aunt May,Returned cheque"}}));
-  Texts rows{credit, bounce, "-101.00,Mei Abel,Wages", "-900.00,Mei Abel,Returned wages", "-101.00,Lee Lord,Returned"};
+  Texts rows{credit, bounce, "-101.00,Mei Abel,Wages", "-102.00,Lee Lord,Returned"};
   if (GENERATE(false, true)) {
     room.import_csv(room.csv_of({credit}), {}, {.skip = {1}});
     rows.erase(rows.begin());
   }
   room.import_rows(rows);
-  REQUIRE(room.books().lines.size() == 2);
+  REQUIRE(room.unmatched() == Euros{101, 102});
   CHECK(room.held() == Texts{"winter-S0001"});
   if (room.euros_open("winter-0001") == 100) CHECK(room.book_line({1, "payment"}) == "");
   CHECK(room.book_line({2}) == "");
@@ -221,23 +384,23 @@ TEST_CASE("a bounce fits the buyer's unpaid invoices if its payment has no numbe
   CHECK(room.held() == Texts{"winter-S0001", "winter-S0002"});
 }
 
-TEST_CASE("a bounce without a name or a number fits a recent payment of exactly its amount") {
+TEST_CASE("a bounce without a name or a number fits a payment of exactly its amount, however old") {
   BankRoom room;
-  room.type("winter-0002");
-  room.pass(std::chrono::days(70));
+  room.type("winter-0002", 90);
   const std::string credit = GENERATE("100.00,Mei Abel,winter-0001", "100.00,,DEPOSIT");
   Texts rows{"-100.00,,DEPOSITED ITEM RETURNED", "-101.00,,Tax return", "-100.00,Lee Lord,Wages"};
   const int way = GENERATE(0, 1, 2);
   if (way == 0) room.import_csv(room.csv_of({credit}), {{1, {"winter-0001"}}});
   if (way == 1) room.import_csv(room.csv_of({credit}), {}, {.skip = {1}});
   if (way == 2) rows.insert(rows.begin(), credit);
+  room.pass(std::chrono::days(70));
   room.import_rows(rows);
-  REQUIRE(room.books().lines.size() == 2);
+  REQUIRE(room.unmatched() == Euros{101, 100});
   if (way != 0) CHECK(room.book_line({1, "payment", {"winter-0001"}}) == "");
   CHECK(room.held() == Texts{"winter-S0001"});
   CHECK(room.book_line({2}) == "");
   CHECK(room.euros_open("winter-0001") == 100);
-  CHECK(room.euros_open("winter-0002") == 0);
+  CHECK(room.euros_open("winter-0002") == 10);
 }
 
 TEST_CASE("staff choose among the payments that a bounce without a name fits") {
@@ -264,13 +427,13 @@ TEST_CASE("a stated fee is a part of a debit only if the rest is the amount in t
                           ',' + text + ",,Jan Roe,4.50\n" + room.today() + ",-104.50,Wages,,Lee Lord,4.50\n";
   const bool is_recorded = GENERATE(false, true);
   if (is_recorded) room.type("winter-S0001");
-  REQUIRE(room.import_csv(csv) == Texts{is_recorded ? "debit reconciled" : "debit open", "debit"});
+  REQUIRE(room.import_csv(csv) == Texts{is_recorded ? "debit reconciled" : "debit open", "debit open"});
   if (!is_recorded) CHECK(room.book_line({1}) == "");
-  CHECK(room.import_csv(csv) == Texts{"debit reconciled", "debit"});
+  CHECK(room.import_csv(csv) == Texts{"debit reconciled", "debit open"});
   CHECK(room.euros_open("winter-S0001") == 0);
 }
 
-TEST_CASE("a refund without a number is stored if it has the buyer's name and the exact overpayment") {
+TEST_CASE("a refund without a number fits if it has the buyer's name and the exact overpayment") {
   BankRoom room;
   room.type("winter-0002");  // Otherwise the ledger would pay it with the excess.
   const std::string credit = "180.00,Mei Abel,winter-0001";
@@ -280,19 +443,20 @@ TEST_CASE("a refund without a number is stored if it has the buyer's name and th
   if (way != 0) room.import_rows({credit});
   if (way == 2) CHECK(room.book_line({1}) == "");
   room.import_rows(rows);
-  REQUIRE(room.books().lines.size() == 2);
+  REQUIRE(room.unmatched() == Euros{81, 80});
   if (way != 2) CHECK(room.book_line({1}) == "");
   CHECK(room.open_lines() == Texts{"2:refund"});
   CHECK(room.book_line({2}) == "");
   CHECK(room.euros_open("winter-0001") == 0);
 }
 
-TEST_CASE("the refund of a double payment is stored from the statement that has both payments") {
+TEST_CASE("the refund of a double payment fits in the statement that has both payments") {
   BankRoom room;
   room.type("winter-0002");
   const std::string credit = "100.00,Mei Abel,winter-0001";
   room.pass(std::chrono::days(30));
   CHECK(room.import_rows({credit, credit, "-100.00,Mei Abel,Paid twice"}).back() == "debit open");
+  CHECK(room.unmatched().empty());
 }
 
 TEST_CASE("the refund of an excess that has paid another invoice reopens that invoice") {
@@ -328,11 +492,10 @@ TEST_CASE("a refund that staff have recorded on the invoice that the excess paid
   CHECK(room.open_lines() == (has_number ? Texts{"2:link"} : Texts{}));
 }
 
-TEST_CASE("a refund without a number is stored although no invoice is overpaid") {
+TEST_CASE("a refund without a number fits although no invoice is overpaid") {
   BankRoom room;
   const std::string credit = "100.00,Mei Abel,winter-0002";
-  Texts rows{GENERATE("-100.00,Mei Abel,Paid twice", "-35.00,M ABEL,Refund for the damage"), "-35.00,Mei Abel,Wages",
-             "-900.00,Mei Abel,Refund of expenses"};
+  Texts rows{GENERATE("-100.00,Mei Abel,Paid twice", "-100.00,M ABEL,"), "-35.00,Mei Abel,Refund of expenses"};
   if (GENERATE(false, true))
     room.import_rows({credit});
   else
@@ -445,11 +608,12 @@ TEST_CASE("staff confirm the link to an earlier reversal if the debit has a fee 
   CHECK(room.statements().at(0).payments.size() == 2);
 }
 
-TEST_CASE("a common typed reference neither stores wages nor hides a payout to a shortened name") {
+TEST_CASE("a common typed reference neither fits wages nor hides a payout to the account's holder") {
   BankRoom room;
   room.submit<ledger::Command>(ledger::RecordPayment{.document = "winter-S0001", .reference = "May 2027"});
   CHECK(room.import_rows({"-100.00,EVA DEAN,Auction May 2027", "-900.00,Lee Lord,Salary May 2027"}) ==
-        Texts{"debit open", "debit"});
+        Texts{"debit open", "debit open"});
+  CHECK(room.unmatched() == Euros{900});
   CHECK(room.held() == Texts{"winter-S0002"});
 }
 
@@ -548,7 +712,7 @@ TEST_CASE("the ledger refuses outdated and invalid commands about lines, and all
   CHECK(line.text.size() == ledger::kMaxLineTextBytes);
   const auto code_of = [&room](wire::MessageRef<ledger::BankCommand> command) { return room.submit(command); };
   CHECK(code_of(ledger::KeepBankLines{{line}, 0}) == "edit_conflict");
-  line.documents.clear();
+  line.documents = {"winter-S0009"};
   CHECK(code_of(ledger::KeepBankLines{{line}, 1}) == "bank_line_invalid");
   CHECK(code_of(ledger::ReconcileBankLine{1, {{"winter-S0001", 10'000, 9'000}}}) == "bank_preview_outdated");
   CHECK(code_of(ledger::ReconcileBankLine{1, {{"winter-S0001", 9'000, 10'000}}}) == "bank_line_invalid");
