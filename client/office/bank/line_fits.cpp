@@ -264,16 +264,16 @@ LineFit LineFits::fit_of(const Line& line) const {
   const bool names_run = named != books_.runs.end();
   fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
   if (fit.documents.empty()) fit = by_number(line, clues, text);
-  if (fit.documents.empty()) fit.documents = by_typed_reference(line, words);
   if (fit.documents.empty() && !names_run) {
     fit.documents = by_consignor(line);
+    if (fit.documents.empty()) fit.documents = by_typed_reference(line, words);
     add_numbers(fit.documents, by_buyer(line, clues));
   }
   if (names_run && (fit.documents.empty() || named->total.minor == -line.amount.minor)) {
     fit.runs = {named->run};
-  } else if (fit.documents.empty() || clues.names_payout) {
+  } else {
     fit.runs = by_total(line);
-    // The text of a sum can list some of its settlements. A single transfer belongs to the settlement that it names.
+    // The text of a sum can name some of its settlements or payees. A single transfer belongs to what it names.
     if (!fit.documents.empty())
       std::erase_if(fit.runs, [&](std::uint64_t id) { return !is_sum_with(id, fit.documents); });
   }

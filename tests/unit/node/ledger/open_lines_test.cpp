@@ -586,6 +586,13 @@ TEST_CASE("a run links its sum or its single transfers, before or after the impo
   CHECK(room.open_lines().empty());
 }
 
+TEST_CASE("the sum of an open run fits that run, although it names one of its payees") {
+  BankRoom room;
+  room.create_run();
+  room.import_rows({"-200.00,,Jan Roe and others"});
+  CHECK(room.open_lines() == Texts{"1:run"});
+}
+
 TEST_CASE("the sum of a run that repeats a payout by hand books only that transfer again") {
   BankRoom room;
   room.create_run();
