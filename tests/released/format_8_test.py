@@ -24,7 +24,8 @@ class Format8(format_7_test.Format7):
     def finish_the_open_lines(self) -> None:
         lines = self.open_lines()
         self.assertEqual(set(lines), {"harvest-S0002", "Catalogue"})
-        self.gavel("ledger", "bank", "import", self.samples / "both-ways.csv", "--yes")
+        self.gavel("ledger", "bank", "import", self.samples / "both-ways.csv", "--yes", "--dismiss-unmatched-debits")
+        self.assertEqual([line["amount"] for line in self.answer_to("ledger bank lines --closed")], ["-900.00 EUR"])
         self.assertEqual(self.open_lines(), lines, "the ledger remembers the booked debit and the dismissed credit")
 
         self.assertRaisesRegex(AssertionError, f"bank line {lines['harvest-S0002']}",

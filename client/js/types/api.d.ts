@@ -174,6 +174,8 @@ export interface components {
             id: number;
             /** @description It repeats the stored line, which came from another statement */
             is_duplicate: boolean;
+            /** @description It is an unfinished debit that fits nothing. The ledger does not store its words */
+            is_unmatched_debit: boolean;
         };
         BankReading: {
             columns: string[];
@@ -401,6 +403,17 @@ export interface components {
             counterpart: string;
             reversible: boolean;
         };
+        ClosedDebit: {
+            id: number;
+            date: string;
+            amount: components["schemas"]["Money"];
+            /** @description dismissed, or reconciled if its bookings are all reversed */
+            state: string;
+            documents: string[];
+        };
+        ClosedDebits: {
+            lines: components["schemas"]["ClosedDebit"][];
+        };
         ClosedPeriod: {
             last_day: string;
             first_open_day: string;
@@ -433,6 +446,10 @@ export interface components {
         CustomerBalance: {
             documents: components["schemas"]["OpenDocument"][];
             next: number;
+        };
+        DebitWarning: {
+            lines: number[];
+            message: string;
         };
         DebitedLots: {
             lots: string[];
@@ -589,6 +606,7 @@ export interface components {
         };
         DuePayouts: {
             due: components["schemas"]["DuePayout"][];
+            open_debits: components["schemas"]["DebitWarning"];
         };
         DueSettlement: {
             id: number;
@@ -1367,6 +1385,9 @@ export interface components {
             /** @description The first open day, on which a line of the closed period is booked */
             moved_to: string;
             fingerprint: string;
+        };
+        OpenBankLineCount: {
+            count: number;
         };
         OpenBankLines: {
             lines: components["schemas"]["OpenBankLine"][];

@@ -18,6 +18,7 @@ export interface GetRoutes {
     "/api/ledger/accounts": { request: {}; reply: Api["AccountNumbers"] };
     "/api/ledger/balance": { request: { document?: string; person?: number; login?: string; after?: number }; reply: Api["CustomerBalance"] };
     "/api/ledger/bank/layouts": { request: { after?: number }; reply: Api["StoredBankLayouts"] };
+    "/api/ledger/bank/lines/count": { request: {}; reply: Api["OpenBankLineCount"] };
     "/api/ledger/cards": { request: { payment?: string; flagged?: boolean; after?: number }; reply: Api["CardPayments"] };
     "/api/ledger/cards/latest": { request: { before?: number }; reply: Api["CardPayments"] };
     "/api/ledger/cards/search": { request: { q?: string; after?: number }; reply: Api["FoundCardPayments"] };
@@ -157,7 +158,9 @@ export interface PostRoutes {
     "/api/ledger/bank/import": { request: { file?: string; currency?: string; columns?: Array<string>; date_order?: string; decimal_mark?: string; encoding?: string; assign?: Array<Api["BankAssignment"]>; accept?: Array<number>; skip?: Array<number>; confirm?: string; booked_words?: Array<string> }; reply: Api["BankPreview"] };
     "/api/ledger/bank/layouts/forget": { request: { id?: number }; reply: Api["LedgerDone"] };
     "/api/ledger/bank/lines/book": { request: { line?: number; book_as?: string; documents?: Array<string>; confirm?: string }; reply: Api["OpenBankLine"] };
+    "/api/ledger/bank/lines/closed": { request: {}; reply: Api["ClosedDebits"] };
     "/api/ledger/bank/lines/dismiss": { request: { lines?: Array<number>; before?: string }; reply: Api["DismissedBankLines"] };
+    "/api/ledger/bank/lines/reopen": { request: { line?: number }; reply: Api["LedgerDone"] };
     "/api/ledger/bank/lines/review": { request: {}; reply: Api["OpenBankLines"] };
     "/api/ledger/cards/resolve": { request: { payment?: string; note?: string }; reply: Api["CardNow"] };
     "/api/ledger/closing-date": { request: { last_day?: string | null; seen?: string | null }; reply: Api["ClosedPeriod"] };
