@@ -1,17 +1,11 @@
-// The open debits that a payout run warns of. One that fits nothing holds nothing, but it may still be a payout.
+// Warns a payout run of the open debits that may have paid its consignors already.
 #pragma once
 
 #include <set>
 
 #include "client/remote/cluster.hpp"
-#include "common/wire/ledger/statement_lines.hpp"
 
 namespace gavel::staff {
-
-/// The IDs of the open debits since the oldest of these sales was added. The shop's ID is empty. Like a restored or
-/// unlisted sale, it has no known beginning, so all open debits count.
-std::vector<std::uint64_t> debits_since(const std::vector<ledger::StatementLine>& lines,
-                                        const std::set<std::string>& sales, const std::vector<directory::Sale>& listed);
 
 struct DebitWarning {
   std::vector<std::uint64_t> lines = {};

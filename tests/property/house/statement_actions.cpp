@@ -4,7 +4,7 @@
 #include "client/office/bank/kept_lines.hpp"
 #include "client/office/bank/open_lines.hpp"
 #include "client/office/bank/values.hpp"
-#include "client/staff/open_debits.hpp"
+#include "client/office/books/run_debits.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/totals.hpp"
 #include "tests/property/house/actions.hpp"
@@ -109,7 +109,7 @@ void check_runs_are_told(World& world) {
     if (!paper.is_settlement() || paper.balance <= 0) continue;
     std::vector<directory::Sale> listed;
     if (!paper.sale.empty()) listed.push_back(world.cluster.listing_of(paper.sale));
-    if (staff::debits_since(open, {paper.sale}, listed).empty() &&
+    if (office::debits_since(open, {paper.sale}, listed).empty() &&
         shown_before_payout(world, paper.number).settlement.hold.empty())
       world.violated(Rule::bank, "a run can pay " + paper.number + " without a hold or a warning");
   }
