@@ -107,10 +107,8 @@ void check_runs_are_told(World& world) {
   const std::vector<ledger::StatementLine> open = stored_lines(world, true);
   for (const Paper& paper : read_papers(world)) {
     if (!paper.is_settlement() || paper.balance <= 0) continue;
-    std::vector<directory::Sale> listed;
-    if (!paper.sale.empty()) listed.push_back(world.cluster.listing_of(paper.sale));
-    if (office::debits_since(open, {paper.sale}, listed).empty() &&
-        shown_before_payout(world, paper.number).settlement.hold.empty())
+    const WallTime began = paper.sale.empty() ? WallTime() : world.cluster.listing_of(paper.sale).added;
+    if (office::debits_since(open, began).empty() && shown_before_payout(world, paper.number).settlement.hold.empty())
       world.violated(Rule::bank, "a run can pay " + paper.number + " without a hold or a warning");
   }
 }
