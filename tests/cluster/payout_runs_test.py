@@ -158,6 +158,7 @@ class OpenBankLines(PayoutTest):
         self.assertIn("booked on may-S0001", self.typed("ledger bank reopen 3", REJECTED))
         self.typed("ledger reverse may-S0001 --reference 'bank line 3'")
         self.typed("sale archive may --unsettled")
+        wait_until("the sale is listed as archived", lambda: self.data("sale list") == [], PATIENCE, interval=0.1)
         self.assertEqual([row["id"] for row in self.data("ledger bank lines --closed")], [4, 3, 5])
         for line, code in (("reopen 9", NOT_FOUND), ("reopen 3", 0), ("reopen 4", 0), ("book 3 may-S0003", 0)):
             self.typed("ledger bank " + line, code)
