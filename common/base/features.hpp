@@ -62,7 +62,7 @@ enum class Feature : Level {
   returning_guests = 8,  ///< A guest who has a login is invited to each sale.
   merged_invoices = 8,   ///< A merge, a link or a restore keeps a buyer's invoices, reductions and tax status.
 
-  changed_addresses = 9,    ///< Staff can move a guest's access to a corrected address.
+  one_person_question = 9,  ///< An invitation's refusal asks whether two names are one person.
   lasting_invitations = 9,  ///< An invited guest can request a link after the invitation has expired.
   staff_promotions = 9,     ///< A first staff role ends the logins that a mailed link has created.
   house_country = 9,        ///< An address without a country has the format of the auction house's country.

@@ -52,12 +52,15 @@ std::string guest_name_key(const Details& details) {
 Bytes invitation_reply(const LinkOutcome& outcome) { return wire::encode_any(LinkReply(outcome)); }
 
 /// Older clients cannot decode a further LinkVerdict. Replies are stored, so this one contains neither name.
-Bytes refuse_other_name() {
+Bytes refuse_other_name(Level level) {
+  const std::string condition =
+      has(level, Feature::one_person_question) ? "If both names are one person" : "If you are that guest";
   return wire::encode_as<Reply>(with_code(
       "names_differ"_code,
       Refused{Refusal::conflict,
-              "your account's name is not the invited guest's. If you are that guest, open the link in a browser and "
-              "confirm it. Otherwise, use your own e-mail address, or ask staff for your own invitation"}));
+              "your account's name is not the invited guest's. " + condition +
+                  ", open the link in a browser and "
+                  "confirm it. Otherwise, use your own e-mail address, or ask staff for your own invitation"}));
 }
 
 class GuestInvitations final : public Part, public OpenInvitations {
@@ -398,7 +401,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
     const std::string own_name = own ? guest_name_key(own->details) : "";
     if (has(context.level, Feature::confirmed_guests) && !accept.same_person && !own_name.empty() &&
         own_name != guest_name_key(person.details))
-      return refuse_other_name();
+      return refuse_other_name(context.level);
     // The link may be older than the list of notified guests.
     if (has(context.level, Feature::returning_guests))
       notified_.add(context.time, person.id, guest_with(accept.token).sale);

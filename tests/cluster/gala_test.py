@@ -77,12 +77,12 @@ class Gala(mail_test.MailTest):
         self.assertIn("did not meet the reserve", self.inbox.wait_for("di@example.org", "Lot 1 was not sold")["text"])
         self.assertEqual(self.inbox.messages(mail_test.ANN, "not sold"), [])
 
-    def warnings_of(self, who: str, line: str) -> str:
-        """Runs a command that succeeds, and returns what it prints for people."""
+    def warnings_of(self, who: str, line: str, code: int = 0) -> str:
+        """Runs a command that exits with this code, and returns what it prints for people."""
         done = subprocess.run(self.client.command("--timeout", mail_test.PATIENCE, *shlex.split(line)), cwd=self.directory, text=True,
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=mail_test.PATIENCE, check=False,
                               env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
-        self.assertEqual(done.returncode, 0, f"{line}: {done.stderr}")
+        self.assertEqual(done.returncode, code, f"{line}: {done.stderr}")
         return done.stdout + done.stderr
 
     def test_changed_addresses(self) -> None:
@@ -109,6 +109,10 @@ class Gala(mail_test.MailTest):
         self.office(f"account set {logins['cy']} --role clerk")
         self.office("lot add gala/1 --title Vase --start 5 --seller person:4")
 
+        for header, paddle, code in (("", "", 0), (",Paddle", ",1", 3)):
+            (self.directory / "names.csv").write_text(f"Name,Email{header}\nAnn Guest,ann@example.net{paddle}\n")
+            preview = self.warnings_of("office", "person import names.csv --sale gala --dry-run", code)
+            self.assertIn("person set 1 --email ADDRESS --unlink-changed", preview)
         self.office("person set 1 --email not-an-address --unlink-changed", USAGE)
         self.assertIn("stays linked", self.warnings_of("office", "person set 1 --email ANN@example.org --unlink-changed"))
         self.assertEqual(linked(), list(names))

@@ -214,7 +214,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.waitForURL('**/sales/second');
     await shows(page, 'body', 'Paddle 201');
     await requestAs('dev', '/api/sales/second/register', { revision: (await admin.get('/api/sales/second')).sale.revision });
-    await checkAccess('second', { dev: 'Dev Patel', stranger: '' });
+    await checkAccess('second', { dev: 'Dev Patel' });
+    // The stranger's login has expired, so he would need a new link.
+    await admin.post('/api/person/reset', { email: mistyped });
+    await linksAreSent();
+    assert.deepEqual(nextMail.unread(mistyped).filter(subject => /invitation|^Log in|Verify/.test(subject)), []);
   });
 
   await claim('a husband at the family address answers "Two people", and his wife keeps her record', async () => {

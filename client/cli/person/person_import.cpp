@@ -71,9 +71,10 @@ void plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
                              std::to_string(one.person.id) + " (" + office::display_name(one.person) +
                              "). Afterwards, invite the new address with gavel sale invite");
     else
-      plan.remarks.push_back(staff::describe_old_access(one) + ". To end it, " +
-                             (is_guest ? "import with --unlink-changed, or afterwards " : "") +
-                             "run: gavel person unlink " + std::to_string(one.person.id));
+      plan.remarks.push_back(
+          staff::describe_old_access(one) + ". To end it, " +
+          (is_guest ? "add --unlink-changed before the new address is saved. Once it is saved, " : "") +
+          "run: gavel person unlink " + std::to_string(one.person.id));
   }
 }
 

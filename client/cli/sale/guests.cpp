@@ -35,8 +35,9 @@ void name_unverified_guests(const std::vector<staff::ListedGuest>& guests) {
   for (const staff::ListedGuest& guest : guests)
     if (guest.unverified)
       std::cerr << "gavel: " << harmless(guest.name) << " (paddle " << guest.paddle
-                << ") gets no login link, because the address is not verified. If they have no password, run "
-                << "gavel person unlink " << guest.person << ", and invite them again\n";
+                << ") gets no login link, because the address is not verified. If you replaced it, the old "
+                << "address may still have access. Unless they have a password, or are staff or a consignor, run gavel "
+                << "person unlink " << guest.person << ", and invite them again\n";
 }
 
 void invite_sale_guests(Context& context, const TypedWords& typed) {

@@ -15,6 +15,7 @@
 #include "client/office/people/repeated_people.hpp"
 #include "client/office/people/tax_warnings.hpp"
 #include "client/print/output.hpp"
+#include "common/text/generated_names.hpp"
 #include "common/text/person_details.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
@@ -168,9 +169,11 @@ class PeoplePlanner {
                     " is not a known country; use its English name or its two-letter ISO 3166 code, such as DE");
     if (const auto refused = people::check(line.put.details)) return fail(refused->message);
     if (const auto refused = people::check(line.put.staff)) return fail(refused->message);
-    if (auto free = claim_paddle(line, person); !free) return free;
+    const std::string old_access = person == nullptr ? advice_on_old_address(given, similar) : "";
+    if (const auto free = claim_paddle(line, person); !free) return fail(free.error().message + old_access);
     line.finding = person == nullptr ? Finding::added : line.words.empty() ? Finding::same : Finding::changed;
     if (person == nullptr) note_new(line, similar);
+    line.words += old_access;
     if (person == nullptr && is_nameless)
       line.words.append(line.words.empty() ? "" : "; ").append("has no name, so the contact is used as one");
     return {};
@@ -299,6 +302,24 @@ class PeoplePlanner {
       return fail("line " + std::to_string(first->second) + " has the same paddle");
     if (keeps_paddle || line.paddle > bidders_->size() || (*bidders_)[line.paddle - 1].name.empty()) return {};
     return fail("paddle " + std::to_string(line.paddle) + " belongs to " + (*bidders_)[line.paddle - 1].name);
+  }
+
+  /// A name alone never changes the address of an account. A merge would keep the old address, because it is verified.
+  std::string advice_on_old_address(const people::Details& given, const std::vector<Resemblance>& similar) const {
+    for (const Resemblance& one : similar) {
+      if (one.index >= present_.size() || !one.same_name) continue;
+      const people::Person& person = present_[one.index];
+      if (given.email.empty() || !person.email_verified || !is_generated_name(person.account) ||
+          people::email_key(person.details.email) == people::email_key(given.email))
+        continue;
+      const std::string id = std::to_string(person.id);
+      return "; the address " + person.details.email + " has access to person " + id +
+             ", so if the row corrects it, first " +
+             (columns_.audience == Audience::command_line
+                  ? "run: gavel person set " + id + " --email ADDRESS --unlink-changed"
+                  : "edit the address in that record");
+    }
+    return {};
   }
 
   void note_new(PersonLine& line, const std::vector<Resemblance>& similar) {
