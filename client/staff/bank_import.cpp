@@ -116,11 +116,12 @@ bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& opt
   return bank::read_statement_file(bytes, options, bank::facts_of(books, bus::wall_now()));
 }
 
-void add_account_holders(cli::Cluster& cluster, const bank::StatementFile& file, bank::LedgerView& books) {
+cli::ClusterResult<void> add_account_holders(cli::Cluster& cluster, const bank::StatementFile& file,
+                                             bank::LedgerView& books) {
   std::set<ledger::Amount> debited;
   for (const bank::Line& line : file.lines)
     if (line.amount.minor < 0) debited.insert(line.amount.minor);
-  if (debited.empty() || !books.keeps_lines) return;
+  if (debited.empty() || !books.keeps_lines) return {};
   const bank::BookIndex index(books);
   const auto is_debited = [&debited](const ledger::BankRecord& one) { return debited.contains(one.amount.minor); };
   for (const ledger::Statement& one : books.documents) {
@@ -128,10 +129,16 @@ void add_account_holders(cli::Cluster& cluster, const bank::StatementFile& file,
     if (one.document.kind != ledger::DocumentKind::settlement || person == 0 || books.holders.contains(person) ||
         (ledger::balance_of(one) <= 0 && std::ranges::none_of(index.records_on({one.document.number}), is_debited)))
       continue;
-    const auto stored = cluster.call(people::AskBankAccount{person});
-    if (!stored && stored.error().kind != cli::ErrorKind::not_found) return;
+    auto stored = cluster.call(people::AskBankAccount{person});
+    if (!stored && stored.error().kind != cli::ErrorKind::not_found) {
+      stored.error().message = "cannot read the consignors' account holders: " + stored.error().message +
+                               ". A debit that fits nothing may be a payout to one of them, so import the file again "
+                               "before you dismiss or pay anything";
+      return cli::fail(stored.error());
+    }
     books.holders[person] = stored ? stored->bank_account.holder : "";
   }
+  return {};
 }
 
 Result<std::vector<bank::Proposal>> preview_bank_lines(const bank::StatementFile& file, const bank::LedgerView& books,

@@ -19,8 +19,9 @@ cli::ClusterResult<std::vector<ledger::BankLayout>> read_bank_layouts(cli::Clust
 bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& options, const bank::LedgerView& books);
 
 /// Sets `books.holders` for the consignors whom the file's debits can pay. A failure stops no import, because a debit
-/// that then fits nothing is still stored.
-void add_account_holders(cli::Cluster& cluster, const bank::StatementFile& file, bank::LedgerView& books);
+/// that then fits nothing is still stored. It may be a payout, so show a warning and dismiss no unmatched debits.
+cli::ClusterResult<void> add_account_holders(cli::Cluster& cluster, const bank::StatementFile& file,
+                                             bank::LedgerView& books);
 
 /// Matches the lines with the books, and with the lines that the ledger has kept.
 Result<std::vector<bank::Proposal>> preview_bank_lines(const bank::StatementFile& file, const bank::LedgerView& books,

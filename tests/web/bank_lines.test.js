@@ -27,8 +27,16 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'td', 'The books lack this debit');
     assert.deepEqual(await house.gavel('ledger bank lines'), []);
     await look(page, 'office-bank-debits');
+    await page.route('**/api/ledger/bank/import', async route => {
+      const response = await route.fetch();
+      await route.fulfill({ response, json: { ...await response.json(), holder_problem: 'cannot read the account holders' } });
+    });
     await press(page, 'Keep the open lines');
     await shows(page, 'tr', /Bank line 6.*Lee.*Wages.*fits nothing/);
+    await shows(page, '[role=alert]', 'cannot read the account holders');
+    assert.doesNotMatch(await page.locator('#screen').innerText(), /Dismiss the debits/);
+    await page.unroute('**/api/ledger/bank/import');
+    await page.setInputFiles('input[type=file]:enabled', { name: 'again.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
     await press(page, 'Dismiss the debits that fit nothing (1)');
     await look(page, 'office-bank-dismiss-unmatched');
     await confirm('Lee, Wages');

@@ -127,6 +127,9 @@ bool is_finished_unbooked(const bank::Proposal& one) {
 std::string bank_note(const bank::Proposal& proposal) {
   if (!proposal.refusal.empty()) return proposal.refusal;
   if (group_of(proposal) == bank::kNameAndAmount) return "same name and amount";
+  // This import may have dismissed it.
+  if (proposal.state == ledger::BankLineState::dismissed && ledger::is_unmatched_debit(proposal.kept))
+    return "dismissed, bank line " + std::to_string(proposal.kept_id());
   if (is_finished_unbooked(proposal))
     return (proposal.state == ledger::BankLineState::dismissed ? "dismissed earlier" : "already recorded") +
            (proposal.status == bank::Status::debit && proposal.kept_id() != 0
@@ -239,8 +242,9 @@ void dismiss_unmatched_debits(Context& context, const TypedWords& typed, std::ve
   std::cerr << "gavel: dismissed " << counted << ". To reopen one, run gavel ledger bank reopen ID\n";
 }
 
-void report_unmatched_debits(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books) {
-  if (!list_unmatched_debits(proposals).empty())
+void report_unmatched_debits(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books,
+                             bool knows_holders) {
+  if (!list_unmatched_debits(proposals).empty() && knows_holders)
     std::cerr << "gavel: book any payout or refund among them with gavel ledger bank book ID DOCUMENT. To dismiss the "
                  "rest, repeat this import with --dismiss-unmatched-debits\n";
   if (books.keeps_lines && !books.keeps_all_debits &&
@@ -352,7 +356,7 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   const Bytes bytes = read_typed_bank_file(typed);
   bank::LedgerView books = need(staff::read_ledger_view(context.cluster()));
   bank::StatementFile file = read_bank_lines(bytes, typed, books);
-  staff::add_account_holders(context.cluster(), file, books);
+  const auto holders = staff::add_account_holders(context.cluster(), file, books);
   auto proposals = typed_right("", staff::preview_bank_lines(file, books, assignments));
   const std::string fingerprint = bank::fingerprint_of(proposals);
   if (typed.has("--preview") && typed["--preview"] != fingerprint)
@@ -384,15 +388,18 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
     need(staff::keep_bank_lines(context.cluster(), books, proposals, step_line()));
     refuse_early_matches(proposals, choices);
   }
-  if (typed.has("--dismiss-unmatched-debits") && !typed.has("--dry-run"))
-    dismiss_unmatched_debits(context, typed, proposals);
+  const bool wants_dismissal = typed.has("--dismiss-unmatched-debits") && !typed.has("--dry-run");
+  if (wants_dismissal && holders) dismiss_unmatched_debits(context, typed, proposals);
   if (!prompts) {
     list_bank_lines(context, proposals);
     explain_bank_dates(proposals, books);
   }
   report_kept_lines(proposals, books, typed.has("--dry-run"));
-  report_unmatched_debits(proposals, books);
+  report_unmatched_debits(proposals, books, static_cast<bool>(holders));
+  if (!holders) std::cerr << "gavel: warning: " << harmless(holders.error().message) << '\n';
   summarize_bank_lines(proposals, books);
+  if (wants_dismissal && !holders)
+    fail_with(Exit::rejected, "imported the file, but dismissed no debit, because the account holders are unknown");
   if (typed.has("--dry-run") && !proposals.empty())
     std::cerr << "gavel: to book only if this preview is still current, add --preview " << fingerprint << '\n';
 }

@@ -145,6 +145,8 @@ export interface components {
             keeps_lines: boolean;
             /** @description How many lines a confirmation stores, even if it books nothing */
             new_lines: number;
+            /** @description Why the account holders are unknown. A debit that fits nothing may then be a payout */
+            holder_problem: string;
         };
         BankPreviewLine: {
             line: number;

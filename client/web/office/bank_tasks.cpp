@@ -124,14 +124,16 @@ struct BankPreview {
   std::string layout_problem = {};
   bool keeps_lines = false;
   std::uint32_t new_lines = 0;
+  std::string holder_problem = {};
   GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint, warnings, choices, open_invoices, layout,
-               layout_problem, keeps_lines, new_lines);
+               layout_problem, keeps_lines, new_lines, holder_problem);
   static constexpr FieldNote kNotes[]{
       {"keeps_lines", "False below feature level 8"},
       {"new_lines", "How many lines a confirmation stores, even if it books nothing"},
       {"problem", "Why the file cannot be read"},
       {"layout", "The stored answers for this bank. The options of the request outrank them"},
       {"layout_problem", "Why the answers were not stored after booking"},
+      {"holder_problem", "Why the account holders are unknown. A debit that fits nothing may then be a payout"},
       {"warnings", "About missing days and pages"},
       {"choices", "The readings of an ambiguous file. Add the options of one to the request"}};
 };
@@ -199,7 +201,8 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
       preview.statements.back().difference = Money{*difference, one.currency};
   }
   preview.open_invoices = open_invoices_in(books);
-  staff::add_account_holders(call.cluster, file, books);
+  if (const auto holders = staff::add_account_holders(call.cluster, file, books); !holders)
+    preview.holder_problem = holders.error().message;
   bank::Assignments assignments;
   for (const BankAssignment& one : request.assign) assignments[one.line] = one.invoices;
   auto proposals = must(staff::preview_bank_lines(file, books, assignments));

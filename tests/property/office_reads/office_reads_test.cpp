@@ -5,6 +5,7 @@
 #include "client/remote/account_queries.hpp"
 #include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/bank_import.hpp"
 #include "client/staff/book_totals.hpp"
 #include "client/staff/parties.hpp"
 #include "client/staff/people_cache.hpp"
@@ -359,6 +360,25 @@ TEST_CASE("office reads: the people are read again only if the log of changes is
     CHECK(run.queries.contains(people::AskPeople::kKind) == (changes == people::kRetainedRecordChanges));
   }
   CHECK(run.world->cluster.group(ServiceKind::people).machine->reload());
+}
+
+TEST_CASE("office reads: a bank import reports that it cannot read the account holders") {
+  OfficeRun run(1, kLevel);
+  ledger::Statement unpaid;
+  unpaid.document.kind = ledger::DocumentKind::settlement;
+  unpaid.document.party.person = run.put("Ann");
+  unpaid.payments.push_back({.amount = -100});
+  REQUIRE(ledger::balance_of(unpaid) > 0);
+  bank::LedgerView books{.documents = {unpaid}, .keeps_lines = true};
+  bank::StatementFile file;
+  file.lines.push_back({.amount = {-100, unpaid.document.currency}});
+  run.failing_kind = people::AskBankAccount::kKind;
+  const auto failed = staff::add_account_holders(run.cluster, file, books);
+  REQUIRE(!failed);
+  CHECK_THAT(failed.error().message, Catch::Contains("import the file again"));
+  run.failing_kind.reset();
+  CHECK(static_cast<bool>(staff::add_account_holders(run.cluster, file, books)));
+  CHECK(books.holders.size() == 1);
 }
 
 TEST_CASE("office reads: an empty page does not end the list of accounts without a role") {

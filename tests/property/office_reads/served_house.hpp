@@ -49,6 +49,7 @@ struct ServedHouse {
   Bytes respond(const wire::Call& call) {
     const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
     ++queries[kind];
+    if (kind == failing_kind) return {};
     if (call.group == kDirectoryGroup) return respond_as_directory(call.body);
     Bytes reply = std::ranges::find(world->cluster.groups(), call.group, &house::Group::id)->machine->query(call.body);
     if (kind != ledger::AskDocuments::kKind) return reply;
@@ -79,7 +80,8 @@ struct ServedHouse {
 
   house::Options options;
   std::unique_ptr<house::World> world;
-  std::map<std::uint64_t, int> queries;  ///< How many of each kind have arrived.
+  std::map<std::uint64_t, int> queries;       ///< How many of each kind have arrived.
+  std::optional<std::uint64_t> failing_kind;  ///< Queries of this kind get an unusable response.
   cli::ScriptedGateway gateway;
   cli::Cluster cluster;
 };

@@ -469,6 +469,7 @@ class BankImport {
     const stored = lines.filter(line => line.is_unmatched_debit && line.id > 0);
     return (
       stored.length > 0 &&
+      !this.preview?.holder_problem &&
       action(t('Dismiss the debits that fit nothing ({0})', stored.length), () =>
         this.updateAfter(dismissUnmatched(stored)),
       )
@@ -630,6 +631,7 @@ class BankImport {
             : preview.problem && h('p.wrong', { role: 'alert' }, preview.problem),
           this.refused.map(line => h('p.wrong', null, `${line.name} ${money(line.amount, true)}: ${line.refusal}`)),
           this.layoutProblem && h('p.wrong', { role: 'alert' }, this.layoutProblem),
+          preview.holder_problem && h('p.wrong', { role: 'alert' }, preview.holder_problem),
           balanceCheck(preview),
           preview.remarks.map(message => h('p.cap', null, wordsFor({ message }))),
           storedLayout(preview, () => this.update(noOptions(), [])),
