@@ -1,6 +1,7 @@
 #include "client/office/bank/line_fits.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 #include "client/office/bank/values.hpp"
 #include "common/ledger/parties.hpp"
@@ -9,8 +10,8 @@
 namespace gavel::bank {
 namespace {
 
-/// Without its reference, the sum of a confirmed or cancelled run must be this close to its day of payment.
-constexpr Day kDaysFromRun = 14;
+/// Without its reference, a debit must be this close to the day of its payout, or of its confirmed or cancelled run.
+constexpr Day kDaysFromPayout = 14;
 
 Day day_in_utc(WallTime time) { return static_cast<Day>(time.micros / 86'400'000'000); }
 
@@ -130,7 +131,7 @@ std::vector<std::uint64_t> LineFits::by_total(const Line& line) const {
   std::vector<std::uint64_t> ids;
   for (const payouts::PayoutRun& run : books_.runs)
     if (run.total == Money{-line.amount.minor, line.amount.currency} && line.day >= day_in_utc(run.created) - 1 &&
-        (run.state == payouts::RunState::open || line.day <= parse_day(run.day, "ymd").value_or(0) + kDaysFromRun))
+        (run.state == payouts::RunState::open || line.day <= parse_day(run.day, "ymd").value_or(0) + kDaysFromPayout))
       ids.push_back(run.run);
   return ids;
 }
@@ -150,11 +151,24 @@ DocumentNumbers LineFits::settlements_of_payee(const Line& line) const {
   return numbers;
 }
 
+/// The ledger links reversals and cheques of any age, but only a number shows that an old one is this line's own.
+DocumentNumbers LineFits::without_old_links(const Line& line, DocumentNumbers numbers, Day days) const {
+  std::erase_if(numbers, [&](const std::string& number) {
+    const ledger::StatementLine alone{.date = noon_in_zone(line.day, ""), .amount = line.amount, .documents = {number}};
+    ledger::LinkFacts facts = index_.facts_for(alone);
+    if (line.is_return) facts.fees_after = 0;
+    return std::ranges::any_of(ledger::explaining_records(alone, facts), [&](ledger::TransferId id) {
+      return day_in_utc(index_.records().at(id).time) + days < line.day;
+    });
+  });
+  return numbers;
+}
+
 /// The payee's unpaid settlements, after those with a recorded payout of this amount, which the ledger can link.
-DocumentNumbers LineFits::by_consignor(const Line& line) const {
+LineFit LineFits::by_consignor(const Line& line) const {
   DocumentNumbers recorded;
   DocumentNumbers unpaid;
-  bool was_due = false;
+  std::vector<ledger::Amount> due;
   for (const std::string& number : settlements_of_payee(line)) {
     const ledger::Statement& one = *index_.find(number);
     const ledger::Amount balance = ledger::balance_of(one);
@@ -162,12 +176,16 @@ DocumentNumbers LineFits::by_consignor(const Line& line) const {
     if (balance > 0) unpaid.push_back(number);
     if (std::ranges::count(index_.records_on({number}), line.amount, &ledger::BankRecord::amount) > 0)
       recorded.push_back(number);
-    was_due = was_due || (balance == -line.amount.minor && day_in_utc(one.document.issued) <= line.day);
+    if (balance > 0 && day_in_utc(one.document.issued) <= line.day) due.push_back(-balance);
   }
+  if (unpaid.empty()) return {.documents = recorded};
   // A consignor can get the same amount twice, so a record must not explain the payout of a due settlement.
-  if (was_due) return unpaid;
+  const bool was_due =
+      std::ranges::count(due, line.amount.minor) > 0 || std::reduce(due.begin(), due.end()) == line.amount.minor;
+  if (was_due) recorded.clear();
+  const bool is_by_name_alone = !was_due && recorded.empty();
   add_numbers(recorded, unpaid);
-  return recorded;
+  return {.documents = without_old_links(line, recorded, kDaysFromPayout), .is_by_name_alone = is_by_name_alone};
 }
 
 /// The payee is the buyer, or someone who has paid for the buyer. A return of no known amount fits all their invoices.
@@ -238,7 +256,7 @@ DocumentNumbers LineFits::by_amount_alone(const Line& line) const {
     if (transfer.is_reversed && day_in_utc(index_.records().at(transfer.id).reversed) + kDaysApart < line.day) continue;
     add_numbers(numbers, index_.documents_of(transfer.id));
   }
-  return numbers;
+  return without_old_links(line, std::move(numbers), kDaysApart);
 }
 
 LineFit LineFits::fit_of(const Line& line) const {
@@ -265,8 +283,8 @@ LineFit LineFits::fit_of(const Line& line) const {
   fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
   if (fit.documents.empty()) fit = by_number(line, clues, text);
   if (fit.documents.empty() && !names_run) {
-    fit.documents = by_consignor(line);
-    if (fit.documents.empty()) fit.documents = by_typed_reference(line, words);
+    fit = by_consignor(line);
+    if (fit.documents.empty()) fit = {.documents = by_typed_reference(line, words)};
     add_numbers(fit.documents, by_buyer(line, clues));
   }
   if (names_run && (fit.documents.empty() || named->total.minor == -line.amount.minor)) {
@@ -274,8 +292,7 @@ LineFit LineFits::fit_of(const Line& line) const {
   } else {
     fit.runs = by_total(line);
     // The text of a sum can name some of its settlements or payees. A single transfer belongs to what it names.
-    if (!fit.documents.empty())
-      std::erase_if(fit.runs, [&](std::uint64_t id) { return !is_sum_with(id, fit.documents); });
+    if (!fit.documents.empty()) std::erase_if(fit.runs, [&](std::uint64_t id) { return !is_sum_with(id, fit); });
   }
   if (fit.documents.empty() && fit.runs.empty() && line.is_return && !clues.has_full_name)
     fit.documents = by_amount_alone(line);
@@ -307,14 +324,14 @@ void LineFits::separate_included_fee(Line& line) const {
   if (closeness_of(rest) > closeness_of(line)) line = std::move(rest);
 }
 
-bool LineFits::is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const {
+bool LineFits::is_sum_with(std::uint64_t id, const LineFit& fit) const {
   const payouts::PayoutRun& run = *index_.run(id);
   const auto is_of_run = [&run](const ledger::BankRecord& one) { return one.reference.starts_with(run.reference); };
-  const auto pays_first = [&settlements](const payouts::Payout& one) {
-    return std::ranges::count(one.parts, settlements.front(), &payouts::PayoutPart::settlement) > 0;
+  const auto pays_first = [&fit](const payouts::Payout& one) {
+    return std::ranges::count(one.parts, fit.documents.front(), &payouts::PayoutPart::settlement) > 0;
   };
-  return run.count > 1 && (std::ranges::any_of(run.transfers, pays_first) ||
-                           std::ranges::any_of(index_.records_on(settlements), is_of_run));
+  return run.count > 1 && (fit.is_by_name_alone || std::ranges::any_of(run.transfers, pays_first) ||
+                           std::ranges::any_of(index_.records_on(fit.documents), is_of_run));
 }
 
 }  // namespace gavel::bank

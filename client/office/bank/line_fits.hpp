@@ -11,6 +11,7 @@ struct LineFit {
   DocumentNumbers documents = {};
   std::vector<std::uint64_t> runs = {};
   bool is_by_settlement_number = false;
+  bool is_by_name_alone = false;
 };
 
 class LineFits {
@@ -42,12 +43,13 @@ class LineFits {
   LineFit by_number(const Line& line, const Clues& clues, const std::string& text) const;
   DocumentNumbers by_typed_reference(const Line& line, const std::vector<std::string>& words) const;
   std::vector<std::uint64_t> by_total(const Line& line) const;
-  DocumentNumbers by_consignor(const Line& line) const;
+  LineFit by_consignor(const Line& line) const;
   DocumentNumbers by_buyer(const Line& line, const Clues& clues) const;
   DocumentNumbers by_overpayment(const Line& line, const std::map<DocumentNumbers, ledger::Amount>& unbooked) const;
   DocumentNumbers by_amount_alone(const Line& line) const;
+  DocumentNumbers without_old_links(const Line& line, DocumentNumbers numbers, Day days) const;
   Closeness closeness_of(const Line& debit) const;
-  bool is_sum_with(std::uint64_t id, const DocumentNumbers& settlements) const;
+  bool is_sum_with(std::uint64_t id, const LineFit& fit) const;
 
   const LedgerView& books_;
   const Receivables& receivables_;

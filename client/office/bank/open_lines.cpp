@@ -349,7 +349,7 @@ Result<DocumentNumbers> check_chosen_documents(const BookIndex& index, const Lin
 }
 
 constexpr std::array<std::string_view, kLineActionNames.size()> kWhyNoPlan{
-    "it has no single reading. Choose what to book it as, and its documents",
+    "it has no single reading. Name its documents, or choose what to book it as, such as --as payout",
     "a payment needs a credit and its invoices. Choose them",
     "a payout needs a debit and its settlements. Choose them",
     "a refund needs a debit and its invoices, or a credit and its settlements. Choose them",

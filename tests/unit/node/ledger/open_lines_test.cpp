@@ -267,6 +267,19 @@ TEST_CASE("staff reopen a dismissed debit, and it holds its settlement again") {
   CHECK(room.book_line({1}) == "");
 }
 
+TEST_CASE("a reopened partial payout has lost its number, so the refusal names two ways to book it") {
+  BankRoom room;
+  room.import_rows({"-30.00,,winter-S0001"});
+  room.dismiss(1);
+  REQUIRE(room.reopen(1) == "");
+  const auto refused = bank::plan_open_line(room.books(), {1});
+  REQUIRE(!refused);
+  CHECK_THAT(refused.error().message, Catch::Contains("documents") && Catch::Contains("--as payout"));
+  const bool names_document = GENERATE(false, true);
+  CHECK((names_document ? room.book_line({1, "", {"winter-S0001"}}) : room.book_line({1, "payout"})) == "");
+  CHECK(room.euros_open("winter-S0001") == 70);
+}
+
 TEST_CASE("a booked debit reopens only on request, and after all its bookings are reversed") {
   BankRoom room;
   for (const char* number : {"winter-S0001", "winter-S0002"}) room.type(number, 40);
@@ -401,6 +414,31 @@ TEST_CASE("a bounce without a name or a number fits a payment of exactly its amo
   CHECK(room.book_line({2}) == "");
   CHECK(room.euros_open("winter-0001") == 100);
   CHECK(room.euros_open("winter-0002") == 10);
+}
+
+TEST_CASE("an old correction of another invoice does not close a bounce without a name") {
+  BankRoom room;
+  const bool was_typed_twice = GENERATE(true, false);
+  room.type("winter-0002", 40);
+  if (was_typed_twice) room.type("winter-0001", 40);
+  room.submit<ledger::Command>(
+      ledger::RecordPayment{.document = "winter-0001", .amount = was_typed_twice ? 4'000 : 3'000, .reference = "typo"});
+  REQUIRE(room.submit<ledger::TransferCommand>(
+              ledger::ReverseTransfer{.document = "winter-0001", .reference = "typo"}) == "");
+  if (!was_typed_twice) room.type("winter-0001", 40);
+  room.pass(std::chrono::days(GENERATE(6, 365)));
+  CHECK(room.import_rows({"-40.00,,DEPOSITED ITEM RETURNED"}) == Texts{"debit open"});
+  CHECK(room.held() == Texts{"winter-S0002"});
+}
+
+TEST_CASE("a second bounce without a name holds the invoice that the buyer has paid again") {
+  BankRoom room;
+  room.type("winter-0001");
+  room.reverse("winter-0001");
+  room.type("winter-0001");
+  room.pass(std::chrono::days(10));
+  room.import_rows({"-100.00,,DEPOSITED ITEM RETURNED"});
+  CHECK(room.held() == Texts{"winter-S0001"});
 }
 
 TEST_CASE("staff choose among the payments that a bounce without a name fits") {
@@ -593,6 +631,16 @@ TEST_CASE("the sum of an open run fits that run, although it names one of its pa
   CHECK(room.open_lines() == Texts{"1:run"});
 }
 
+TEST_CASE("the sum of a confirmed run links that run, although the payee that it names has a new settlement") {
+  BankRoom room;
+  room.create_run();
+  room.submit<payouts::Command>(payouts::ConfirmPayoutRun{1});
+  room.trade("3", "person:1", "person:3");
+  room.bill_and_settle();
+  CHECK(room.import_rows({"-200.00,,Jan Roe and others"}) == Texts{"debit reconciled"});
+  CHECK(room.held().empty());
+}
+
 TEST_CASE("the sum of a run that repeats a payout by hand books only that transfer again") {
   BankRoom room;
   room.create_run();
@@ -632,6 +680,38 @@ TEST_CASE("a debit without a number holds a due settlement, although an equal pa
   room.import_rows({"-100.00,Jan Roe,Proceeds"});
   CHECK(room.held() == Texts{"winter-S0003"});
   CHECK(room.book_line({1, "link", {"winter-S0001"}}) == "");
+}
+
+TEST_CASE("a debit of all that is due holds those settlements, although an equal payout is recorded") {
+  BankRoom room;
+  room.type("winter-S0001");
+  for (const char* number : {"3", "4"}) {
+    room.trade(number, "person:1", "person:3");
+    room.bill_and_settle();
+  }
+  for (const char* number : {"winter-S0003", "winter-S0004"})
+    room.submit<ledger::Command>(
+        ledger::RecordPayment{.document = number, .amount = 5'000, .method = ledger::Method::cash});
+  CHECK(room.import_rows({"-100.00,Jan Roe,Proceeds"}) == Texts{"debit open"});
+  CHECK(room.held() == Texts{"winter-S0003", "winter-S0004"});
+}
+
+TEST_CASE("an old cheque closes a debit without a number only if nothing is due to its payee") {
+  BankRoom room;
+  room.submit<ledger::Command>(
+      ledger::RecordPayment{.document = "winter-S0001", .amount = 3'000, .method = ledger::Method::cheque});
+  const bool is_paid = GENERATE(true, false);
+  if (is_paid) room.type("winter-S0001");
+  const bool has_new_settlement = GENERATE(true, false);
+  if (has_new_settlement) {
+    room.trade("3", "person:1", "person:3");
+    room.bill_and_settle();
+  }
+  const int days = GENERATE(10, 365);
+  room.pass(std::chrono::days(days));
+  const bool is_linked = days == 10 || (is_paid && !has_new_settlement);
+  CHECK(room.import_rows({"-30.00,Jan Roe,Advance"}) == Texts{is_linked ? "debit reconciled" : "debit open"});
+  CHECK(room.held() == (!is_linked && has_new_settlement ? Texts{"winter-S0003"} : Texts{}));
 }
 
 TEST_CASE("the debit of a recorded payout does not pay an equal settlement that was issued later") {
