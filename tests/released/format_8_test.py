@@ -24,7 +24,14 @@ class Format8(format_7_test.Format7):
     def finish_the_open_lines(self) -> None:
         lines = self.open_lines()
         self.assertEqual(set(lines), {"harvest-S0002", "Catalogue"})
-        self.gavel("ledger", "bank", "import", self.samples / "both-ways.csv", "--yes", "--dismiss-unmatched-debits")
+        before = self.answer_to("ledger bank lines")
+        statement = ("ledger", "bank", "import", self.samples / "both-ways.csv", "--yes")
+        self.gavel(*statement)
+        after = self.answer_to("ledger bank lines")
+        self.assertEqual([line for line in after if line["id"] in lines.values()], before)
+        self.assertEqual([line["amount"] for line in after if line not in before], ["-900.00 EUR"], "the wage is open")
+
+        self.gavel(*statement, "--dismiss-unmatched-debits")
         self.assertEqual([line["amount"] for line in self.answer_to("ledger bank lines --closed")], ["-900.00 EUR"])
         self.assertEqual(self.open_lines(), lines, "the ledger remembers the booked debit and the dismissed credit")
 
