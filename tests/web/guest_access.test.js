@@ -18,10 +18,11 @@ const readersOf = {
   'eve@example.net': ['eve'],
   'ben@example.org': ['ben'],
   'gil@example.org': ['gil'],
+  'hal@example.org': ['hal'],
 };
 /** Each guest's paddle in each sale. @type {Record<string, Record<string, number>>} */
 const paddles = {
-  first: { 'Dev Patel': 101, 'Carla Diaz': 102, 'Eve Lin': 103, 'Ben Roth': 104, 'Gil Amato': 105 },
+  first: { 'Dev Patel': 101, 'Carla Diaz': 102, 'Eve Lin': 103, 'Ben Roth': 104, 'Gil Amato': 105, 'Hal Berg': 106 },
   second: { 'Dev Patel': 201, 'Marco Diaz': 202, 'Eve Lin': 203 },
 };
 
@@ -110,7 +111,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   }
 
   await prepare('first', { 'Dev Patel': mistyped, 'Carla Diaz': family, 'Eve Lin': 'eve@example.org', 'Ben Roth': 'ben@example.org',
-    'Gil Amato': 'gil@example.org' });
+    'Gil Amato': 'gil@example.org', 'Hal Berg': 'hal@example.org' });
 
   await claim('correcting an address moves the access from a stranger to the guest, who keeps his paddle and his bid', async () => {
     await acceptInvitation('stranger', mistyped);
@@ -139,6 +140,20 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await checkAccess('first', { dev: 'Dev Patel', stranger: '', carla: 'Carla Diaz' });
     const seesMaximum = async (/** @type {string} */ reader) => JSON.stringify(await requestAs(reader, '/api/sales/first/mine')).includes('27500');
     assert.deepEqual([await seesMaximum('dev'), await seesMaximum('stranger')], [true, false]);
+  });
+
+  await claim('an admin who chooses to unlink is warned if a colleague has meanwhile kept the account linked', async () => {
+    await acceptInvitation('hal', 'hal@example.org');
+    const { id } = await recordOf('Hal Berg');
+    const office = await openOffice(`people/${id}`);
+    await press(office, 'Edit');
+    await office.getByLabel('E-mail address').fill('hal@example.net');
+    await press(office, 'Save');
+    await office.getByLabel('Unlink that account').check();
+    await house.gavel(`person set ${id} --email hal@example.net`);
+    await office.locator('dialog[open]').last().locator('button.main').click();
+    await shows(office, '.wrong', 'the old account is still linked');
+    await office.close();
   });
 
   await claim('a page believes its feed although the browser is "offline", and notices when the feed dies', async () => {

@@ -786,6 +786,9 @@ export default {
   'Staff and consignors stay linked. If the account is not theirs, clear the user name under “Link an account”.':
     'Mitarbeiter und Einlieferer bleiben verknüpft. Gehört das Konto jemand anderem, leeren Sie den Benutzernamen unter „Konto verknüpfen“.',
   'The account stays linked': 'Das Konto bleibt verknüpft',
+  'A colleague has just changed this address, and the old account is still linked. To unlink it, clear the user name under “Link an account”.':
+    'Diese Adresse wurde soeben von jemand anderem geändert, und das alte Konto ist noch verknüpft. Um es zu trennen, leeren Sie den Benutzernamen unter „Konto verknüpfen“.',
+  'Only an admin can change an e-mail address.': 'Nur ein Admin kann eine E-Mail-Adresse ändern.',
   'Nothing was saved.': 'Es wurde nichts gespeichert.',
   'Account unlinked': 'Konto getrennt',
   'An invitation is on its way to {0}.': 'Eine Einladung an {0} ist unterwegs.',
@@ -797,8 +800,8 @@ export default {
   'Unlink their accounts': 'Ihre Konten trennen',
   'The guests keep their paddles, bids and invoices. Invite them again after the import.':
     'Die Gäste behalten Bieternummern, Gebote und Rechnungen. Laden Sie sie nach dem Import erneut ein.',
-  'It gets no login links. If this person has no password, clear the user name under “Link an account”, and invite them again.':
-    'Sie erhält keine Anmeldelinks. Hat diese Person kein Passwort, leeren Sie den Benutzernamen unter „Konto verknüpfen“ und laden Sie sie erneut ein.',
+  'It gets no login links, and an address that it replaced may still have access. If this person has no password, clear the user name under “Link an account”, and invite them again.':
+    'Sie erhält keine Anmeldelinks, und eine ersetzte Adresse hat möglicherweise noch Zugriff. Hat diese Person kein Passwort, leeren Sie den Benutzernamen unter „Konto verknüpfen“ und laden Sie sie erneut ein.',
   'Not verified': 'Nicht bestätigt',
   'Not won': 'Nicht ersteigert',
   'Not yet open': 'Demnächst',

@@ -3,6 +3,7 @@ import { checkbox, el } from '../all/dom.js';
 import { ask, confirmed, gavel, isStaff, notice } from '../all/site.js';
 import { isGenerated, nameOf } from '../all/user_names.js';
 import { t } from '../all/words.js';
+import { currentPerson } from './data.js';
 import { runTask } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -64,11 +65,30 @@ async function choosesToUnlink(person, change) {
   return chosen === 'unlink';
 }
 
+/** @param {Api['Person']} person @param {Change} change */
+async function unlinkAndSave(person, change) {
+  try {
+    return await runTask('/api/people/correct-address', { person: change });
+  } catch (error) {
+    // The form retries after a conflict. With an address that is no longer verified, it would save without unlinking.
+    const now = await currentPerson(person);
+    if (now.account !== person.account || now.email_verified) throw error;
+    throw new Error(
+      t(
+        'A colleague has just changed this address, and the old account is still linked. To unlink it, clear the user name under “Link an account”.',
+      ),
+    );
+  }
+}
+
 /** @param {Change} change @param {Api['Person']} [current] absent for a new person */
 export async function savePerson(change, current) {
   if (!current || !(await choosesToUnlink(current, change)))
-    return void (await gavel.command('/api/people', { people: [change] }));
-  const { holder, invited_to } = await runTask('/api/people/correct-address', { person: change });
+    return void (await gavel.command('/api/people', { people: [change] }).catch(error => {
+      const isAdminsField = !isStaff() && current?.details.email && error.body?.field === 'email';
+      throw isAdminsField ? new Error(t('Only an admin can change an e-mail address.')) : error;
+    }));
+  const { holder, invited_to } = await unlinkAndSave(current, change);
   if (holder !== 'guest') notice('watch', t('The account stays linked'));
   else if (invited_to)
     notice('lead', t('Account unlinked'), t('An invitation is on its way to {0}.', change.details.email));

@@ -86,7 +86,7 @@ const loginWarning = ({ account, details, email_verified }) =>
     status('watch', t('Address not verified')),
     ' ',
     t(
-      'It gets no login links. If this person has no password, clear the user name under “Link an account”, and invite them again.',
+      'It gets no login links, and an address that it replaced may still have access. If this person has no password, clear the user name under “Link an account”, and invite them again.',
     ),
   );
 
