@@ -113,6 +113,8 @@ class PeoplePlanner {
     for (const people::Person& person : present) {
       index_.add(person.details);
       by_id_[std::to_string(person.id)] = &person;
+      if (person.email_verified && is_generated_name(person.account))
+        guests_with_logins_.emplace(name_key(person.details), &person);
       for (const people::PersonId id : person.merged_ids) by_id_[std::to_string(id)] = &person;
       // A stored reference can have the apostrophe of the export that it came from.
       if (const std::string& reference = person.staff.reference; !reference.empty())
@@ -169,11 +171,12 @@ class PeoplePlanner {
                     " is not a known country; use its English name or its two-letter ISO 3166 code, such as DE");
     if (const auto refused = people::check(line.put.details)) return fail(refused->message);
     if (const auto refused = people::check(line.put.staff)) return fail(refused->message);
-    const std::string old_access = person == nullptr ? advice_on_old_address(given, similar) : "";
-    if (const auto free = claim_paddle(line, person); !free) return fail(free.error().message + old_access);
+    const std::string old_access = person == nullptr ? advice_on_old_address(given) : "";
+    if (const auto free = claim_paddle(line, person); !free)
+      return fail(free.error().message + (old_access.empty() ? "" : "; ") + old_access);
     line.finding = person == nullptr ? Finding::added : line.words.empty() ? Finding::same : Finding::changed;
     if (person == nullptr) note_new(line, similar);
-    line.words += old_access;
+    if (!old_access.empty()) line.words.append(line.words.empty() ? "" : "; ").append(old_access);
     if (person == nullptr && is_nameless)
       line.words.append(line.words.empty() ? "" : "; ").append("has no name, so the contact is used as one");
     return {};
@@ -305,21 +308,18 @@ class PeoplePlanner {
   }
 
   /// A name alone never changes the address of an account. A merge would keep the old address, because it is verified.
-  std::string advice_on_old_address(const people::Details& given, const std::vector<Resemblance>& similar) const {
-    for (const Resemblance& one : similar) {
-      if (one.index >= present_.size() || !one.same_name) continue;
-      const people::Person& person = present_[one.index];
-      if (given.email.empty() || !person.email_verified || !is_generated_name(person.account) ||
-          people::email_key(person.details.email) == people::email_key(given.email))
-        continue;
-      const std::string id = std::to_string(person.id);
-      return "; the address " + person.details.email + " has access to person " + id +
-             ", so if the row corrects it, first " +
-             (columns_.audience == Audience::command_line
-                  ? "run: gavel person set " + id + " --email ADDRESS --unlink-changed"
-                  : "edit the address in that record");
-    }
-    return {};
+  std::string advice_on_old_address(const people::Details& given) const {
+    const std::string name = name_key(given);
+    const auto guest = guests_with_logins_.find(name);
+    if (name.empty() || given.email.empty() || guest == guests_with_logins_.end()) return {};
+    const people::Person& person = *guest->second;
+    if (people::email_key(person.details.email) == people::email_key(given.email)) return {};
+    const std::string id = std::to_string(person.id);
+    return "the address " + person.details.email + " has access to person " + id +
+           ", so if the row corrects it, first " +
+           (columns_.audience == Audience::command_line
+                ? "run: gavel person set " + id + " --email ADDRESS --unlink-changed"
+                : "edit the address in that record");
   }
 
   void note_new(PersonLine& line, const std::vector<Resemblance>& similar) {
@@ -343,6 +343,7 @@ class PeoplePlanner {
   DuplicateIndex index_;  ///< The stored people, followed by the new ones.
   std::vector<std::size_t> new_lines_;
   std::multimap<std::string, const people::Person*> by_reference_;
+  std::map<std::string, const people::Person*> guests_with_logins_;  ///< By name.
   std::map<std::string, const people::Person*> by_id_;
   std::set<people::PersonId> matched_;
   std::map<std::string, std::size_t> references_;  ///< The line that has each one.
