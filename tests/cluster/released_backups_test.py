@@ -33,11 +33,13 @@ class ReleasedBackups(FileStoreTest):
         return client
 
     def check_tables(self, data: pathlib.Path) -> None:
-        """Each table is either as 1.5.0 created it, or states its level."""
+        """Each released table is unchanged, and each table that 1.5.0 lacks states its level."""
         query = "SELECT name, sql FROM sqlite_schema WHERE type = 'table'"
-        before = select_in(released.unpack("data.tar.xz", self.directory / "samples", released.FORMAT_7) / "n1", query)
-        names = {name for name, _ in before}
-        self.assertEqual([table for table in select_in(data, query) if table[0] in names and table not in before], [])
+        schemas = {samples: select_in(released.unpack("data.tar.xz", self.directory / "samples" / samples.name, samples) / "n1", query)
+                   for samples in (released.FORMAT_7, released.FORMAT_8)}
+        for before in schemas.values():
+            self.assertEqual([table for table in select_in(data, query) if table[0] in dict(before) and table not in before], [])
+        names = {name for name, _ in schemas[released.FORMAT_7]}
         sources = "".join(file.read_text() for file in (ROOT / "node").rglob("*.?pp"))
         structs = [text.partition("GAVEL_FIELDS")[0] for text in sources.split("struct ")]
         shared = {name for text in structs if "kTableLevel" not in text for name in re.findall(r'kTable = "(\w+)"', text)}

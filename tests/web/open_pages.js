@@ -2,7 +2,7 @@
 // Each line of stdin is a JSON list with the name of a step and its arguments. The script prints "done" after each step.
 import assert from 'node:assert/strict';
 import { createInterface } from 'node:readline';
-import { browserFor, follow, placeBid, shows } from './browser.js';
+import { browserFor, follow, openEarly, placeBid, shows } from './browser.js';
 
 const atEnd = [];
 const visit = await browserFor({ atEnd });
@@ -13,7 +13,7 @@ const steps = {
     const page = pages[name] = await visit('about:blank', { ignoreHTTPSErrors: true });
     const login = await page.request.post(new URL('/api/account/login', url).href, { data: account });
     assert.equal(login.status(), 200);
-    await page.goto(url);
+    await openEarly(page, url); // The pages of version 1.6.0 do not say when they are ready.
   },
   shows: (name, selector, text) => shows(pages[name], selector, text),
   follow: (name, link) => follow(pages[name], link),
