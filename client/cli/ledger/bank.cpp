@@ -224,7 +224,8 @@ std::vector<ledger::StatementLine> list_unmatched_debits(const std::vector<bank:
     if (!one.is_unmatched_debit() || one.kept_id() == 0) continue;
     if (stored.empty()) std::cerr << "gavel: these debits fit nothing in the books, so they hold no payout:\n";
     stored.push_back(one.kept);
-    std::vector<std::string> parts{one.kept.day, format(one.kept.amount), one.line.name, one.line.text};
+    std::vector<std::string> parts{one.kept.day, format(one.kept.amount), one.line.name, one.line.text,
+                                   one.line.extra_text};
     std::erase(parts, "");
     std::cerr << "  bank line " << one.kept_id() << ": " << harmless(joined(parts)) << '\n';
   }

@@ -137,15 +137,15 @@ std::vector<std::uint64_t> LineFits::by_total(const Line& line) const {
 }
 
 /// A payee can have further words, such as a middle name, but "Miller Supplies" is not the consignor "Miller".
-DocumentNumbers LineFits::settlements_of_payee(const Line& line) const {
-  const auto words = words_without_titles(line.name.empty() ? line.text + ' ' + line.extra_text : line.name);
+DocumentNumbers LineFits::settlements_of_payee(const Line& line, bool in_text) const {
+  const auto words = words_without_titles(in_text ? line.text + ' ' + line.extra_text : line.name);
   const Words payee(words.begin(), words.end());
   DocumentNumbers numbers;
   for (const std::string& word : payee) {
     if (!payees_by_word_.contains(word)) continue;
     for (const Words& name : payees_by_word_.at(word))
-      if (line.name.empty() ? spells_whole_name(words, name)
-                            : has_whole_name(payee, name) && (name.size() > 1 || payee.size() == 1))
+      if (in_text ? spells_whole_name(words, name)
+                  : has_whole_name(payee, name) && (name.size() > 1 || payee.size() == 1))
         add_numbers(numbers, settlements_by_payee_.at(name));
   }
   return numbers;
@@ -165,11 +165,11 @@ DocumentNumbers LineFits::without_old_links(const Line& line, DocumentNumbers nu
 }
 
 /// The payee's unpaid settlements, after those with a recorded payout of this amount, which the ledger can link.
-LineFit LineFits::by_consignor(const Line& line) const {
+LineFit LineFits::by_consignor(const Line& line, bool in_text) const {
   DocumentNumbers recorded;
   DocumentNumbers unpaid;
   std::vector<ledger::Amount> due;
-  for (const std::string& number : settlements_of_payee(line)) {
+  for (const std::string& number : settlements_of_payee(line, in_text)) {
     const ledger::Statement& one = *index_.find(number);
     const ledger::Amount balance = ledger::balance_of(one);
     if (one.document.currency != line.amount.currency) continue;
@@ -283,7 +283,10 @@ LineFit LineFits::fit_of(const Line& line) const {
   fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
   if (fit.documents.empty()) fit = by_number(line, clues, text);
   if (fit.documents.empty() && !names_run) {
-    fit = by_consignor(line);
+    fit = by_consignor(line, line.name.empty());
+    // Some banks name the payer or an IBAN instead of the payee. Any text can mention a name, so the amount must agree.
+    if (const LineFit in_text = by_consignor(line, true); fit.documents.empty() && !in_text.is_by_name_alone)
+      fit = in_text;
     if (fit.documents.empty()) fit = {.documents = by_typed_reference(line, words)};
     add_numbers(fit.documents, by_buyer(line, clues));
   }

@@ -197,6 +197,19 @@ TEST_CASE("a consignor's or account holder's whole name holds the settlement at 
   CHECK(room.euros_open("winter-S0001") == 100 + room.books().lines.at(0).amount.minor / 100);
 }
 
+TEST_CASE("a consignor's name beside another name holds the settlement only at its exact amount") {
+  BankRoom room;
+  const auto [columns, names] = GENERATE(table<std::string, std::string>({
+      {"Payer,Payee,Text", "Example Auctions,Jan Roe,Proceeds"},
+      {"Counterparty,Name,Text", "NL91ABNA0417164300,Jan Roe,Proceeds"},
+      {"Payer,Description", "Kim Lund,To Jan Roe"},
+  }));
+  const auto row = [&room](const std::string& rest) { return room.today() + ',' + rest + '\n'; };
+  room.import_csv("Date,Amount," + columns + '\n' + row("-100.00," + names) + row("-30.00," + names));
+  CHECK(room.held() == Texts{"winter-S0001"});
+  CHECK(room.unmatched() == Euros{30});
+}
+
 TEST_CASE("a partial payout is suggested by its number, wherever the row has it") {
   BankRoom room;
   if (GENERATE(false, true))
