@@ -1,8 +1,6 @@
 // Warns a payout run of the open debits that may have paid its consignors already.
 #pragma once
 
-#include <set>
-
 #include "client/remote/cluster.hpp"
 
 namespace gavel::staff {
@@ -13,7 +11,8 @@ struct DebitWarning {
   GAVEL_FIELDS(lines, message);
 };
 
+/// Debits of any age count, because an advance can be older than its sale.
 /// A failure is also a warning, because open debits must not stop a run.
-DebitWarning check_open_debits(cli::Cluster& cluster, const std::set<std::string>& sales);
+DebitWarning check_open_debits(cli::Cluster& cluster);
 
 }  // namespace gavel::staff

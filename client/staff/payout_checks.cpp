@@ -205,9 +205,7 @@ ClusterResult<RunFindings> check_payout_run(cli::Cluster& cluster, const payouts
   if (!findings) return findings;
   const auto checks = check_run_parts(cluster, run, latest, *findings);
   if (!checks) return cli::fail(checks.error());
-  std::set<std::string> sales;
-  for (const auto& [number, check] : *checks) sales.insert(check.settlement.sale);
-  if (const DebitWarning debits = check_open_debits(cluster, sales); !debits.message.empty())
+  if (const DebitWarning debits = check_open_debits(cluster); !debits.message.empty())
     add_run_finding(*findings, debits.lines.empty() ? "debits_unchecked" : "open_debits", false, 0, debits.message);
   auto to_refund = lots_awaiting_refund(cluster, *checks, run.created);
   if (!to_refund) return cli::fail(to_refund.error());

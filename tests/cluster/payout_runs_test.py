@@ -138,13 +138,13 @@ class OpenBankLines(PayoutTest):
             return [row["settlement"] for row in self.data("ledger payouts due --new-accounts") if row["selected"]]
 
         self.assertEqual(len(selected()), 3)
-        self.assertRegex(self.typed("ledger payouts due"), "warning: 4 open debits .* line 1, line 2, line 3, line 4\\.")
+        self.assertRegex(self.typed("ledger payouts due"), "warning: 5 open debits .* line 1, line 2, line 3, line 4, line 5\\.")
         self.assertRegex(self.typed(statement), r"bank line 4: \S+ -70.00 EUR, Lee Lord, Wages")
         self.assertEqual([(row["text"] or "", row["book_as"] or "") for row in self.data("ledger bank lines")],
                          [("", ""), ("Advance", ""), ("Proceeds", ""), ("", ""), ("", "")])
         self.assertEqual(selected(), ["may-S0003"])
         for line in ("create --new-accounts", "export 1"):
-            self.assertIn("warning: 4 open debits", self.typed("ledger payouts " + line))
+            self.assertIn("warning: 5 open debits", self.typed("ledger payouts " + line))
         self.typed("ledger payouts cancel 1")
 
         self.typed(statement + " --dismiss-unmatched-debits --dry-run")

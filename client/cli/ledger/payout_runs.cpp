@@ -44,8 +44,8 @@ void print_run_findings(const staff::RunFindings& findings) {
     std::cerr << "gavel: " << (one.stops ? "" : "warning: ") << harmless(one.message) << '\n';
 }
 
-void warn_of_open_debits(Context& context, const std::set<std::string>& sales) {
-  if (const std::string warning = staff::check_open_debits(context.cluster(), sales).message; !warning.empty())
+void warn_of_open_debits(Context& context) {
+  if (const std::string warning = staff::check_open_debits(context.cluster()).message; !warning.empty())
     std::cerr << "gavel: warning: " << harmless(warning) << '\n';
 }
 
@@ -97,10 +97,8 @@ void print_due_payouts(Context& context, const TypedWords& typed) {
   const PayoutSelection selection(context, typed, false);
   Section section = sale_section("due", "settlement name account amount debt selected warnings",
                                  "nothing is due outside the open runs. Issue settlements with gavel ledger settle");
-  std::set<std::string> sales;
   for (const staff::DuePayout& one : selection.due()) {
     const payouts::DueSettlement& settlement = one.settlement;
-    sales.insert(settlement.sale);
     section.rows.push_back(SaleRow(settlement.balance.currency)
                                .text("settlement", settlement.number)
                                .number("person", settlement.person)
@@ -120,7 +118,7 @@ void print_due_payouts(Context& context, const TypedWords& typed) {
     print_payout_reasons(one);
   }
   context.output().list(section);
-  warn_of_open_debits(context, sales);
+  warn_of_open_debits(context);
   if (!section.rows.empty()) warn_of_lost_payouts(context);
 }
 
@@ -139,7 +137,6 @@ void print_payout_transfers(Context& context, std::vector<Row> rows) {
 void start_payout_run(Context& context, const TypedWords& typed) {
   const PayoutSelection selection(context, typed, true);
   staff::NewPayoutRun request{{}, typed["--date"], typed.has("--csv")};
-  std::set<std::string> sales;
   for (const staff::DuePayout& one : selection.due()) {
     const payouts::DueSettlement& settlement = one.settlement;
     if (selection.excludes(one)) continue;
@@ -148,7 +145,6 @@ void start_payout_run(Context& context, const TypedWords& typed) {
       std::cerr << "gavel: left out " << settlement.number << ": " << payout_warnings(one) << '\n';
       continue;
     }
-    sales.insert(settlement.sale);
     request.chosen.push_back({settlement.number, settlement.balance.minor, one.bank_account.holder,
                               one.bank_account.number, one.bank_account.bank, settlement.unpaid,
                               typed.has("--deduct") ? settlement.debt : 0, one.paid_before});
@@ -168,7 +164,7 @@ void start_payout_run(Context& context, const TypedWords& typed) {
   for (const staff::ChosenPayout& chosen : request.chosen)
     if (!paid.contains(chosen.settlement))
       std::cerr << "gavel: all of " << chosen.settlement << " was set against a debt\n";
-  warn_of_open_debits(context, sales);
+  warn_of_open_debits(context);
   print_run_findings(staff::check_payout_file(context.cluster(), run).value_or(staff::RunFindings()));
   print_payout_run(context, run, "\nWrite its bank file with: gavel ledger payouts export " + std::to_string(run.run));
 }

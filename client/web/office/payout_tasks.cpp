@@ -13,11 +13,7 @@ struct DuePayouts {
 };
 
 DuePayouts list_due_payouts(TaskCall& call, const NoFields& /*none*/) {
-  DuePayouts reply{must(staff::due_payouts(call.cluster))};
-  std::set<std::string> sales;
-  for (const staff::DuePayout& one : reply.due) sales.insert(one.settlement.sale);
-  reply.open_debits = staff::check_open_debits(call.cluster, sales);
-  return reply;
+  return {must(staff::due_payouts(call.cluster)), staff::check_open_debits(call.cluster)};
 }
 
 payouts::PayoutRun add_payout_run(TaskCall& call, const staff::NewPayoutRun& request) {

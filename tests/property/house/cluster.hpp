@@ -40,7 +40,6 @@ class Cluster {
   WallTime time() const { return time_; }
   std::deque<Group>& groups() { return groups_; }
   Group& group(ServiceKind kind);
-  const directory::Sale& listing_of(const std::string& sale) const { return directory_.sales.at(sale); }
   Group& add_sale(const sale::Terms& terms);
 
   /// Applies a client's command.

@@ -4,7 +4,6 @@
 #include "client/office/bank/kept_lines.hpp"
 #include "client/office/bank/open_lines.hpp"
 #include "client/office/bank/values.hpp"
-#include "client/office/books/run_debits.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/totals.hpp"
 #include "tests/property/house/actions.hpp"
@@ -104,11 +103,11 @@ void import_next_statement(World& world) {
 
 /// The bank's latest transfer is a debit that staff have imported and not finished.
 void check_runs_are_told(World& world) {
-  const std::vector<ledger::StatementLine> open = stored_lines(world, true);
+  const bool warns =
+      std::ranges::any_of(stored_lines(world, true), [](const auto& one) { return one.amount.minor < 0; });
   for (const Paper& paper : read_papers(world)) {
     if (!paper.is_settlement() || paper.balance <= 0) continue;
-    const WallTime began = paper.sale.empty() ? WallTime() : world.cluster.listing_of(paper.sale).added;
-    if (office::debits_since(open, began).empty() && shown_before_payout(world, paper.number).settlement.hold.empty())
+    if (!warns && shown_before_payout(world, paper.number).settlement.hold.empty())
       world.violated(Rule::bank, "a run can pay " + paper.number + " without a hold or a warning");
   }
 }
