@@ -258,7 +258,8 @@ void settle_donor_ids(ColumnPlan& plan, ImportColumn& column) {
   std::set<std::string> seen;
   for (const SheetRow& row : plan.body()) {
     const std::string id = PlannedLine{.row = &row}.text(column.index);
-    if (id.empty() || id == "-" || (id.size() <= people::kMaxReference && seen.insert(id).second)) continue;
+    if (id.empty() || id == "-" || ((kDonorPrefix + id).size() <= people::kMaxReference && seen.insert(id).second))
+      continue;
     plan.remarks.push_back(column.label() + " is not used as the customer number, because line " +
                            std::to_string(row.number) + (seen.contains(id) ? " repeats " : " has the long value ") +
                            gavel::quoted(id));

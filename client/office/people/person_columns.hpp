@@ -11,6 +11,9 @@ const Vocabulary& person_vocabulary();
 
 bool is_mailchimp_export(const ColumnPlan& plan);
 
+/// Begins the reference that a donor ID becomes, so that it never equals a customer number.
+inline constexpr const char* kDonorPrefix = "Donor ";
+
 /// Whether the references come from a column such as "Donor ID", without the user's choice. A couple can share such an
 /// ID, so it is weaker evidence than a customer number.
 bool has_donor_ids(const ColumnPlan& plan);

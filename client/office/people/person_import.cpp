@@ -123,7 +123,11 @@ class PeoplePlanner {
   }
 
   Result<void> plan(PersonRow row, PersonLine& line) {
-    if (has_donor_ids_ && !can_use_donor_id(row)) row.values.erase("reference");
+    if (has_donor_ids_) {
+      if (const std::string id = filled_value(row, "reference"); !id.empty())
+        row.values["reference"] = kDonorPrefix + id;
+      if (!can_use_donor_id(row)) row.values.erase("reference");
+    }
     const auto identified = person_with_id(row);
     if (!identified) return tl::unexpected(identified.error());
     if (*identified != nullptr) row.values.erase("name");
@@ -194,8 +198,8 @@ class PeoplePlanner {
     return person != nullptr ? person : match_other_form(row, line, similar, is_nameless);
   }
 
-  /// A donor ID can be a spouse's from an earlier list, or equal a stranger's customer number. So it never overrules a
-  /// match by the other details, and it finds only a person of the same name.
+  /// A donor ID can be a spouse's from an earlier list. So it never overrules a match by the other details, and it
+  /// finds only a person of the same name.
   bool can_use_donor_id(const PersonRow& row) const {
     const std::string id = filled_value(row, "reference");
     if (id.empty() || !filled_value(row, "person").empty() || by_reference_.count(id) > 1) return false;
@@ -271,7 +275,8 @@ class PeoplePlanner {
     for (const Resemblance& one : similar) {
       if (one.index >= present_.size() || !one.same_name) continue;
       const people::Person& person = present_[one.index];
-      if (matched_.contains(person.id) || (!reference.empty() && !person.staff.reference.empty())) continue;
+      const bool has_number = !person.staff.reference.empty() && !person.staff.reference.starts_with(kDonorPrefix);
+      if (matched_.contains(person.id) || (!reference.empty() && has_number)) continue;
       if (!person.account.empty() && !is_safe_for_account(line, person)) continue;
       if (one.same_contact) return &person;
       const sale::BidderEntry* entry = registration(&person);

@@ -339,7 +339,7 @@ TEST_CASE("a person who is stored without a middle name or with an apostrophe is
 TEST_CASE("donor IDs become customer numbers only if no two rows share one") {
   const std::string list = "Donor ID,Name,Email\n17,Carla Diaz,c@example.org\n,Dev Patel,d@example.org\n,Eve Lin,\n";
   const People stored = stored_from(plan_for(list));
-  CHECK(stored.at(0).staff.reference == "17");
+  CHECK(stored.at(0).staff.reference == "Donor 17");
   CHECK(plan_for(list, stored).count(Finding::same) == 3);
   CHECK(plan_for("Donor ID,Name,Email\n17,Carla Diaz,new@example.org", stored).lines.at(0).put.id == 1);
 
@@ -351,7 +351,7 @@ TEST_CASE("donor IDs become customer numbers only if no two rows share one") {
 }
 
 TEST_CASE("a donor ID neither turns a stored person into a spouse nor hides a person who has another number") {
-  const People stored{{.id = 1, .details = {.name = "Carla Diaz", .email = "f@example.org"}, .staff = {"17"}},
+  const People stored{{.id = 1, .details = {.name = "Carla Diaz", .email = "f@example.org"}, .staff = {"Donor 17"}},
                       {.id = 2, .details = {.name = "Dev Patel", .email = "d@example.org"}, .staff = {"C-2"}},
                       {.id = 3, .details = {.name = "Eve Lin", .email = "e@example.org"}}};
   const auto plan = plan_for(
@@ -360,7 +360,17 @@ TEST_CASE("a donor ID neither turns a stored person into a spouse nor hides a pe
   std::vector<std::string> outcomes;
   for (const PersonLine& line : plan.lines)
     outcomes.push_back(std::to_string(line.put.id) + ":" + line.put.staff.reference);
-  CHECK(outcomes == std::vector<std::string>{"0:", "2:C-2", "3:19"});
+  CHECK(outcomes == std::vector<std::string>{"0:", "2:C-2", "3:Donor 19"});
+}
+
+TEST_CASE("donor IDs do not change whom a later list of customer numbers matches") {
+  const People stored =
+      stored_from(plan_for("Donor ID,Name,Email\n1,Dev Patel,d@example.org\n2,Joy Young,j@example.org"));
+  const auto plan = plan_for("Customer No,Name,Email\n1,Carl Roe,c@example.org\n5001,Joy Young,j@example.org", stored);
+  REQUIRE(plan.can_be_imported());
+  CHECK(plan.lines.at(0).finding == Finding::added);
+  CHECK(plan.lines.at(1).put.id == 2);
+  CHECK(plan.lines.at(1).put.staff.reference == "5001");
 }
 
 TEST_CASE("the preview names a guest whose every ticket is marked Not Attending") {
