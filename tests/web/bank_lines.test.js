@@ -38,6 +38,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.unroute('**/api/ledger/bank/import');
     await page.setInputFiles('input[type=file]:enabled', { name: 'again.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
     await press(page, 'Dismiss the debits that fit nothing (1)');
+    await shows(page, 'dialog', 'Lee, Wages');
     await look(page, 'office-bank-dismiss-unmatched');
     await confirm('Lee, Wages');
     await shows(page, 'tr', /Wages.*dismissed earlier.*Reopen/);
@@ -134,5 +135,20 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'h1', 'Payout run 1');
     await shows(page, 'p.wrong', 'An open debit');
     await look(page, 'office-payout-run-open-debit');
+  });
+
+  await claim('an outdated page does not dismiss a debit that fits a newer settlement', async () => {
+    const csv = `Date,Amount,Name,Text\n${daysAgo(1)},-55.00,Uma,Advance\n${daysAgo(1)},-66.00,Lee,Bonus\n`;
+    await page.goto(`${url}/office#/books/bank`);
+    await page.setInputFiles('input[type=file]:enabled', { name: 'late.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+    await press(page, 'Keep the open lines');
+    await shows(page, 'button', 'Dismiss the debits that fit nothing (2)');
+    for (const line of ['person add --name Uma', 'lot add june/2 --title Lamp --start 100 --seller person:5',
+      'lot sell june/2 --paddle 1 --price 100 --reason Sheet', 'sale bill june', 'ledger settle june --consignor 5',
+    ]) await house.gavel(line);
+    await press(page, 'Dismiss the debits that fit nothing (2)');
+    await confirm('Lee, Bonus');
+    await shows(page, 'tr', /Bonus.*dismissed earlier/);
+    assert.deepEqual((await house.gavel('ledger bank lines')).map(line => line.amount_minor).sort(), [-5500, -7700]);
   });
 });

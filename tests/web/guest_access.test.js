@@ -262,6 +262,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const buffer = Buffer.from(guestList('second', { 'Dev Patel': devs, 'Eve Lin': 'eve@example.net' }));
     await office.getByLabel('Drop a spreadsheet').setInputFiles({ name: 'guests.csv', mimeType: 'text/csv', buffer });
     await shows(office, 'p', /still has access to their record: Eve Lin$/);
+    await press(office, 'Import');
+    await shows(office, 'dialog', /Keep the old accounts linked.*Eve Lin/s);
+    await look(office, 'guest-import-question');
+    await press(office, 'Cancel');
+    assert.equal((await recordOf('Eve Lin')).details.email, 'eve@example.org');
     await office.getByLabel('Unlink their accounts').check();
     await look(office, 'guest-import');
     await press(office, 'Import');

@@ -130,8 +130,8 @@ export default {
   'Select bank line {0}': 'Bankumsatz {0} auswählen',
   'Open bank lines': 'Offene Bankumsätze',
   'Dismiss the selected lines': 'Ausgewählte Umsätze verwerfen',
-  'Payout runs omit the settlements that depend on an open debit.':
-    'Zahlläufe lassen Abrechnungen aus, die von einem offenen Ausgang abhängen.',
+  'Payout runs omit the settlements that an open debit fits, and warn of the other debits.':
+    'Zahlläufe lassen Abrechnungen aus, zu denen ein offener Ausgang passt, und warnen vor den übrigen Ausgängen.',
   'No bank line is open.': 'Kein Bankumsatz ist offen.',
   'Stored the lines of a bank statement': 'Umsätze eines Kontoauszugs gespeichert',
   'Booked a bank line': 'Bankumsatz gebucht',
@@ -781,8 +781,8 @@ export default {
   'Unlink that account, and invite {0}': 'Dieses Konto trennen und {0} einladen',
   'Unlink that account': 'Dieses Konto trennen',
   'Keep it linked, because the account is this guest’s': 'Verknüpft lassen, denn das Konto gehört diesem Gast',
-  'The guest keeps their paddles, bids and invoices. Void any bids that a stranger has placed.':
-    'Der Gast behält Bieternummern, Gebote und Rechnungen. Streichen Sie Gebote, die ein Fremder abgegeben hat.',
+  'The guest keeps their paddles, bids and invoices. Void any bids that a stranger has placed, and check the guest’s details.':
+    'Der Gast behält Bieternummern, Gebote und Rechnungen. Streichen Sie Gebote, die ein Fremder abgegeben hat, und prüfen Sie die Angaben des Gastes.',
   'Staff and consignors stay linked. If the account is not theirs, clear the user name under “Link an account”.':
     'Mitarbeiter und Einlieferer bleiben verknüpft. Gehört das Konto jemand anderem, leeren Sie den Benutzernamen unter „Konto verknüpfen“.',
   'The account stays linked': 'Das Konto bleibt verknüpft',
@@ -798,6 +798,10 @@ export default {
   'The old address of each of these guests still has access to their record: {0}':
     'Die alte Adresse dieser Gäste hat weiterhin Zugriff auf ihren Datensatz: {0}',
   'Unlink their accounts': 'Ihre Konten trennen',
+  'Keep the old accounts linked?': 'Die alten Konten verknüpft lassen?',
+  'If an address was wrong, cancel and tick “Unlink their accounts”.':
+    'War eine Adresse falsch, brechen Sie ab und wählen Sie „Ihre Konten trennen“.',
+  'Import anyway': 'Trotzdem importieren',
   'The guests keep their paddles, bids and invoices. Invite them again after the import.':
     'Die Gäste behalten Bieternummern, Gebote und Rechnungen. Laden Sie sie nach dem Import erneut ein.',
   'It gets no login links, and an address that it replaced may still have access. If this person has no password, clear the user name under “Link an account”, and invite them again.':

@@ -466,13 +466,18 @@ class BankImport {
 
   /** @param {Line[]} lines */
   dismissAction(lines) {
-    const stored = lines.filter(line => line.is_unmatched_debit && line.id > 0);
+    const storedIn = (/** @type {Line[]} */ some) => some.filter(line => line.is_unmatched_debit && line.id > 0);
+    const stored = storedIn(lines);
+    // Since the preview, a colleague may have issued a settlement that one of them fits.
+    const dismiss = async () => {
+      const preview = await this.update();
+      const current = preview.holder_problem ? [] : storedIn(preview.lines);
+      return current.length > 0 && this.updateAfter(dismissUnmatched(current));
+    };
     return (
       stored.length > 0 &&
       !this.preview?.holder_problem &&
-      action(t('Dismiss the debits that fit nothing ({0})', stored.length), () =>
-        this.updateAfter(dismissUnmatched(stored)),
-      )
+      action(t('Dismiss the debits that fit nothing ({0})', stored.length), dismiss)
     );
   }
 

@@ -14,8 +14,11 @@ const list = new ListState();
  * @param {Api['BankPreviewLine'][]} lines @returns {Promise<boolean>} whether they are dismissed
  */
 export async function dismissUnmatched(lines) {
-  const rows = lines.map(({ id, date, amount, name, text }) =>
-    el('li', [t('Bank line {0}', id), dayNamed(date), money(amount, true), name, text].filter(Boolean).join(', ')),
+  const rows = lines.map(({ id, date, amount, name, text, extra_text }) =>
+    el(
+      'li',
+      [t('Bank line {0}', id), dayNamed(date), money(amount, true), name, text, extra_text].filter(Boolean).join(', '),
+    ),
   );
   const content = [el('p', t('If one of them is a payout or a refund, book it first.')), el('ul', ...rows)];
   if (!(await confirmed(t('Dismiss these lines?'), content, t('Dismiss the lines')))) return false;

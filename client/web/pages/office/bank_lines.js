@@ -203,7 +203,11 @@ export async function bankLinesScreen() {
               action(t('Dismiss the selected lines'), () => dismiss([...selected])),
               action(t('Dismiss older lines'), () => dismissOlder(lines)),
             ],
-            h('p.cap', null, t('Payout runs omit the settlements that depend on an open debit.')),
+            h(
+              'p.cap',
+              null,
+              t('Payout runs omit the settlements that an open debit fits, and warn of the other debits.'),
+            ),
             filters,
             h(
               'div.bank',

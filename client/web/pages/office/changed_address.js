@@ -34,7 +34,12 @@ async function askAboutGuest(person, email) {
       oldAccess(person),
       option(email ? t('Unlink that account, and invite {0}', email) : t('Unlink that account'), 'unlink'),
       option(t('Keep it linked, because the account is this guest’s'), 'keep'),
-      el('p.small', t('The guest keeps their paddles, bids and invoices. Void any bids that a stranger has placed.')),
+      el(
+        'p.small',
+        t(
+          'The guest keeps their paddles, bids and invoices. Void any bids that a stranger has placed, and check the guest’s details.',
+        ),
+      ),
     ],
     t('Save'),
     ({ access }) => (chosen = access),

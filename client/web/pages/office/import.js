@@ -1,6 +1,6 @@
 // Imports lots or people from a spreadsheet. The server plans the import again after each change to a column or a row.
 import { el } from '../all/dom.js';
-import { notice } from '../all/site.js';
+import { confirmed, notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { amount, choice, count, edit, text, tick } from './forms.js';
 import { dropTarget, pickFiles, uploadByName } from './photos.js';
@@ -8,6 +8,10 @@ import { ListState, action, h, heading, report, runTask, screen, section, status
 
 /** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+/** @param {string[]} names */
+const oldAccess = names =>
+  t('The old address of each of these guests still has access to their record: {0}', names.join(', '));
 
 /** @returns {Record<string, string>} */
 const fieldNames = () => ({
@@ -200,8 +204,21 @@ class Import {
     return false;
   }
 
+  /** The checkbox can be off the screen, and a later import no longer offers it. @param {Api['ImportPlan']} plan */
+  async confirmOldAccess({ changed_addresses: names }) {
+    if (!names.length || this.request.unlink_changed) return true;
+    const content = [
+      el('p', oldAccess(names)),
+      el('p', t('If an address was wrong, cancel and tick “Unlink their accounts”.')),
+    ];
+    if (await confirmed(t('Keep the old accounts linked?'), content, t('Import anyway'))) return true;
+    document.querySelector('[name=unlink_changed]')?.scrollIntoView({ block: 'center' });
+    return false;
+  }
+
   /** @param {Api['ImportPlan']} plan */
   async commit(plan) {
+    if (!(await this.confirmOldAccess(plan))) return false;
     this.isBusy = true;
     screen.draw();
     try {
@@ -321,15 +338,11 @@ class Import {
       section(
         t('Changed addresses: {0}', names.length),
         null,
-        h(
-          'p',
-          null,
-          t('The old address of each of these guests still has access to their record: {0}', names.join(', ')),
-        ),
+        h('p', null, oldAccess(names)),
         h(
           'label.check',
           null,
-          h('input', { type: 'checkbox', checked: this.request.unlink_changed, onChange }),
+          h('input', { type: 'checkbox', name: 'unlink_changed', checked: this.request.unlink_changed, onChange }),
           t('Unlink their accounts'),
         ),
         h('p.cap', null, t('The guests keep their paddles, bids and invoices. Invite them again after the import.')),
