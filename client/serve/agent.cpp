@@ -26,6 +26,7 @@ void check_for_replacement_until_done(const House& house, const std::stop_token&
        std::this_thread::sleep_for(100ms)) {
     if (bus::steady_now() < check_at) continue;
     const std::string failure = failure_of([&house] { check_for_replacement(house); });
+    if (check_at == kLongAgo) std::cout << kAgentCheckedReplacement << std::endl;
     if (failure.empty() || cli::interrupted()) return;
     if (check_at == kLongAgo)
       log("backup", "cannot check yet whether another server has replaced this one: " + failure);

@@ -12,6 +12,8 @@ namespace gavel::serve {
 /// The agent prints one of these lines when the cluster accepts requests.
 inline constexpr std::string_view kAgentReady = "ready";
 inline constexpr std::string_view kAgentReadyForSetup = "ready for set-up";
+/// It prints this line after its first attempt to check whether another server has replaced this one.
+inline constexpr std::string_view kAgentCheckedReplacement = "checked for a replacement";
 
 /// The delay after a failed backup. It doubles, because each partial backup reads the file store and runs a command.
 inline Duration next_backup_retry(Duration last_delay, Duration every) {

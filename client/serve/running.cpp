@@ -4,6 +4,7 @@
 
 #include <cerrno>
 #include <cstdlib>
+#include <utility>
 
 #include "client/remote/interrupts.hpp"
 #include "client/serve/agent.hpp"
@@ -20,6 +21,9 @@
 
 namespace gavel::serve {
 namespace {
+
+/// Restic can take minutes to give up on a repository, and bidders must not wait that long for their e-mail.
+constexpr Duration kLongestMailDelay = 30s;
 
 /// Caddy shares a port with another Caddy without an error, so its own check is not enough.
 void check_ports(const Config& config) {
@@ -107,11 +111,17 @@ void run_house(const House& house, const std::function<void(const std::string&)>
   ServiceManager manager;
   std::string agent_state;
   Program agent = agent_program(house);
-  agent.on_line = [&agent_state](const std::string& line) {
-    if (line == kAgentReady || line == kAgentReadyForSetup)
+  // A replaced server must hold its e-mail before it sends any.
+  TimePoint mail_starts_at = house.config.has("machine.restic-repository") ? kNever : kLongAgo;
+  agent.on_line = [&agent_state, &mail_starts_at](const std::string& line) {
+    if (line == kAgentReady || line == kAgentReadyForSetup) {
       agent_state = line;
-    else
+      mail_starts_at = std::min(mail_starts_at, bus::steady_now() + kLongestMailDelay);
+    } else if (line == kAgentCheckedReplacement) {
+      mail_starts_at = kLongAgo;
+    } else {
       write_log_line(line);  // The agent names the sources of its lines itself.
+    }
   };
   std::vector<Program> programs{node_program(house), agent, web_program(house)};
   if (house.config.has("site.domain")) programs.push_back(caddy_program(house));
@@ -138,9 +148,12 @@ void run_house(const House& house, const std::function<void(const std::string&)>
     };
     supervisor.start(std::move(program));
   }
-  const std::string trouble = failure_of([&] { start_optional(house, supervisor, "mail", mail_program); });
-  if (!trouble.empty()) log("serve", trouble);
+  bool has_started_mail = false;
   while (!cli::interrupted()) {
+    if (bus::steady_now() >= mail_starts_at && !std::exchange(has_started_mail, true)) {
+      const std::string trouble = failure_of([&] { start_optional(house, supervisor, "mail", mail_program); });
+      if (!trouble.empty()) log("serve", trouble);
+    }
     if (!is_ready)
       manager.set_status(agent_state.empty() ? "waiting for the node and a quorum" : "waiting for the web server");
     supervisor.turn(is_ready ? 250ms : 50ms);

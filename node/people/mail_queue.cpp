@@ -37,8 +37,9 @@ Duration bounded_lease(Duration lease) { return std::clamp<Duration>(lease, std:
 
 constexpr const char* kReplacedHouseReason =
     "another server has restored this house, and copies its backups to the same restic repository. If that server "
-    "replaces this one, stop and disable gavel serve here. To keep this house instead, stop that server, and run this "
-    "on a machine that copies with restic: gavel serve DIR --back-up --claim-repository";
+    "replaces this one, stop and disable gavel serve on all machines of this house. To keep this house instead, stop "
+    "that server, and run this on each machine that copies with restic: "
+    "gavel serve DIR --back-up --claim-repository";
 
 /// Begins the reason of a job whose refusal may or may not concern other messages.
 constexpr std::string_view kUnclearRefusal = "not accepted: ";

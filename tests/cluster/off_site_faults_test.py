@@ -3,6 +3,7 @@
 import email.policy
 import json
 import os
+import pathlib
 import re
 import shutil
 import time
@@ -37,12 +38,31 @@ class OffSiteFaults(OffSiteTest):
         self.let_a_day_pass()
         until("the daily work is done", lambda: count() > before and not record.read_text().startswith("0 "))
 
-    def test_refusing_storage(self) -> None:
-        """a refused key is shown at once and creates no repository, and a refused deletion is only advice"""
+    def wrap_restic(self) -> tuple[pathlib.Path, pathlib.Path]:
+        """Returns a script that runs before each restic command, and the file that lists those commands."""
         wrapper, fault, calls = (self.directory / name for name in ("restic", "fault", "calls"))
         wrapper.write_text(f'#!/bin/sh\necho $1 >>{calls}\n. {fault}\nexec {shutil.which("restic")} "$@"\n')
         wrapper.chmod(0o755)
         self.enterContext(mock.patch.dict(os.environ, PATH=f"{self.directory}:{os.environ['PATH']}"))
+        fault.write_text("")
+        return fault, calls
+
+    def test_mail_waits_for_the_first_check(self) -> None:
+        """a server that may be replaced sends no e-mail while it reads the repository, but a hanging one holds none for long"""
+        fault, _ = self.wrap_restic()
+        self.house = house = Served(self, "north").start(f"{self.settings} --set backups.every=0")
+        house.open_sale()
+        self.back_up()
+        house.stop()
+        fault.write_text(RETRIES_FOREVER)
+        house.start()
+        self.assertNotIn("gavel-mail", house.children())
+        house.new_bidder("ann", 100)
+        until("the bidder gets her e-mail", lambda: house.has_mail_for("ann"))
+
+    def test_refusing_storage(self) -> None:
+        """a refused key is shown at once and creates no repository, and a refused deletion is only advice"""
+        fault, calls = self.wrap_restic()
         fault.write_text(RETRIES_FOREVER)
         self.house = house = Served(self, "north").start(f"{self.settings} --set backups.keep=1")
         until("the log has the storage's reason", lambda: "signature does not match" in house.log.read_text())
