@@ -25,6 +25,8 @@ namespace {
 
 /// For another member to take the lead over, and to take this one off.
 constexpr Duration kHandOver = 1s;
+/// A name can move before the machine has the address.
+constexpr Duration kBindRetry = 2s;
 constexpr const char* kStopped = "this member has stopped";
 
 Error not_serving(const std::string& why) { return fail("unavailable"_code, why + ": nothing was done").value(); }
@@ -138,8 +140,10 @@ class Host::Impl final : private bus::Sink {
   std::vector<store::Operation> unwritten_;
   store::Ticket last_ticket_ = 0;
   std::unique_ptr<bus::Resolver> resolver_;
-  std::string oversize_;  ///< Set while the last snapshot is too large to transfer.
-  wire::Term announced_;  ///< The leader's term that on_leader last reported.
+  TimePoint resolve_again_at_ = kNever;
+  std::string bind_error_;  ///< Why this member could not follow its name, as last logged.
+  std::string oversize_;    ///< Set while the last snapshot is too large to transfer.
+  wire::Term announced_;    ///< The leader's term that on_leader last reported.
 
   // Callbacks never run inside the protocol's code, so their exceptions cannot interrupt it. A turn empties these
   // queues before it receives anything more.
@@ -256,7 +260,9 @@ void Host::Impl::wind_up() {
   }
 }
 
+/// A resolver reports only changes, but a new one first reports all addresses.
 void Host::Impl::restart_resolver() {
+  resolve_again_at_ = kNever;
   if (resolver_) bus_->unwatch_fd(resolver_->fd());
   resolver_ = follow_names(attendance_.seats());
   if (resolver_) bus_->watch_fd(resolver_->fd());
@@ -269,10 +275,13 @@ void Host::Impl::on_addresses() {
     if (!seats.move(news.host, news.addresses)) continue;
     if (seats.own().at != attendance_.seats().own().at && settings_.listen.empty()) {
       if (const auto opened = open_bus(seats.own()); !opened) {
-        say("cannot follow this member's name to its new address: " + opened.error().message +
-            "; restart the member there");
+        const std::string& why = opened.error().message;
+        if (std::exchange(bind_error_, why) != why)
+          say("cannot follow this member's name to its new address: " + why + "; retrying");
+        resolve_again_at_ = bus::steady_now() + kBindRetry;
         continue;
       }
+      bind_error_.clear();
     }
     if (const auto kept = remember_names(seats, settings_.data); !kept) say(kept.error().message);
     attendance_.set_seats(std::move(seats));
@@ -301,11 +310,17 @@ std::string Host::Impl::trouble() const {
 
 std::string Host::Impl::obstacle() const {
   if (auto trouble = attendance_.trouble(); !trouble.empty()) return trouble;
-  if (!replica_->leader(bus::steady_now()))
-    return "no leader: the group needs a quorum of its members, and all of them for the first start";
+  const Uid leader = replica_->leader(bus::steady_now());
+  if (!leader) return "no leader: the group needs a quorum of its members, and all of them for the first start";
   const auto everybody = attendance_.seats().everybody();
   if (!everybody) return "no response yet from " + attendance_.seats().silent();
-  return replica_->config() == *everybody ? "" : "a member is catching up and cannot vote yet";
+  if (replica_->config() != *everybody) {
+    const std::string other = attendance_.seats().missing();
+    return other.empty() ? "a member is catching up and cannot vote yet"
+                         : other + " has another list of members; give all members the same list";
+  }
+  if (leader == self_.uid || replica_->is_connected_to(leader)) return {};
+  return "the leader does not receive this member's messages; check this member's address and firewall";
 }
 
 // ---- events -----------------------------------------------------------------------------------------------------
@@ -373,6 +388,7 @@ void Host::Impl::wait(TimePoint until) {
   if (!lost_.empty()) bus_->poll(kLongAgo, *this);  // what a dead member said last would count as a sign of life
   for (const Uid peer : std::exchange(lost_, {})) step(order::PeerLost{peer});
   if (resolver_ && readable_.erase(resolver_->fd()) > 0) on_addresses();
+  if (resolve_again_at_ <= bus::steady_now()) restart_resolver();
   take_part();
   if (replica_ && replica_->next_deadline() <= bus::steady_now()) step(order::Tick{});
 }

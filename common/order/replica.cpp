@@ -420,6 +420,8 @@ Uid Replica::leader(TimePoint at) const {
 
 bool Replica::retakes_state() const { return parts_->core.diverged; }
 bool Replica::disputed() const { return parts_->core.disputed; }
+bool Replica::is_connected_to(Uid member) const { return parts_->core.connected_to(member); }
+
 bool Replica::differs_from(Uid member) const {
   const auto* peer = parts_->core.peers.find(member);
   if (peer == nullptr || !peer->ack.digest_slot) return false;

@@ -135,6 +135,8 @@ class Replica {
   bool disputed() const;
   /// Whether that member's last digest differs from this replica's at the same log index.
   bool differs_from(Uid member) const;
+  /// Whether this replica hears that member, and that member's last heartbeat says the same of this replica.
+  bool is_connected_to(Uid member) const;
   /// The writes that replace everything that the disk holds of this replica: its promise, snapshot and entries. Their
   /// tickets mean nothing, and they must become durable together.
   std::vector<Persist> durable_state() const;

@@ -1,4 +1,8 @@
 // What a service needs from a host: exceptions, threads, timeouts, keys, names, status and changes of members.
+#include <linux/filter.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+
 #include <catch2/catch.hpp>
 #include <stdexcept>
 
@@ -34,6 +38,20 @@ void set_hosts(const std::string& lines) {
   ::setenv("GAVEL_TEST_HOSTS", kPath.c_str(), 0);
   store::write_file(kPath + ".new", lines);
   fs::rename(kPath + ".new", kPath);
+}
+
+/// Acts as a firewall for the three ports of a member in this process. Its own connections to others keep working.
+void block_connections_to(int first_port) {
+  sock_filter drop{.code = BPF_RET | BPF_K, .jt = 0, .jf = 0, .k = 0};
+  const sock_fprog filter{.len = 1, .filter = &drop};
+  for (const auto& entry : fs::directory_iterator("/proc/self/fd")) {
+    const int fd = std::stoi(entry.path().filename());
+    sockaddr_in peer{};
+    socklen_t size = sizeof peer;
+    if (::getpeername(fd, reinterpret_cast<sockaddr*>(&peer), &size) != 0 || peer.sin_family != AF_INET) continue;
+    if (const int port = ntohs(peer.sin_port); port >= first_port && port < first_port + 3)
+      ::setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter);
+  }
 }
 
 }  // namespace
@@ -243,6 +261,43 @@ TEST_CASE("members follow a name to its new address, and only a name that has ne
   CHECK(members.ask(1, "c") == "3");
 }
 
+TEST_CASE("a member follows its name once it can listen at the new address") {
+  set_hosts("m0.test 127.0.0.1\nm1.test 127.0.0.1\n");
+  Members members(2, 0);
+  members.use_names();
+  members.tell({0, 1});
+  bool has_failed = false;
+  members.adjust = [&](Settings& settings) {
+    settings.log = [&](const std::string& note) { has_failed = has_failed || note.starts_with("cannot follow"); };
+  };
+  for (const std::size_t i : {0U, 1U}) members.start(i);
+  members.ask(0, "a");
+
+  bus::BusOptions options;
+  options.self = {99};
+  options.incarnation = {1};
+  options.listen = "127.0.0.2" + members.address(0).substr(members.address(0).find(':'));
+  options.beacon.enabled = false;
+  auto occupant = bus::Bus::open(options).value();
+  set_hosts("m0.test 127.0.0.2\nm1.test 127.0.0.1\n");
+  REQUIRE(members.until([&] { return has_failed; }));
+
+  occupant.reset();
+  members.kill(1);
+  members.start(1);  // It knows only the new address.
+  CHECK(members.ask(1, "b") == "2");
+}
+
+TEST_CASE("a follower behind a firewall says that the leader does not hear it") {
+  Members members(3);
+  settle(members, {0, 1, 2});
+  const std::size_t follower = (members.leader() + 1) % 3;
+  CHECK(members.until([&] {
+    block_connections_to(bus::parse_address(members.address(follower))->port);
+    return members.at(follower).trouble().starts_with("the leader does not receive");
+  }));
+}
+
 TEST_CASE("a member that gets the address of a stopped one keeps its own name") {
   set_hosts("m1.test 127.0.0.1\nm2.test 127.0.0.2\nm3.test 127.0.0.3\n");
   auto seats = Seats::at({"m1.test:7500", "m2.test:7500", "m3.test:7500"}, "m3.test:7500").value();
@@ -329,6 +384,14 @@ TEST_CASE("set_members grows a group and removes its leader without a restart") 
   settle(members, {one, other});
   CHECK(members.at(one).status().members.size() == 2);
   CHECK(members.list(other) == "a,b");
+}
+
+TEST_CASE("a member says so if the others still have the old list") {
+  Members members(3);
+  settle(members, {0, 1, 2});
+  const std::size_t leader = members.leader(), one = (leader + 1) % 3;
+  REQUIRE(members.at(one).set_members({members.address(leader), members.address(one)}));
+  CHECK(members.until([&] { return members.at(one).trouble().find("has another list") != std::string::npos; }));
 }
 
 TEST_CASE("the leader of two members can stop right after the other has taken it off the list") {
