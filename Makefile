@@ -111,14 +111,14 @@ demo: deps-quick ## kill two leaders during an auction (WEB=1 adds a web page)
 	@$(cluster) demo
 
 lab: deps-lab house ## open the sniffer, the bidding screen and a shell together
-	@$(cluster) lab $(if $(BIDDER),--as '$(BIDDER)')
+	@$(cluster) lab $(if $(BIDDER),--as "$$BIDDER")
 else
 demo:
 	$(if $(filter-out 0,$(WEB)),$(error WEB=1 does not work in a container, because the demo's image has no web server. Run the demo without it. For the web site, run "make image", and see tools/docs/how-to/install.md))
 	@exec tools/package/run-in-container demo
 
 lab:
-	@exec tools/package/run-in-container lab --as '$(or $(BIDDER),$(shell id -un))'
+	@exec tools/package/run-in-container lab --as "$${BIDDER:-$$(id -un)}"
 endif
 
 up: house ## start a local cluster of N nodes (default 5)
@@ -149,7 +149,7 @@ required_node = $(or $(node),$(error Name the node with N=, as in "make $@ N=$(f
 .PHONY: bid sniff restart add
 
 bid: house ## open the bidding screen on a sample auction (BIDDER=ann)
-	@$(cluster) bid $(if $(BIDDER),--as '$(BIDDER)')
+	@$(cluster) bid $(if $(BIDDER),--as "$$BIDDER")
 
 sniff: house ## open the sniffer, which shows requests and diagnoses faults
 	@$(cluster) sniff

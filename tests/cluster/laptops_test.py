@@ -6,6 +6,7 @@ import pathlib
 import re
 import shlex
 import shutil
+import signal
 import subprocess
 
 from harness import ROOT
@@ -275,7 +276,12 @@ class OneLaptop(LaptopsTest):
         created = self.cluster_id(1)
         self.assertIn("make node CLUSTER=blue", self.run_on(1, "make node CLUSTER=red", code=2))
         node = self.start(1, "make node FIRST=1")
-        self.assertIn("already running", self.run_on(1, "make node", code=2))
+        (pid,) = map(int, re.findall(r"already running.*kill (\d+)", self.run_on(1, "make node", code=2)))
+        os.kill(pid, signal.SIGSTOP)
+        try:
+            self.assertIn("Run `fg`", self.run_on(1, "make node", code=2))
+        finally:
+            os.kill(pid, signal.SIGCONT)
         self.assertIn("gavel status", self.run_on(1, "make status", code=2))
         self.assertNotRegex(self.machines.log(1), "traffic is open|its last run")
         self.assertIn("node of cluster 'blue'", self.run_on(1, "gavel --key 'our house.key' health --wait 60s"))

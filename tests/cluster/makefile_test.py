@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 import unittest
 
+import sample_auction
 from harness import PATIENCE, ROOT
 from local_cluster import LocalCluster
 from patient_cluster import COMMAND_LIMIT
@@ -86,6 +87,19 @@ class MakeTargets(unittest.TestCase):
             screen.wait_for(shown, 90)
             screen.press("q")
             self.assertEqual(screen.wait_for_exit(), 0)
+
+    def test_lab_after_its_auction(self) -> None:
+        """when the lab's auction ends, the rivals and a reopened screen continue in a new one, under any bidder's name"""
+        self.make("up N=1")
+        sample_auction.find_or_start(LocalCluster.load(self.directory / "cluster"), seconds=15)
+        lab = self.enterContext(Tmux(self.command("lab BIDDER=O'Neil"), columns=160, rows=50))
+        lab.wait_for(r"rival-\d +bid .*lamp-2", PATIENCE)
+        lab.press("q")
+        lab.wait_for("Press Enter to reopen", PATIENCE)
+        lab.press("Enter")
+        lab.wait_for("minimum bid", PATIENCE)
+        lab.type("40\r")
+        lab.wait_for(r"O'Neil +bid 40.00 +lamp-2 .* accepted", PATIENCE)
 
     def test_lab_on_a_new_cluster(self) -> None:
         """the lab's panes and rivals move to the new cluster after make down and make up, and the rivals have no limit"""

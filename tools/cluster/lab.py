@@ -133,6 +133,8 @@ def show(auction: LabAuction, bidder: str | None, environment: dict[str, str], s
             time.sleep(0.1)
             with contextlib.suppress(Failure):  # A build in the shell may be replacing the programs.
                 follow_new_cluster(auction, variables, tmux, environment)
+                if auction.replace_if_ended():
+                    write_variables(variables, auction.cluster, auction.id)
         subprocess.run([*tmux, "kill-server"], capture_output=True, check=False)
         window.terminate()
         code = window.wait()

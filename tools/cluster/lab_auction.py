@@ -2,6 +2,7 @@
 
 import contextlib
 import sys
+import threading
 
 import sample_auction
 from client import ClientError
@@ -14,6 +15,7 @@ class LabAuction(contextlib.ExitStack):
         super().__init__()
         self.cluster = cluster
         self.id = ""
+        self.rivals: threading.Thread | None = None
         try:
             self.start_in(cluster)
         except ClientError as error:
@@ -22,7 +24,15 @@ class LabAuction(contextlib.ExitStack):
     def start_in(self, cluster: LocalCluster) -> None:
         self.id = sample_auction.find_or_start(cluster, sample_auction.LESSON_SECONDS)
         self.close()
-        self.enter_context(sample_auction.rivals(cluster, self.id, limited=False))
+        self.rivals = self.enter_context(sample_auction.rivals(cluster, self.id, limited=False))
+
+    def replace_if_ended(self) -> bool:
+        """Returns whether it has started the next auction. It tries only once, because the lab cannot quit meanwhile."""
+        if self.rivals is None or self.rivals.is_alive():
+            return False
+        self.rivals = None
+        self.start_in(self.cluster)
+        return True
 
     def move_to(self, cluster: LocalCluster) -> bool:
         """Returns whether the new cluster is ready. The auction waits for all nodes, to get all its replicas."""

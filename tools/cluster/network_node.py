@@ -55,6 +55,11 @@ def is_running() -> bool:
         return False
 
 
+def check_not_suspended() -> None:
+    if is_running() and (stat_of(card()["pid"]) or ("",))[0] == "T":
+        raise Failure("your node is suspended, as after Ctrl-Z. Run `fg` in the terminal of `make node`")
+
+
 def start_time() -> int | None:
     """Returns when the running node started, in clock ticks since boot."""
     stat = stat_of(card()["pid"]) if is_running() else None
@@ -114,6 +119,7 @@ def stop_with_terminal() -> None:
 
 def run(first: bool, changes: dict[str, str], arguments: str) -> None:
     """Replaces this process with the node. An empty value in `changes` restores that setting's default."""
+    check_not_suspended()
     if is_running():
         raise Failure(f"this checkout's node is already running. Stop it with Ctrl-C, or with: kill {card()['pid']}")
     settings = remembered() | {name: value or DEFAULTS[name] for name, value in changes.items()}

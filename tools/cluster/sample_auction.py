@@ -57,13 +57,13 @@ def compete(client: Client, auction: str, limited: bool, stop: threading.Event) 
 
 
 @contextlib.contextmanager
-def rivals(cluster: LocalCluster, auction: str, limited: bool = True) -> Iterator[None]:
-    """The rivals run in a thread, so they cannot outlive this process."""
+def rivals(cluster: LocalCluster, auction: str, limited: bool = True) -> Iterator[threading.Thread]:
+    """The rivals run in a thread, so they cannot outlive this process. It ends with the auction."""
     stop = threading.Event()
     thread = threading.Thread(target=compete, args=(anonymous_client(cluster), auction, limited, stop), daemon=True)
     thread.start()
     try:
-        yield
+        yield thread
     finally:
         stop.set()
         thread.join()

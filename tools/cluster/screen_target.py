@@ -30,6 +30,7 @@ class NetworkCluster:
         """A cluster that this checkout only visits may be a real house, so it gets no sample auction."""
         command = self.client().command("bid", "--screen", *(["--as", bidder] if bidder else []))
         if self.has_own_node:
+            network_node.check_not_suspended()
             wait_until_joined()
             anonymous = own_cluster().client(prefix=["env", f"XDG_STATE_HOME={network_node.DIRECTORY / 'seller'}"])
             try:
