@@ -36,7 +36,7 @@ class ReleasedBackups(FileStoreTest):
         """Each released table is unchanged, and each table that 1.5.0 lacks states its level."""
         query = "SELECT name, sql FROM sqlite_schema WHERE type = 'table'"
         schemas = {samples: select_in(released.unpack("data.tar.xz", self.directory / "samples" / samples.name, samples) / "n1", query)
-                   for samples in (released.FORMAT_7, released.FORMAT_8)}
+                   for samples in (released.FORMAT_7, released.FORMAT_8, released.FORMAT_9)}
         for before in schemas.values():
             self.assertEqual([table for table in select_in(data, query) if table[0] in dict(before) and table not in before], [])
         names = {name for name, _ in schemas[released.FORMAT_7]}

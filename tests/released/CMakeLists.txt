@@ -38,5 +38,9 @@ add_test(NAME "released: the data of version 1.6.0 opens unchanged"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_8_test.py)
 set_tests_properties("released: the data of version 1.6.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
                      RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_test(NAME "released: the data of version 1.7.0 opens unchanged"
+         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_9_test.py)
+set_tests_properties("released: the data of version 1.7.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
+                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 gavel_allow_for_slow_programs()
 gavel_label_areas(released/)

@@ -17,6 +17,7 @@ FORMAT_5 = FORMAT_1.with_name("format-5")
 FORMAT_6 = FORMAT_1.with_name("format-6")
 FORMAT_7 = FORMAT_1.with_name("format-7")
 FORMAT_8 = FORMAT_1.with_name("format-8")
+FORMAT_9 = FORMAT_1.with_name("format-9")
 CLUSTER = "local-509e825c"  # of the data directories
 DESK_ENDS = datetime.datetime(2027, 12, 17, 20, 28, 42, tzinfo=datetime.timezone.utc)  # the auction that runs
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes the fixtures of a release with that release's programs. README.md describes the files.
 
-    write_samples.py build/release/bin tests/released/format-8
+    write_samples.py build/release/bin tests/released/format-9
 """
 
 import argparse
@@ -34,7 +34,7 @@ from processes import Failure, Process, wait_until  # noqa: E402
 PASSWORD = "correct horse"
 ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier", "gina": "bidder"}
 DATA = ["n1", "n2", "n3", "payment", "house.key", "house.pub", "ops.key", "pay.key", "web.key"]
-TWO_HOURS_AGO = ["env", "LD_PRELOAD=/usr/$LIB/faketime/libfaketime.so.1", "FAKETIME=-2h", "FAKETIME_DONT_FAKE_MONOTONIC=1"]
+FAKE_CLOCK = ["env", "LD_PRELOAD=/usr/$LIB/faketime/libfaketime.so.1", "FAKETIME_DONT_FAKE_MONOTONIC=1"]
 CLOSING_DATE = datetime.date.today() - datetime.timedelta(days=4)  # The next day has also ended in every time zone.
 DAWN = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(minutes=90)  # This is during the long outage.
 
@@ -47,11 +47,31 @@ SHEETS = {
     "both-ways.csv": "Date,Amount,Currency,Name,Text\n" + "".join(f"{datetime.date.today()},{line}\n" for line in (
         "148.75,EUR,Bo Berg,harvest-0001", "297.50,EUR,Cy Cole,harvest-0002", "-82.15,EUR,Jon Pike,harvest-S0001",
         "-164.30,EUR,Kim Rose,harvest-S0002", "12.00,EUR,Lea Stein,Catalogue", "7.00,EUR,Bank,Interest", "-900.00,EUR,Landlord,Rent")),
+    "costs.csv": f"Date,Amount,Currency,Name,Text\n{datetime.date.today()},-45.00,EUR,Stadtwerke,Electricity\n",
 }
 
 # Each line is a command of the admin, unless it has --as. The e-mail of SETUP is sent, and later e-mail stays queued.
-BEFORE_LONG_OUTAGE = f"""
+TWO_WEEKS_AGO = """
 cluster settings --accounts required --zone Europe/Berlin
+account details --name "Ann Lee" --email ann@example.org --street "Kai 1" --city Bremen --country DE --as ann
+person add --name "Jörg Weiß" --email weiss@example.org
+person add --name "Mei Chen" --email mei@example.org
+person add --name "M. Chen"
+person import guests.csv
+person import consignors.csv
+person add --name "Eva Roth"
+person add --name "E. Roth"
+person add --name "Ida Voss"
+person add --name "Jon Pike"
+person add --name "Kim Rose"
+person add --name "Una Lind" --email una@example.org
+sale add viewing "Private viewing"
+lot add viewing/1 --title Easel --start 10 --ownership own
+sale register viewing --person 14 --paddle 1
+sale invite viewing 1 --yes
+"""
+
+BEFORE_LONG_OUTAGE = f"""
 sale add storm "Postponed sale"
 lot add storm/1 --title Barometer --start 100 --ownership own
 lot add storm/2 --title Roses --kind dutch --start 90 --floor 10 --fall 5 --every 5m --ownership own
@@ -71,10 +91,6 @@ ledger tax treatment local --hammer 8.1875 --premium 8.1875 --commission 19
 ledger tax set --checked
 ledger accounts bank=1800 tax:output-19=3806 premium:export=4120
 sale defaults --premium 25 --commission 15 --tax-treatment standard
-account details --name "Ann Lee" --email ann@example.org --street "Kai 1" --city Bremen --country DE --as ann
-person add --name "Jörg Weiß" --email weiss@example.org
-person add --name "Mei Chen" --email mei@example.org
-person add --name "M. Chen"
 
 sale add gala "Spring gala" --draft --currency USD
 lot add gala/1 --title "Wine basket" --start 50 --ownership donated --fair-value 30
@@ -87,7 +103,6 @@ sale invite gala 101 102 --yes
 """
 
 HOUSE = """
-person import consignors.csv
 person terms 2 --commission 12
 person bank 2 --holder "Jörg Weiß" --number DE89370400440532013000
 mail settings --off closing --as ann
@@ -189,8 +204,6 @@ lot add ball/2 --title Cake --start 30 --ownership donated
 lot add ball/3 --title Tulips --kind dutch --start 90 --floor 10 --fall 5 --every 5m --ownership donated
 lot add ball/4 --title Cruise --start 500 --ownership donated --live yes
 sale start ball --duration 1h
-person add --name "Eva Roth"
-person add --name "E. Roth"
 sale register ball --person 9 --paddle 1
 sale register ball --person 10 --paddle 2
 sale register ball --person 6 --paddle 3
@@ -220,7 +233,6 @@ sale start fair --duration 2s --every 1s
 """
 
 ESTATE = f"""
-person add --name "Ida Voss"
 person terms 11 --vat yes
 person terms 2 --vat no
 sale add estate "Estate sale"
@@ -243,8 +255,6 @@ ledger payout estate-S0001 --by bank --deduct --date {CLOSING_DATE + datetime.ti
 """
 
 HARVEST = """
-person add --name "Jon Pike"
-person add --name "Kim Rose"
 person bank 12 --holder "Jon Pike" --number NL91ABNA0417164300
 person bank 13 --holder "Kim Rose" --number BE68539007547034
 ledger tax treatment standard --hammer 19 --premium 19
@@ -259,6 +269,7 @@ sale bill harvest
 ledger settle harvest
 ledger tax treatment standard --hammer 21 --premium 21
 ledger bank import both-ways.csv --yes
+ledger bank import costs.csv --yes
 sale register dawn --person 5 --paddle 1
 sale invite dawn 1 --yes
 """
@@ -281,6 +292,7 @@ QUERIES = [
     "sale bidders storm", "lot bids storm/1", "lot show storm/1", "lot show storm/2", "sale show fair", "sale audit fair",
     "lot show fair/1", "ledger close", "ledger bank layouts", "person terms 11", "sale export estate payments",
     "ledger bank lines", "sale export harvest payments", "sale bidders dawn", "sale show dawn", "lot show dawn/1",
+    "ledger bank lines --closed", "sale bidders viewing",
     *(f"ledger payouts {what}" for what in ("address", "list", "show 1", "show 2", "show 3")),
     *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
                                     "pickup winter --all", "shop", "summary", "tax show")),
@@ -325,7 +337,7 @@ class House:
                                      self.directory / "payment.log", tied=True)
         wait_until("the payment service listens", card.exists, 30)
         self.cluster.options = [*map(str, self.cluster.options), "--payment", json.loads(card.read_text())["endpoint"][len("tcp://"):]]
-        self.cluster.prefix = lambda node: TWO_HOURS_AGO
+        self.cluster.prefix = lambda node: [*FAKE_CLOCK, "FAKETIME=-15d"]
         self.cluster.start(3)
         self.cluster.wait_joined(60)
 
@@ -364,19 +376,28 @@ class House:
             server.end(30)
 
     def reconcile(self) -> None:
-        """Books one debit and dismisses one credit. One of each stays open."""
-        lines = {line["text"]: line["id"] for line in self.gavel("ledger bank lines")}
+        """Books a payout, and dismisses a credit and the two debits that fit nothing. It then reopens one of those."""
+        lines = {line["text"] or line["amount"]: line["id"] for line in self.gavel("ledger bank lines")}
         self.gavel(f"ledger bank book {lines['harvest-S0001']} --yes")
-        self.gavel(f"ledger bank dismiss {lines['Interest']} --yes")
+        for line in ("Interest", "-900.00 EUR", "-45.00 EUR"):
+            self.gavel(f"ledger bank dismiss {lines[line]} --yes")
+        self.gavel(f"ledger bank reopen {lines['-45.00 EUR']}")
 
-    def cause_long_outage(self) -> None:
-        """Restarts the nodes on the real clock. They have then missed two hours, which postpones the sale storm."""
+    def restart_nodes(self, prefix: list[str]) -> None:
         self.cluster.stop(30)
-        self.cluster.prefix = lambda node: []
+        self.cluster.prefix = lambda node: prefix
         for node in self.cluster.nodes:
             self.cluster.launch(node)
         self.cluster.wait_serving(self.cluster.nodes)
         self.cluster.wait_joined(60)
+
+    def log_in(self) -> None:
+        for name in reversed(ROLES):
+            self.gavel(f"login {name} --remember")
+
+    def cause_long_outage(self) -> None:
+        """Restarts the nodes on the real clock. They have then missed two hours, which postpones the sale storm."""
+        self.restart_nodes([])
         wait_until("the outage postpones the sale, which needs libfaketime",
                    lambda: any(note["what"] == "rescheduled" for note in self.gavel("sale show storm")["notes"]), 30, interval=0.3)
         time.sleep(11)  # Outages within ten seconds of each other count as one.
@@ -400,11 +421,13 @@ class House:
             shutil.copy(ROOT / "tools/docs/sample" / photograph, self.directory)
         for name, role in ROLES.items():
             self.gavel(f"account add {name} --role {role}")
-        self.gavel("login office --remember")
+        self.log_in()
+        self.run_lines(TWO_WEEKS_AGO)
+        self.restart_nodes([*FAKE_CLOCK, "FAKETIME=-2h"])  # The invitation has expired by then.
+        self.log_in()
         self.run_lines(BEFORE_LONG_OUTAGE)
         self.cause_long_outage()
-        for name in reversed(ROLES):
-            self.gavel(f"login {name} --remember")
+        self.log_in()
         self.run_lines(SETUP)
         self.gavel(f"account accept {self.send_mail()} --same-person --as gina")
         self.log_in_by_link()
