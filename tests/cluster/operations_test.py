@@ -24,6 +24,7 @@ class Operations(ClusterTest):
         load = self.load(auction)
         self.gavel("transfer-leader", auction, "n3")
         self.assertEqual(self.leader(auction).name, "n3")
+        self.gavel("transfer-leader", DIRECTORY, "n2")  # A node that already leads gets no appointment, and n4 may lead by chance.
         self.gavel("transfer-leader", DIRECTORY, "n4")
         self.assertEqual(self.manager().name, "n4")
         self.bids(load, 100)
