@@ -75,15 +75,19 @@ ClusterResult<void> Follower::open_room_and_likes(Followed& followed) {
   const bool has_room = cluster_.connection().watched() + RoomAndLikes::kTopics <= kMostWithRooms;
   if (!followed.with_room_and_likes || !has_room) return {};
   followed.room_and_likes.reset();
-  followed.room_and_likes = std::make_unique<RoomAndLikes>(cluster_, followed.auction, tell_);
+  followed.room_and_likes =
+      std::make_shared<RoomAndLikes>(cluster_, followed.auction, [this, &followed](const Telling& telling) {
+        if (!followed.closed) tell_(telling);
+      });
   return in_room_and_likes(followed, [](RoomAndLikes& room_and_likes) { return room_and_likes.open(); });
 }
 
 /// What goes on beside an auction is not worth failing for.
 ClusterResult<void> Follower::in_room_and_likes(Followed& followed,
                                                 const std::function<ClusterResult<void>(RoomAndLikes&)>& act) {
-  if (!followed.room_and_likes) return {};
-  auto done = act(*followed.room_and_likes);
+  const auto room_and_likes = followed.room_and_likes;
+  if (!room_and_likes) return {};
+  auto done = act(*room_and_likes);
   if (done || done.error().kind == ErrorKind::interrupted) return done;
   followed.room_and_likes.reset();
   return {};
@@ -250,9 +254,9 @@ ClusterResult<void> Follower::catch_up_rooms_and_likes() {
   const bool opened = std::exchange(likes_opened_, false);
   for (auto& [group, followed] : followed_) {
     if (!followed.room_and_likes || followed.closed) continue;
-    RoomAndLikes& around = *followed.room_and_likes;
-    auto done = opened ? around.open_likes() : ClusterResult<void>();
-    if (done) done = around.catch_up();
+    const auto around = followed.room_and_likes;
+    auto done = opened ? around->open_likes() : ClusterResult<void>();
+    if (done) done = around->catch_up();
     if (done) continue;
     if (done.error().kind == ErrorKind::interrupted) return done;
     likes_opened_ = likes_opened_ || opened;  // tried again

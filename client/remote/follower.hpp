@@ -56,7 +56,8 @@ class Follower {
     bool recovered = false;  ///< It was recovered from a replica, and not restored from a backup.
     std::optional<std::uint64_t> watch;
     bool with_room_and_likes = true;
-    std::unique_ptr<RoomAndLikes> room_and_likes;
+    /// Hold a copy while you call it. It waits for responses, and the auction can close and reset it meanwhile.
+    std::shared_ptr<RoomAndLikes> room_and_likes;
   };
   void watch(Followed& followed, Slot slot);
   void watch_directory(Slot slot, std::uint32_t index);
