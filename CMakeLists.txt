@@ -116,6 +116,7 @@ if(GAVEL_MUTANTS)
     endif()]] ALL_COMPONENTS)
 endif()
 
+include(tools/cmake/edited_sources.cmake)
 include(tools/cmake/targets.cmake)
 
 # Links programs that allocate for each request with tcmalloc, which costs them less than glibc's malloc

@@ -42,6 +42,7 @@ compilers = $(if $(filter-out file,$(origin JOBS))$(filter quick,$(1)),$(JOBS),$
 
 # $(call configure,PRESET,OPTIONS) and $(call compile,PRESET,OPTIONS)
 configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) \
+            -D GAVEL_WHOLE_UNITS=$(if $(filter-out 0,$(WHOLE_UNITS)),ON,OFF) \
             $(if $(and $(OPTIMIZE_CORE),$(filter quick,$(1))),-D GAVEL_OPTIMIZE_CORE=$(OPTIMIZE_CORE)) >/dev/null \
             || { echo 'If this system lacks what Gavel needs, add CONTAINER=1 to "make demo" or "make lab", or run "make image". See tools/docs/how-to/install.md.' >&2; exit 1; }
 compile   = $(configure) && $(progress) cmake --build --preset $(1) -j $(compilers)
@@ -237,7 +238,7 @@ areas = $(sort $(shell grep -o '^[a-z]*' tests/areas.txt))
 
 check long-tests: ## run all tests, or AREA=bus, sale, books, serve or web
 	$(if $(filter-out $(areas),$(area))$(word 2,$(area)),$(error Unknown AREA "$(area)". Choose one of: $(areas)))
-	@$(MAKE) --no-print-directory --keep-going -j1 $(if $(area),quick-cluster-tests,thorough-tests cluster-tests sim-tests)
+	@$(MAKE) --no-print-directory --keep-going -j1 $(if $(area),quick-cluster-tests,WHOLE_UNITS=1 thorough-tests cluster-tests sim-tests)
 
 # The parts of check.
 thorough-tests: test-programs
