@@ -1,4 +1,5 @@
-// Collects the rows at compile time, and stops the build if a request has no row or a row contradicts itself.
+// Collects the rows at compile time, and stops the build if a request has no row, a row contradicts itself,
+// or a reply is not declared a success or a refusal.
 #include <array>
 
 #include "common/requests/define.hpp"
@@ -6,12 +7,23 @@
 #include "common/requests/all.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/services/kinds.hpp"
+#include "common/wire/services/replies.hpp"
 
 namespace gavel::requests {
 namespace {
 
 /// Not constexpr, so that a call stops the build. The compiler's notes name the request.
 void stop_the_build(const char* /*reason*/) {}
+
+/// Not constexpr either. The compiler's error shows this name with the reply's type.
+template <class Reply>
+void declare_this_reply_a_success_or_a_refusal_in_replies_hpp() {}
+
+template <class Reply>
+constexpr void check_reply() {
+  if (Reply::kKind != NoReply::kKind && !wire::is_declared_reply(Reply::kKind))
+    declare_this_reply_a_success_or_a_refusal_in_replies_hpp<Reply>();
+}
 
 /// Returns nothing for a family that clients do not send.
 constexpr std::optional<Mode> mode_of(std::string_view family) {
@@ -26,6 +38,8 @@ constexpr void check_row(const Row& row) {
   if (row.permission.deed.empty()) stop_the_build("give the role and the deed with needs()");
   if (role >= Role::guest && role <= Role::seller && row.subject.type == Subject::Type::none)
     stop_the_build("an ordinary account may send this request, so name its subject field with kSubject");
+  if (row.group == Group::auction && row.mode == Mode::query && row.subject.type == Subject::Type::name)
+    stop_the_build("teach node/access/auction_rules.cpp to check account names in queries");
   if (row.route.manner == Manner::none) return;
   if (row.mode != (row.route.manner <= Manner::ask ? Mode::query : Mode::command))
     stop_the_build("the route of a query is a GET, and the route of a command is a POST");
@@ -36,13 +50,14 @@ class Table {
   template <class... Message>
   constexpr void operator()(std::string_view family, wire::Form /*form*/,
                             std::type_identity<std::variant<Message...>> /*messages*/) {
+    if (family.ends_with("-reply") || family == "files-response") (check_reply<Message>(), ...);
     const auto mode = mode_of(family);
     if (!mode) return;
     if constexpr ((Request<Message> || ...)) {
       decltype(Row::family) decoder = nullptr;
       if constexpr (wire::kFormOf<std::variant<Message...>> == wire::Form::service)
         decoder = wire::family_table<std::variant<Message...>>;
-      (add(row_for<Message>(), *mode, decoder), ...);
+      (add(row_for<Message>(*mode), *mode, decoder), ...);
     } else {
       stop_the_build("give each request of this family a row in common/requests");
     }
@@ -53,8 +68,9 @@ class Table {
 
  private:
   template <class Message>
-  static constexpr Row row_for() {
+  static constexpr Row row_for(Mode mode) {
     static_assert(Request<Message>, "give this request a row in common/requests");
+    if (mode == Mode::command) check_reply<ReplyTo<Message>>();
     return defined_row<Message>();
   }
 

@@ -106,7 +106,7 @@ MAY_INCLUDE = {
     CLI: [SERVE, FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, TEXT, STORE, SURVIVOR, PRINT, REMOTE,
           SALE_MESSAGES, SALE_RULES, SHEET, OFFICE, PHOTO, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE, TOTP,
           DOCUMENTS, THREADS, STAFF],
-    SERVE: [BASE, WIRE, MESSAGES, REQUESTS, BUS, KEYS, STORE, PRINT, REMOTE, STAFF],
+    SERVE: [BASE, WIRE, MESSAGES, REQUESTS, BUS, KEYS, STORE, PRINT, REMOTE, STAFF, SURVIVOR],
     STAFF: [BASE, PRINT, SHEET, UNICODE, WIRE, DOCUMENTS, PEOPLE_MESSAGES, SHOP_MESSAGES, LEDGER_MESSAGES, SALE_RULES, ACCOUNTING, TEXT, BUS, REMOTE,
             OFFICE, FILE_CLIENT],
     WEB: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, OFFICE, PHOTO,
@@ -156,10 +156,10 @@ BANNED_IN_PURE = {
 # directory alone is known everywhere, for by it the host places groups.
 SERVICE = re.compile(r"(node|common/wire)/services/|node/(auction|rooms|likes)/")
 REGISTRATION = ("node/core/services.hpp", "node/core/services.cpp")
-KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|refusals|service|records|text|mistakes)\.hpp$")
+KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|refusals|replies|service|records|text|mistakes)\.hpp$")
 
 TOP_LEVEL = set("CMakeLists.txt CMakePresets.json Makefile README.md LICENSE common node client tools tests "
-                ".ci .gitattributes .gitignore .clang-format .clang-tidy .editorconfig".split())
+                ".ci .gitattributes .gitignore .clang-format .clang-tidy .clangd .editorconfig".split())
 MACHINE_PATH = re.compile(r"/(?<![\w./]/)([w]ork|[r]oot|[h]ome/\w+)/")
 
 # Levels 2 and 3 were released before features had names. "Above 3" is another way to write level 4.

@@ -2,70 +2,70 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/describe.hpp"
-#include "common/wire/file_messages.hpp"
-#include "common/wire/ledger/cards.hpp"
-#include "common/wire/ledger/files.hpp"
-#include "common/wire/ledger/messages.hpp"
-#include "common/wire/ledger/office.hpp"
-#include "common/wire/people/links.hpp"
-#include "common/wire/people/mail.hpp"
-#include "common/wire/people/messages.hpp"
-#include "common/wire/sale/messages.hpp"
-#include "common/wire/services/auction.hpp"
-#include "common/wire/services/chat.hpp"
-#include "common/wire/services/directory.hpp"
-#include "common/wire/services/likes.hpp"
 #include "common/wire/services/released_refusals.hpp"
-#include "common/wire/shop/customers.hpp"
-#include "common/wire/shop/products.hpp"
+#include "common/wire/services/replies.hpp"
 
 namespace gavel::wire {
 namespace {
 
-template <class... Reply>
-struct ReplyList {
-  /// Decodes the reply and passes it to `use`, if it is of a listed type.
-  template <class Use>
-  static void visit(BytesView bytes, const Use& use) {
-    Cursor cursor(bytes);
-    std::size_t elements = 0;
-    std::uint64_t kind = 0;
-    if (!cursor.array(elements) || !cursor.number(kind)) return;
-    const auto read = [&](auto reply) {
-      if (take(cursor, erased(reply))) use(reply);
-    };
-    ((kind == Reply::kKind ? read(Reply{}) : void()), ...);
-  }
-
-  /// Whether the reply is of a listed type and has fields that `level` lacks. It reads only the first bytes.
-  static bool exceeds(BytesView bytes, Level level) {
-    Cursor cursor(bytes);
-    std::size_t count = 0;
-    std::uint64_t kind = 0;
-    return cursor.array(count) && cursor.number(kind) && cursor.array(count) &&
-           ((kind == Reply::kKind && count > fields_at<Reply>(level)) || ...);
-  }
+template <class Reply>
+constexpr bool kHasCode = requires(Reply reply) {
+  reply.code;
 };
 
-using RepliesWithCode = ReplyList<sale::Refused, sale::Done, sale::BidReply, ledger::Refused, ledger::OfficeRefused,
-                                  ledger::Finished, cards::CardRefused, filing::FilingRefused, products::Refused,
-                                  customers::Refused, people::Refused, chat::Refused>;
-/// The verdicts of these replies are specific enough to be their codes.
-using RepliesWithVerdict =
-    ReplyList<directory::Refused, auction::BidReply, auction::Presence, chat::RoomReply, chat::NoRoom, likes::Liked,
-              people::LinkOutcome, mail::MailDone, files::FileRefused>;
-using RepliesToMalformed = ReplyList<auction::Refused, likes::Refused, mail::Refused>;
+template <class Reply>
+constexpr bool kCanRefuse = requires(Reply reply) {
+  reply.verdict;
+}
+|| requires(Reply reply) { reply.refusal; }
+|| kHasCode<Reply>;
+
+template <class... Reply>
+constexpr bool can_refuse(ReplyList<Reply...> /*list*/) {
+  return (kCanRefuse<Reply> || ...);
+}
+
+static_assert(!can_refuse(SuccessReplies()), "a reply with the field verdict, refusal or code is not always a success");
+
+/// Decodes the reply and passes it to `use`, if it is of a listed type.
+template <class... Reply, class Use>
+void visit_listed(ReplyList<Reply...> /*list*/, BytesView bytes, const Use& use) {
+  Cursor cursor(bytes);
+  std::size_t elements = 0;
+  std::uint64_t kind = 0;
+  if (!cursor.array(elements) || !cursor.number(kind)) return;
+  const auto read = [&](auto reply) {
+    if (take(cursor, erased(reply))) use(reply);
+  };
+  ((kind == Reply::kKind ? read(Reply{}) : void()), ...);
+}
+
+template <class Use>
+void visit_possible_refusal(BytesView bytes, const Use& use) {
+  visit_listed(VerdictReplies(), bytes, use);
+  visit_listed(RefusalReplies(), bytes, use);
+}
+
+/// Whether the reply is of a listed type with a code, and has fields that `level` lacks. It reads only the first bytes.
+template <class... Reply>
+bool exceeds_level(ReplyList<Reply...> /*list*/, BytesView bytes, Level level) {
+  Cursor cursor(bytes);
+  std::size_t count = 0;
+  std::uint64_t kind = 0;
+  return cursor.array(count) && cursor.number(kind) && cursor.array(count) &&
+         ((kHasCode<Reply> && kind == Reply::kKind && count > fields_at<Reply>(level)) || ...);
+}
 
 template <class Reply>
 std::string code_of_verdict(const Reply& reply) {
-  if constexpr (requires { reply.verdict; })
+  if constexpr (VerdictReplies::contains(Reply::kKind))
     return reply.verdict == decltype(reply.verdict){} ? "" : shown(reply.verdict);
   else if constexpr (requires { reply.refusal; })
     return shown(reply.refusal);
   else if constexpr (requires { reply.not_found; })
     return reply.not_found ? "not_found" : "refused";
   else
-    return "refused";
+    return kHasCode<Reply> ? "refused" : "malformed";
 }
 
 std::string code_of_verdict(const sale::BidReply& reply) {
@@ -75,6 +75,8 @@ std::string code_of_verdict(const sale::BidReply& reply) {
 std::string code_of_verdict(const chat::Refused& /*reply*/) { return "malformed"; }
 
 std::string code_of_verdict(const ledger::Finished& reply) { return reply.refusal.empty() ? "" : "refused"; }
+
+std::string code_of_verdict(const handover::MoveReply& reply) { return reply.refusal.empty() ? "" : "refused"; }
 
 std::string code_of_verdict(const mail::MailDone& reply) {
   constexpr RefusalCode kCodes[]{{}, "not_found"_code, "malformed"_code, "mail_queue_full"_code};
@@ -89,26 +91,51 @@ std::string code_of_verdict(const files::FileRefused& reply) {
   return kCodes[static_cast<std::size_t>(reply.problem)].name;
 }
 
+template <class Reply>
+std::string code_of_reply(const Reply& reply) {
+  std::string code;
+  if constexpr (kHasCode<Reply>) {
+    code = reply.code;
+    if constexpr (requires { reply.message; }) code = code_or_released(reply.code, reply.message);
+  }
+  return code.empty() ? code_of_verdict(reply) : code;
+}
+
+template <class Reply>
+std::string words_of_refusal(const Reply& reply) {
+  if constexpr (requires { words_for(reply.verdict); })
+    return std::string(words_for(reply.verdict));
+  else if constexpr (requires { words_for(reply.refusal); })
+    return std::string(words_for(reply.refusal));
+  else
+    return type_name<Reply>() == "Refused" ? "not understood" : code_of_verdict(reply);
+}
+
 }  // namespace
 
 std::string refusal_code_in(BytesView reply) {
   std::string code;
-  RepliesWithCode::visit(reply, [&](const auto& one) {
-    code = one.code;
-    if constexpr (requires { one.message; }) code = code_or_released(one.code, one.message);
-    if (code.empty()) code = code_of_verdict(one);
-  });
-  RepliesWithVerdict::visit(reply, [&](const auto& one) { code = code_of_verdict(one); });
-  RepliesToMalformed::visit(reply, [&](const auto& /*one*/) { code = "malformed"_code; });
+  visit_possible_refusal(reply, [&](const auto& one) { code = code_of_reply(one); });
   return code;
 }
 
+std::string refusal_words_in(BytesView reply) {
+  std::string words;
+  visit_possible_refusal(reply, [&](const auto& one) {
+    if (!code_of_verdict(one).empty()) words = words_of_refusal(one);
+  });
+  return words;
+}
+
 void fit_refusal_to_level(Bytes& reply, Level level) {
-  if (has(level, Feature::refusal_codes) || !RepliesWithCode::exceeds(reply, level)) return;
+  if (has(level, Feature::refusal_codes)) return;
+  if (!exceeds_level(VerdictReplies(), reply, level) && !exceeds_level(RefusalReplies(), reply, level)) return;
   // Cutting off the last field is not enough: optional fields before it were written only because it followed them.
-  RepliesWithCode::visit(reply, [&]<class Reply>(Reply& one) {
-    one.code.clear();
-    reply = encode_alternative({erased(one), Reply::kKind}, kLevel);
+  visit_possible_refusal(reply, [&]<class Reply>(Reply& one) {
+    if constexpr (kHasCode<Reply>) {
+      one.code.clear();
+      reply = encode_alternative({erased(one), Reply::kKind}, kLevel);
+    }
   });
 }
 

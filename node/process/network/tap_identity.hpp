@@ -4,40 +4,22 @@
 #pragma once
 
 #include <string>
-#include <type_traits>
-#include <variant>
 
-#include "common/wire/services/catalogue.hpp"
+#include "common/wire/kind_ranges.hpp"
+#include "common/wire/services/replies.hpp"
 #include "common/wire/tap_messages.hpp"
 
 namespace gavel::node {
 
-template <class Reply>
-std::string refusal_of(const Reply& reply) {
-  if constexpr (requires { is_recorded(reply.verdict); })
-    return is_recorded(reply.verdict) ? std::string() : std::string(words_for(reply.verdict));
-  else if constexpr (requires { reply.verdict; })
-    return reply.verdict == decltype(reply.verdict){} ? std::string() : std::string(words_for(reply.verdict));
-  else if constexpr (requires { reply.refusal; })
-    return std::string(words_for(reply.refusal));
-  else
-    return wire::type_name<Reply>() == "Refused" ? "not understood" : "";
-}
-
-/// "too low"; empty if the command did what it was to do, or if these bytes are no reply to one.
+/// Returns words such as "too low", or nothing if the command succeeded. The refusals of other services than these five
+/// stay private, because they would show a wrong password, for example.
 inline std::string refusal_in(BytesView body) {
-  std::string refusal;
-  const auto look = [&]<class Reply>(std::type_identity<Reply>) {
-    if (!wire::claims_to_be<Reply>(body)) return;
-    if (const auto reply = wire::decode_any<Reply>(body))
-      refusal = std::visit([](const auto& one) { return refusal_of(one); }, *reply);
-  };
-  look(std::type_identity<directory::Reply>{});
-  look(std::type_identity<auction::Reply>{});
-  look(std::type_identity<chat::Reply>{});
-  look(std::type_identity<likes::Reply>{});
-  look(std::type_identity<sale::Reply>{});
-  return refusal;
+  const std::uint64_t kind = wire::claimed_kind(body).value_or(0);
+  const std::string_view service = wire::service_of_kind(kind);
+  const bool is_public =
+      service == "auction" || service == "sale" || service == "directory" || service == "chat" || service == "likes";
+  const bool answers_query = kind == chat::NoRoom::kKind;
+  return is_public && !answers_query ? wire::refusal_words_in(body) : std::string();
 }
 
 template <class Message>

@@ -1,6 +1,7 @@
 // What a node's tap tells of the client lane: enough to tell one request from another.
 #include <catch2/catch.hpp>
 
+#include "common/wire/family.hpp"
 #include "node/process/network/tap_identity.hpp"
 
 namespace gavel::node {
@@ -59,6 +60,26 @@ TEST_CASE("the tap tells why a service refused a command, and nothing else of th
   CHECK(told_of_reply(wire::encode_any(chat::Reply{chat::Refused{"a secret"}})) == "not understood");
   CHECK(told_of_reply("").empty());
   CHECK(told_of_reply("no message at all").empty());
+}
+
+TEST_CASE("the tap shows the refusals of commands to five services, and no others") {
+  sale::BidReply outbid;
+  outbid.verdict = sale::Verdict::outbid;
+  CHECK(refusal_in(wire::encode_as<sale::Reply>(outbid)).empty());
+  sale::Done unknown_lot;
+  unknown_lot.verdict = sale::Verdict::unknown_lot;
+  CHECK(refusal_in(wire::encode_as<sale::Reply>(unknown_lot)) == words_for(sale::Verdict::unknown_lot));
+  CHECK(refusal_in(wire::encode_as<sale::Reply>(sale::Refused{"a secret", "a_code"})) == "not understood");
+  CHECK(refusal_in(wire::encode_as<likes::Reply>(likes::Liked{likes::Verdict::bad_count, 0, "a secret"})) ==
+        words_for(likes::Verdict::bad_count));
+  CHECK(refusal_in(wire::encode_as<auction::Reply>(auction::CloseReply{})).empty());
+  CHECK(refusal_in(wire::encode_as<chat::Answer>(chat::NoRoom{})).empty());
+
+  customers::Refused wrong_password;
+  wrong_password.refusal = shop::Refusal::wrong_password;
+  const Bytes refused = wire::encode_as<customers::Reply>(wrong_password);
+  CHECK(wire::refusal_words_in(refused) == words_for(shop::Refusal::wrong_password));
+  CHECK(refusal_in(refused).empty());
 }
 
 }  // namespace gavel::node
