@@ -7,7 +7,6 @@
 #include "common/wire/ledger/bank.hpp"
 #include "common/wire/ledger/files.hpp"
 #include "common/wire/ledger/messages.hpp"
-#include "common/wire/ledger/office.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "common/wire/ledger/transfers.hpp"
 #include "node/access/people_rules.hpp"
@@ -15,57 +14,6 @@
 
 namespace gavel::access {
 namespace {
-
-const char* cashiers_limit(const ledger::RecordPayment& payment) {
-  const bool is_plain = !payment.refund && !payment.allow_excess && !payment.force && payment.date == WallTime{};
-  return is_plain ? nullptr : "record today's payments up to the balance, and cannot record refunds";
-}
-
-const char* cashiers_limit(const ledger::RecordTransfer& transfer) {
-  return transfer.date == WallTime{} ? nullptr : "record today's payments";
-}
-
-const char* cashiers_limit(const ledger::AddExtra& add) {
-  return ledger::is_cashiers_line(add.extra) ? nullptr : "add a donation or shipping for a buyer";
-}
-
-const char* cashiers_limit(const ledger::RemoveExtra& /*remove*/) { return nullptr; }
-
-const char* cashiers_limit(const ledger::MarkLots& mark) {
-  return mark.allow_unpaid || mark.force ? "hand over lots that are paid for and not on hold" : nullptr;
-}
-
-template <class Message, class Family>
-std::string limit_cashiers(Bytes& body) {
-  const wire::Decoded<Family> command(body);
-  auto* message = command.template get_if<Message>();
-  if (message == nullptr) return "malformed message";
-  if (const char* limit = cashiers_limit(*message))
-    return "a cashier can only " + std::string(limit) + ". Ask an admin";
-  if constexpr (requires { message->by_clerk; }) {
-    message->by_clerk = true;
-    body = wire::encode_as<Family>(*message);
-  }
-  return {};
-}
-
-/// A cashier may take money, but may not reduce a debt or pay anything out.
-std::string limit_cashier(const Request& request) {
-  switch (request.kind) {
-    case ledger::RecordPayment::kKind:
-      return limit_cashiers<ledger::RecordPayment, ledger::Command>(request.body);
-    case ledger::RecordTransfer::kKind:
-      return limit_cashiers<ledger::RecordTransfer, ledger::TransferCommand>(request.body);
-    case ledger::AddExtra::kKind:
-      return limit_cashiers<ledger::AddExtra, ledger::OfficeCommand>(request.body);
-    case ledger::RemoveExtra::kKind:
-      return limit_cashiers<ledger::RemoveExtra, ledger::OfficeCommand>(request.body);
-    case ledger::MarkLots::kKind:
-      return limit_cashiers<ledger::MarkLots, ledger::OfficeCommand>(request.body);
-    default:
-      return {};
-  }
-}
 
 template <class Message, class Family>
 void name_cashier_in(Bytes& body, const std::string& account) {
@@ -102,7 +50,7 @@ Ruling attribute_ledger_request(const Request& request) {
 
 }  // namespace
 
-const ServiceRules kLedgerRules{limit_cashier, check_ledger_request, attribute_ledger_request};
+const ServiceRules kLedgerRules{check_ledger_request, attribute_ledger_request};
 
 void name_cashier(Bytes& message, const std::string& account) {
   switch (wire::claimed_kind(message).value_or(0)) {

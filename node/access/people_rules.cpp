@@ -26,16 +26,6 @@ struct AccountAndPerson {
   GAVEL_FIELDS(name, person);
 };
 
-/// A clerk may add an e-mail address, but not change one.
-std::string limit_clerk_in_people(const Request& request) {
-  if (request.kind != people::PutPeople::kKind) return {};
-  auto command = wire::decode_any<people::Command>(request.body);
-  if (!command) return "malformed message";
-  std::get<people::PutPeople>(*command).keeps_emails = true;
-  request.body = wire::encode_any(*command);
-  return {};
-}
-
 bool requests_deletion_of(const customers::LastAdmin& admin, BytesView body, std::string_view own_account) {
   const wire::Decoded<people::Command> command(body);
   if (const auto* own = command.get_if<people::DeleteOwnAccount>()) return !own->cancel && own_account == admin.account;
@@ -109,7 +99,7 @@ Ruling attribute_people_request(const Request& request) {
 
 }  // namespace
 
-const ServiceRules kPeopleRules{limit_clerk_in_people, check_people_request, attribute_people_request};
+const ServiceRules kPeopleRules{check_people_request, attribute_people_request};
 
 bool is_own_person_message(std::uint64_t kind) {
   if (kind < people::PutPeople::kKind || requests::row_of(kind).subject.name == nullptr)

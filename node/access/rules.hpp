@@ -86,8 +86,6 @@ Ruling wait_for_sale();
 
 /// The gateway calls these in order. Each may be null.
 struct ServiceRules {
-  /// Only for a clerk or a cashier. Returns why the request needs an admin, or an empty string.
-  std::string (*limit_clerk)(const Request&) = nullptr;
   /// For every request, including public ones and those of operators.
   Ruling (*check)(const Request&) = nullptr;
   /// For a request whose outcome depends on the sender's account. Writes what the gateway vouches for into it.

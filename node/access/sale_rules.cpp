@@ -47,34 +47,6 @@ std::string attribute_among(Bytes& body, const customers::SessionNow* log_in, co
   return objection;
 }
 
-std::string limit_clerk_in_sale(const Request& request) {
-  switch (request.kind) {
-    case sale::IssueInvoices::kKind: {
-      const wire::Decoded<sale::Command> command(request.body);
-      const auto* issue = command.get_if<sale::IssueInvoices>();
-      if (issue == nullptr) return "malformed message";
-      if (!issue->bidder.empty() && !issue->reissue) return {};
-      return "a cashier can only invoice one buyer at a time, and cannot reissue invoices. Ask an admin";
-    }
-    case sale::EnterResults::kKind: {
-      const wire::Decoded<sale::Command> command(request.body);
-      auto* results = command.get_if<sale::EnterResults>();
-      if (results == nullptr) return "malformed message";
-      results->by_clerk = true;
-      request.body = wire::encode_as<sale::Command>(*results);
-      return {};
-    }
-    case sale::Intervene::kKind: {
-      const wire::Decoded<sale::Command> command(request.body);
-      const auto* intervention = command.get_if<sale::Intervene>();
-      if (intervention == nullptr || intervention->action <= sale::Action::resume) return {};
-      return "a clerk can only pause and resume lots. Ask an admin to end, withdraw, reopen or offer a lot";
-    }
-    default:
-      return {};
-  }
-}
-
 /// A sale does not know whether it is a draft, so the gateway refuses in its place.
 Ruling require_draft(const Request& request, const char* why) {
   if (request.node.target_is_draft()) return {};
@@ -150,7 +122,7 @@ Ruling attribute_sale_request(const Request& request) {
 
 }  // namespace
 
-const ServiceRules kSaleRules{limit_clerk_in_sale, check_sale_request, attribute_sale_request};
+const ServiceRules kSaleRules{check_sale_request, attribute_sale_request};
 
 std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules) {
   if (wire::claims_to_be<sale::Question>(body)) return attribute_among<sale::Question>(body, log_in, rules);

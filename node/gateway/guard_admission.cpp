@@ -3,6 +3,7 @@
 
 #include "common/wire/file_messages.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/access/clerk_limits.hpp"
 #include "node/access/cross_group_rules.hpp"
 #include "node/access/people_rules.hpp"
 #include "node/access/rules.hpp"
@@ -111,8 +112,8 @@ class Guard::Admission final : public access::NodeFacts {
                                   .metadata = metadata(),
                                   .node = *this,
                                   .names = guard_.names_};
-    if (rules.limit_clerk && is_clerk())
-      if (auto response = guard_.forbid(client_, call_, "admin_required"_code, rules.limit_clerk(request)))
+    if (is_clerk())
+      if (auto response = guard_.forbid(client_, call_, "admin_required"_code, access::limit_clerk(row_, call_.body)))
         return response;
     guard_.actor_ = actor_of(row_, sender_, client_.log_in);
     client_.uploads = kind_ == files::PutPiece::kKind;

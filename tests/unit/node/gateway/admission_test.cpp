@@ -11,6 +11,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/services/catalogue.hpp"
+#include "node/access/clerk_limits.hpp"
 #include "node/gateway/guard.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
@@ -335,6 +336,23 @@ std::string file_of(const Lines& lines) {
     out << '\n';
   }
   return out.str();
+}
+
+TEST_CASE("the limits name every request that a clerk or a cashier may send") {
+  for (const requests::Row& row : requests::all_rows()) {
+    INFO("Add " << row.name << " to kClerkLimits in node/access/clerk_limits.cpp");
+    CHECK_FALSE(access::lacks_clerk_limit(row));
+  }
+}
+
+TEST_CASE("a clerk or a cashier cannot send a request that the limits do not name") {
+  using requests::Role;
+  const Role role = GENERATE(Role::clerk, Role::cashier, Role::staff);
+  requests::Row row = requests::row_of(ledger::WriteOff::kKind);
+  row.permission = {.role = role, .deed = "writing off"};
+  Bytes body = body_of(ledger::WriteOff{});
+  CHECK(access::lacks_clerk_limit(row));
+  CHECK(access::limit_clerk(row, body) == "writing off needs an admin account");
 }
 
 TEST_CASE("the gateway decides every request as verdicts.txt records") {
