@@ -6,6 +6,7 @@
 #include "client/remote/interrupts.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/run_once.hpp"
+#include "node/survivor/stored_level.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -55,6 +56,9 @@ void write_checksums(const fs::path& backup) { write_file(backup / kChecksumFile
 
 void check_backup(const fs::path& backup, bool is_strict) {
   log("serve", "verifying " + backup.string());
+  const Level level = survivor::stored_level_of_backup(fs::is_directory(backup) ? backup / kClusterBackup : backup);
+  if (const auto known = survivor::require_known_level(level, backup); !known)
+    fail_with(Exit::internal, known.error().message);
   const std::string damage = failure_of([&backup] {
     if (!fs::is_directory(backup)) return verify_cluster_backup(backup);
     verify_cluster_backup(backup / kClusterBackup);

@@ -42,9 +42,12 @@ bool has_ledger_rows_above(Level level, const order::StateMachine& machine) {
 bool has_entries_with_newer_rules(const host::Hosted& hosted) {
   using enum ServiceKind;
   const auto kind = static_cast<ServiceKind>(hosted.machine().kind());
-  if (kind != sale && kind != ledger && kind != people && kind != customers) return false;
-  return has(hosted.replica->level(), Feature::level_checksums) &&
-         std::ranges::any_of(hosted.replica->tail(), [](const wire::FullEntry& one) {
+  const Level level = hosted.replica->level();
+  // Levels 8 and 9 changed only these four services. Any later level may change every service.
+  const bool is_changed_service = kind == sale || kind == ledger || kind == people || kind == customers;
+  const bool has_newer_rules =
+      level > level_of(Feature::kept_debits) || (is_changed_service && has(level, Feature::level_checksums));
+  return has_newer_rules && std::ranges::any_of(hosted.replica->tail(), [](const wire::FullEntry& one) {
            return !one.entry.batches.empty() || one.entry.outage > Duration{};
          });
 }

@@ -65,6 +65,16 @@ bool is_sound(const wire::SnapshotRecord& snapshot, WallTime now) {
          is_sound(snapshot.config);
 }
 
+/// This program cannot tell whether the data of a newer level is intact, so this check comes before all others.
+Result<void> refuse_newer_level(const wire::SnapshotRecord& snapshot) {
+  const auto bytes = snapshot.state.joined();
+  if (!wire::Document::parse(*bytes, kFromOutside)) return {};
+  const auto state = wire::decode<order::AppliedState>(*bytes);
+  if (!state || state->level <= kLevel) return {};
+  return fail("has data of a newer version (feature level " + std::to_string(state->level) +
+              "); upgrade the nodes, then retry");
+}
+
 Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, ServiceKind kind, WallTime now) {
   if (snapshot.service != static_cast<std::uint16_t>(kind)) return fail("it belongs to another service");
   if (!is_sound(snapshot, now)) return fail("its parts are inconsistent");
@@ -73,8 +83,7 @@ Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, Se
   auto state = wire::decode<order::AppliedState>(*snapshot.state.joined());
   if (!state) return tl::unexpected<Error>(state.error());
   if (!is_sound(snapshot, state->sessions)) return fail("its sessions are inconsistent");
-  if (state->level < kFirstLevel || state->level > kLevel)
-    return fail("is from a later release than this program (feature level " + std::to_string(state->level) + ")");
+  if (state->level < kFirstLevel) return fail("it has no feature level");
   const auto machine = services.blank(snapshot.service, {});
   if (machine->keeps_file()) return Opened{std::move(snapshot), *std::move(state)};  // which is elsewhere
   if (auto restored = machine->restore(*state->machine.joined()); !restored)
@@ -85,6 +94,7 @@ Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, Se
 Result<Opened> open(const Catalogue& services, const wire::ArchivedGroup& group, ServiceKind kind, WallTime now) {
   auto snapshot = wire::snapshot_in(group);
   if (!snapshot) return tl::unexpected<Error>(snapshot.error());
+  if (const auto known = refuse_newer_level(*snapshot); !known) return tl::unexpected<Error>(known.error());
   auto opened = open(services, *std::move(snapshot), kind, now);
   if (!opened) return fail("is corrupt: the state of group " + print(group.group) + ": " + opened.error().message);
   return opened;
@@ -136,6 +146,7 @@ Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind ki
     return fail("is corrupt: " + form.error().message);
   auto snapshot = wire::decode<wire::SnapshotRecord>(state);
   if (!snapshot) return fail("is corrupt: " + snapshot.error().message);
+  if (const auto known = refuse_newer_level(*snapshot); !known) return tl::unexpected<Error>(known.error());
   auto opened = open(services, *std::move(snapshot), kind, now);
   if (!opened) return fail("is corrupt: " + opened.error().message);
   const auto machine = services.blank(opened->snapshot.service, {});

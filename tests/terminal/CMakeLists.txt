@@ -4,7 +4,7 @@ gavel_add_test(terminal_parts LABEL unit SOURCES advice_test.cpp archive_test.cp
                typed_call_test.cpp typed_words_test.cpp LIBRARIES gavel_cli)
 gavel_add_test(terminal_market LABEL unit SOURCES market_test.cpp market_archive_test.cpp LIBRARIES gavel_cli gavel_shop)
 gavel_add_test(terminal_bid_screen LABEL unit SOURCES bid_screen_test.cpp LIBRARIES gavel_cli)
-gavel_add_test(terminal_backup LABEL unit SOURCES backup_checks_test.cpp LIBRARIES gavel_cli gavel_process)
+gavel_add_test(terminal_backup LABEL unit SOURCES backup_checks_test.cpp LIBRARIES gavel_cli gavel_serve gavel_process)
 target_compile_definitions(terminal_backup PRIVATE GAVEL_RELEASED_BACKUP="${PROJECT_SOURCE_DIR}/tests/released/format-2/house.gavel")
 
 add_test(NAME "terminal: what is typed wrong is named, with what would be right"

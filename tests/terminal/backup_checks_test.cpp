@@ -1,4 +1,6 @@
 // What a backup and a recovery check before they trust a copy.
+#include "client/serve/backup_checks.hpp"
+
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <map>
@@ -6,6 +8,7 @@
 #include "client/cli/backup/live_replicas.hpp"
 #include "client/cli/backup/previous_backups.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
+#include "client/cli/terminal/shell.hpp"
 #include "client/files/file_client.hpp"
 #include "common/order/applier.hpp"
 #include "common/wire/recovery.hpp"
@@ -108,7 +111,7 @@ TEST_CASE("verify --file and a restore reject a corrupt database even if the bac
 }
 
 TEST_CASE("verify --file asks for an upgrade only if the data that it cannot read is of a newer level") {
-  const Level level = GENERATE(kLevel, kLevel + 1);
+  const Level level = kLevel + GENERATE(0U, 1U);
   wire::SnapshotRecord record;
   record.state = wire::encode(order::AppliedState{Digest{1}, {}, Bytes("unknown fields"), level});
   const store::Directory directory;
@@ -120,6 +123,38 @@ TEST_CASE("verify --file asks for an upgrade only if the data that it cannot rea
     FAIL("the backup passed");
   } catch (const Failure& failure) {
     CHECK_THAT(failure.message, Contains(level > kLevel ? "upgrade gavel" : "use another backup"));
+  }
+}
+
+TEST_CASE("each kind of restore asks for an upgrade if the backup is of a newer level") {
+  wire::SnapshotRecord record;
+  record.state = wire::encode(order::AppliedState{Digest{1}, {}, Bytes("unknown fields"), kLevel + 1});
+  const store::Directory directory;
+  const std::string path = directory.path() + "/backup.gavel";
+  write_archive(path, {"gavel", {}, {{kDirectoryGroup, {}, share(wire::encode(record))}}});
+  const auto error_of = [](const std::function<void()>& restore) -> std::string {
+    try {
+      restore();
+    } catch (const Failure& failure) {
+      return failure.message;
+    }
+    return {};
+  };
+  const auto asks_for_upgrade = Catch::Matchers::EndsWith("it has data of a newer version (feature level " +
+                                                          std::to_string(kLevel + 1) + "); upgrade gavel, then retry");
+
+  const store::Directory data;
+  const auto by_node = node::read_backup(path, data.path(), [](const std::string& /*note*/) {});
+  REQUIRE_FALSE(by_node);
+  CHECK_THAT(by_node.error().message, asks_for_upgrade);
+  CHECK_THAT(error_of([&] { serve::check_backup(path, true); }), asks_for_upgrade);
+  CHECK_THAT(error_of([&] { serve::check_backup(path, false); }), asks_for_upgrade);
+  for (const char* auction : {"", " lamp"}) {
+    Context context;
+    args::Command app;
+    add_commands(app, context);
+    REQUIRE_FALSE(app.parse(split_words("cluster restore " + path + auction).value()));
+    CHECK_THAT(error_of(context.action), asks_for_upgrade);
   }
 }
 

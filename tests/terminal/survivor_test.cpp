@@ -17,11 +17,11 @@ namespace {
 
 using store::Operation;
 
-Bytes state_of(ServiceKind kind, const Bytes& machine) {
+Bytes state_of(ServiceKind kind, const Bytes& machine, Level level = kFirstLevel) {
   wire::SnapshotRecord record;
   record.slot = {3};
   record.service = static_cast<std::uint16_t>(kind);
-  record.state = wire::encode(order::AppliedState{Digest{77}, {}, machine});
+  record.state = wire::encode(order::AppliedState{Digest{77}, {}, machine, level});
   return wire::encode(record);
 }
 
@@ -38,6 +38,19 @@ struct Data {
         {Operation::Kind::meta, group, {}, true, share(wire::encode(wire::PromiseRecord{{3, {1}}}))},
         {Operation::Kind::snapshot, group, Slot{3}, false, share(Bytes(snapshot))}};
     REQUIRE(store.write(snapshot.empty() ? std::span(operations).first(1) : std::span(operations)));
+    REQUIRE(store.sync());
+  }
+  /// Appends a log entry that raises the group's feature level.
+  void raise(GroupId group, Level level) {
+    wire::FullEntry full;
+    full.entry.batches.emplace_back();
+    full.payloads.push_back(
+        share(wire::encode(wire::RequestList{{{wire::RequestKind::raise, {}, RequestNumber{level}, {}}}})));
+    store::DurableStore store(place.path() + "/log");
+    REQUIRE(store.recover());
+    const std::vector<Operation> operations{
+        {Operation::Kind::append, group, Slot{4}, false, share(wire::encode(full))}};
+    REQUIRE(store.write(operations));
     REQUIRE(store.sync());
   }
   void keep_directory() { keep(kDirectoryGroup, state_of(ServiceKind::directory, service.machine.snapshot())); }
@@ -107,6 +120,28 @@ TEST_CASE("terminal: a state that cannot be read is damage, and the others are r
   data.keep_auction();
   CHECK(data.outcome_of("history lamp").code == Exit::ok);
   CHECK(data.outcome_of("verify").code == Exit::ok);
+}
+
+TEST_CASE("terminal: a stopped node's data of a newer level needs an upgrade, and is neither intact nor corrupt") {
+  const Level level = kLevel + GENERATE(0U, 1U);
+  Data data;
+  data.keep_directory();
+  bool is_readable = true;
+  SECTION("a snapshot that this program can decode") {
+    data.keep(kDirectoryGroup, state_of(ServiceKind::directory, data.service.machine.snapshot(), level));
+  }
+  SECTION("a snapshot with unknown fields") {
+    data.keep(kDirectoryGroup, state_of(ServiceKind::directory, "unknown fields", level));
+    is_readable = false;
+  }
+  SECTION("a level that rose after the last snapshot") { data.raise(kDirectoryGroup, level); }
+  for (const std::string& command : {std::string("verify"), "backup --to " + data.file()}) {
+    const Failure outcome = data.outcome_of(command);
+    CAPTURE(level, command, outcome.message);
+    CHECK(says(outcome, "upgrade gavel") == (level > kLevel));
+    CHECK(outcome.code == (is_readable && level == kLevel ? Exit::ok : Exit::internal));
+  }
+  CHECK(std::filesystem::exists(data.file()) == (is_readable && level == kLevel));
 }
 
 }  // namespace gavel::cli

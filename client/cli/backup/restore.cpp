@@ -15,6 +15,7 @@
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "node/survivor/stored_level.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -28,10 +29,17 @@ struct RestoreOptions {
   bool files = false;
 };
 
+wire::Archive read_restorable(const std::string& file) {
+  auto archive = read_archive(file);
+  if (const auto known = survivor::require_known_level(survivor::stored_level(archive), file); !known)
+    fail_with(Exit::internal, known.error().message);
+  return archive;
+}
+
 // ---- what there is to do --------------------------------------------------------------------------------------------
 
 void explain(Context& context, const std::string& source) {
-  const auto archive = read_archive(source);
+  const auto archive = read_restorable(source);
   Section section = unpacked_section();
   std::vector<UnpackedGroup> all;
   for (const auto& group : archive.groups) {
@@ -307,7 +315,7 @@ void restore(Context& context, RestoreOptions options) {
                 "--to and --force require an auction or a sale: gavel cluster restore " + options.file + " AUCTION");
     return explain(context, options.file);
   }
-  const auto archive = read_archive(options.file);
+  const auto archive = read_restorable(options.file);
   warn_if_partial(options.file, archive);
   std::vector<Task> tasks;
   for (const std::string& id : options.auctions)

@@ -18,6 +18,7 @@
 #include "common/bus/clock.hpp"
 #include "common/store/stopped_node.hpp"
 #include "node/survivor/held_group.hpp"
+#include "node/survivor/stored_level.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -91,6 +92,8 @@ Scratch::~Scratch() {
 Survivor read_survivor(const std::string& directory, const std::string& scratch) {
   const auto node = store::read_stopped_node(directory);
   if (!node) fail_with(code_for(node.error().why), node.error().message);
+  if (const auto known = survivor::require_known_level(survivor::stored_level(node->image), directory); !known)
+    fail_with(Exit::internal, known.error().message);
   Survivor out;
   out.directory = directory;
   if (!scratch.empty()) out.scratch = std::make_unique<Scratch>(scratch);

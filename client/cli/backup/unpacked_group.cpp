@@ -10,23 +10,16 @@
 #include "client/print/rows.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "common/base/print.hpp"
-#include "common/order/applier.hpp"
 #include "common/store/file.hpp"
 #include "common/wire/services/auction_chain.hpp"
 #include "node/survivor/held_group.hpp"
+#include "node/survivor/stored_level.hpp"
 
 namespace gavel::cli {
 namespace {
 
 std::string counted_things(std::uint64_t n, const std::string& one, const std::string& many = "") {
   return std::to_string(n) + " " + (n == 1 ? one : many.empty() ? one + "s" : many);
-}
-
-bool is_of_newer_level(const wire::ArchivedGroup& group) {
-  const auto snapshot = wire::snapshot_in(group);
-  if (!snapshot) return false;
-  const auto state = wire::decode<order::AppliedState>(*snapshot->state.joined());
-  return state && state->level > kLevel;
 }
 
 /// Verifies the databases of an archive as they are read. Only one of them is on the disk at a time.
@@ -150,7 +143,7 @@ void verify_file(Context& context, const std::string& file) {
     std::string fault = parts ? databases.fault_of(group.group) : parts.error().message;
     if (parts && !fault.empty()) fault.insert(0, "the database of " + parts->title() + " is corrupt: ");
     all["verdict"] = fault.empty() ? "holds" : fault;
-    const bool is_newer = is_of_newer_level(group);
+    const bool is_newer = survivor::stored_level(group) > kLevel;
     has_newer_data = has_newer_data || is_newer;
     if (!fault.empty() && is_newer) {
       all["verdict"] = "needs a newer gavel";

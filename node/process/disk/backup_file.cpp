@@ -19,6 +19,7 @@
 #include "node/host/database_machine.hpp"
 #include "node/shop/rejoined.hpp"
 #include "node/survivor/linked_files.hpp"
+#include "node/survivor/stored_level.hpp"
 
 namespace gavel::node {
 namespace {
@@ -178,6 +179,8 @@ Result<wire::Archive> read_backup(const std::string& path, const std::string& di
         return Result<void>();
       });
   if (!archive) return about_backup(path, archive.error());
+  if (const auto known = survivor::require_known_level(survivor::stored_level(*archive), path); !known)
+    return tl::unexpected<Error>(known.error());
   if (auto finished = databases.finish(*archive); !finished) return about_backup(path, finished.error());
   archive->files -= lost;
   if (lost > 0)
