@@ -16,6 +16,8 @@ ApprovalList::ApprovalList(const SQLite::Database& database)
 std::optional<Bytes> ApprovalList::query(BytesView question) const {
   constexpr std::size_t kScannedPerPage = 1'000;
   if (!wire::claims_to_be<customers::ApprovalQuestion>(question)) return {};
+  static_assert(std::variant_size_v<customers::ApprovalQuestion> == 1,
+                "handle the new request, then update this count");
   const wire::Decoded<customers::ApprovalQuestion> asked(question);
   if (!asked) return {};
   customers::AccountsWithoutRole page;

@@ -6,6 +6,7 @@
 #include "common/base/digest.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/family.hpp"
 #include "common/wire/services/auction_chain.hpp"
 #include "node/auction/legacy/released_words.hpp"
 #include "node/services/mistakes.hpp"
@@ -119,17 +120,13 @@ Bytes AuctionService::apply(const Context& context, BytesView command, Events& e
 }
 
 Bytes AuctionService::execute(const Context& context, BytesView bytes, Events& events) {
-  if (take_bid(bytes, context.level, bid_)) return on_bid(context, bid_, events);
+  if (take_bid(bytes, context.level, bid_)) return on(context, bid_, events);
   const auto command = wire::decode_any<auction::Command>(bytes, context.level);
   if (!command)
     return wire::encode_any(auction::Reply(auction::Refused{
         worded(released::kMalformedAuctionCommand, "invalid auction command: {0}", {command.error().message})}));
-  if (const auto* bid = std::get_if<auction::Bid>(&*command)) return on_bid(context, *bid, events);
-  refusal_.reset();
-  if (const auto* join = std::get_if<auction::Join>(&*command))
-    return wire::encode_any(on_join(context, *join, events));
-  if (const auto* leave = std::get_if<auction::Leave>(&*command)) return wire::encode_any(on_leave(*leave, events));
-  return wire::encode_any(on_close(context, events));
+  if (!std::holds_alternative<auction::Bid>(*command)) refusal_.reset();
+  return std::visit([&](const auto& one) { return this->on(context, one, events); }, *command);
 }
 
 void AuctionService::welcome(const std::string& name, Events& events) {
@@ -137,7 +134,7 @@ void AuctionService::welcome(const std::string& name, Events& events) {
     push(events, auction::Joined{book_.terms().auction, name, book_.participants().size()});
 }
 
-auction::Reply AuctionService::on_join(const Context& context, const auction::Join& join, Events& events) {
+Bytes AuctionService::on(const Context& context, const auction::Join& join, Events& events) {
   const bool known = book_.participants().contains(join.name);
   Verdict verdict = judge_name(join.name);
   if (verdict == Verdict::accepted && book_.has_ended(context.time)) verdict = Verdict::closed;
@@ -147,11 +144,11 @@ auction::Reply AuctionService::on_join(const Context& context, const auction::Jo
                         : known ? worded(released::kAlreadyJoined, "{0} has already joined", {join.name})
                                 : worded(released::kJoined, "{0} has joined", {join.name});
   if (verdict == Verdict::accepted) welcome(join.name, events);
-  return auction::Presence{verdict, join.name, known || verdict == Verdict::accepted, book_.participants().size(),
-                           std::move(message)};
+  return wire::encode_as<auction::Reply>(auction::Presence{verdict, join.name, known || verdict == Verdict::accepted,
+                                                           book_.participants().size(), std::move(message)});
 }
 
-auction::Reply AuctionService::on_leave(const auction::Leave& leave, Events& events) {
+Bytes AuctionService::on(const Context& /*context*/, const auction::Leave& leave, Events& events) {
   const bool left = book_.remove_participant(leave.name);
   const std::uint64_t participants = book_.participants().size();
   if (left) push(events, auction::Left{book_.terms().auction, leave.name, participants});
@@ -161,10 +158,11 @@ auction::Reply AuctionService::on_leave(const auction::Leave& leave, Events& eve
                              : worded(released::kNeverJoined, "{0} is not a participant", {quoted(leave.name)});
   if (leads && !book_.outcome())
     message += worded(released::kBidStands, "; the high bid of {0} remains valid", {format(book_.price())});
-  return auction::Presence{Verdict::accepted, leave.name, false, participants, std::move(message)};
+  return wire::encode_as<auction::Reply>(
+      auction::Presence{Verdict::accepted, leave.name, false, participants, std::move(message)});
 }
 
-Bytes AuctionService::on_bid(const Context& context, const auction::Bid& bid, Events& events) {
+Bytes AuctionService::on(const Context& context, const auction::Bid& bid, Events& events) {
   auto judgement = judge(book_, context.time, bid);
   const Verdict verdict = judgement.verdict;
   if (verdict != Verdict::accepted) {
@@ -195,10 +193,10 @@ Bytes AuctionService::reply_to_bid(const Context& context, auction::Judgement ju
   return wire::encode_any(auction::Reply(std::move(reply)));
 }
 
-auction::Reply AuctionService::on_close(const Context& context, Events& events) {
+Bytes AuctionService::on(const Context& context, const auction::Close& /*close*/, Events& events) {
   if (!book_.outcome() && context.time >= book_.end())
     push(events, auction::Closed{book_.terms().auction, book_.close(context)});
-  return auction::CloseReply{book_.outcome()};
+  return wire::encode_as<auction::Reply>(auction::CloseReply{book_.outcome()});
 }
 
 Duration AuctionService::make_up_for(Duration outage, const Context& context, Events& events) {
@@ -217,19 +215,16 @@ void AuctionService::extend(Duration delay, Duration outage, Events& events) {
 
 Bytes AuctionService::query(BytesView question) const {
   const auto asked = wire::decode_any<auction::Question>(question);
-  auction::Answer answer;
   if (!asked)
-    answer = auction::Refused{"invalid auction query: " + asked.error().message};
-  else if (const auto* ask = std::get_if<auction::AskHistory>(&*asked))
-    answer = history(*ask);
-  else if (const auto* show = std::get_if<auction::AskShow>(&*asked))
-    answer = summary(show->level);
-  else
-    answer = auction::ResultAnswer{book_.terms().auction, book_.outcome()};
-  return wire::encode_any(answer);
+    return wire::encode_as<auction::Answer>(auction::Refused{"invalid auction query: " + asked.error().message});
+  return std::visit([this](const auto& ask) { return wire::encode_as<auction::Answer>(this->answer(ask)); }, *asked);
 }
 
-auction::Summary AuctionService::summary(Level level) const {
+auction::ResultAnswer AuctionService::answer(const auction::AskResult& /*ask*/) const {
+  return {book_.terms().auction, book_.outcome()};
+}
+
+auction::Summary AuctionService::answer(const auction::AskShow& ask) const {
   auction::Summary summary;
   summary.terms = book_.terms();
   if (const auto* leading = book_.leading()) summary.leading = *leading;
@@ -245,11 +240,11 @@ auction::Summary AuctionService::summary(Level level) const {
   summary.rejections = book_.rejections();
   summary.outcome = book_.outcome();
   summary.chain = book_.is_public() ? book_.chain() : auction::chain_start(book_.terms());
-  if (level >= 2 && book_.end() != book_.terms().end) summary.end = book_.end();
+  if (ask.level >= 2 && book_.end() != book_.terms().end) summary.end = book_.end();
   return summary;
 }
 
-auction::History AuctionService::history(const auction::AskHistory& ask) const {
+auction::History AuctionService::answer(const auction::AskHistory& ask) const {
   const auto& bids = book_.bids();
   if (!book_.is_public()) return {};
   return {bids.size(), bids.page(ask.from == 0 ? 0 : ask.from - 1, std::min(ask.limit, auction::kMaxPage))};

@@ -51,14 +51,15 @@ class AuctionService {
   };
 
   Bytes execute(const Context& context, BytesView bytes, Events& events);
-  auction::Reply on_join(const Context& context, const auction::Join& join, Events& events);
-  auction::Reply on_leave(const auction::Leave& leave, Events& events);
-  Bytes on_bid(const Context& context, const auction::Bid& bid, Events& events);
+  Bytes on(const Context& context, const auction::Join& join, Events& events);
+  Bytes on(const Context& context, const auction::Leave& leave, Events& events);
+  Bytes on(const Context& context, const auction::Bid& bid, Events& events);
+  Bytes on(const Context& context, const auction::Close& close, Events& events);
   Bytes reply_to_bid(const Context& context, auction::Judgement judgement, std::uint64_t ordinal) const;
-  auction::Reply on_close(const Context& context, Events& events);
   void welcome(const std::string& name, Events& events);
-  auction::Summary summary(Level level) const;
-  auction::History history(const auction::AskHistory& ask) const;
+  auction::Summary answer(const auction::AskShow& ask) const;
+  auction::History answer(const auction::AskHistory& ask) const;
+  auction::ResultAnswer answer(const auction::AskResult& ask) const;
 
   AuctionBook book_;
   Digest digest_;

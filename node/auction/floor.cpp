@@ -183,6 +183,7 @@ Bytes FloorService::query(BytesView question) const {
 }
 
 chat::Answer FloorService::answer(BytesView question) const {
+  static_assert(std::variant_size_v<chat::Question> == 2, "handle the new request, then update this count");
   const auto asked = wire::decode_any<chat::Question>(question);
   if (!asked) return chat::Refused{"invalid chat query: " + asked.error().message};
   if (const auto* ask = std::get_if<chat::AskRoom>(&*asked)) {

@@ -61,6 +61,7 @@ host::FileResult TaskRunner::result_of(const host::FileTask& task) {
 
 Bytes TaskRunner::run(const host::FileTask& task) {
   if (task.kind != host::FileTask::Kind::request) return set_up_default(task);
+  static_assert(std::variant_size_v<Request> == 17, "handle the new request, then update this count");
   const wire::Decoded<Request> request(task.request);
   if (const auto* put = request.get_if<PutPiece>()) return add_piece(task.store, put->piece);
   if (const auto* put = request.get_if<RestoreFilePiece>()) return add_piece(task.store, put->piece);

@@ -28,6 +28,7 @@ BankLines::BankLines(SQLite::Database& database, shop::RowSum& sum, Store& store
 
 std::optional<Bytes> BankLines::apply(const Context& context, BytesView bytes) {
   if (!wire::claims_to_be<BankCommand>(bytes)) return {};
+  static_assert(std::variant_size_v<BankCommand> == 7, "handle the new request, then update this count");
   const wire::Decoded<BankCommand> decoded_command(bytes, context.level);
   if (const auto* store = decoded_command.get_if<StoreBankLayout>())
     return wire::encode_any(layouts_.store(store->layout, context.level));
@@ -114,6 +115,7 @@ Result<void> BankLines::book(const Context& context, const BankBooking& line, co
 
 std::optional<Bytes> BankLines::query(BytesView bytes) const {
   if (!wire::claims_to_be<BankQuestion>(bytes)) return {};
+  static_assert(std::variant_size_v<BankQuestion> == 4, "handle the new request, then update this count");
   const wire::Decoded<BankQuestion> question(bytes);
   if (const auto* list = question.get_if<AskBankLayouts>())
     return wire::encode_as<BankAnswer>(layouts_.page(list->after));

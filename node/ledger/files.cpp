@@ -315,6 +315,7 @@ DocumentFiles::DocumentFiles(SQLite::Database& database, shop::RowSum& sum, Look
 DocumentFiles::~DocumentFiles() = default;
 
 Bytes DocumentFiles::apply(const Context& context, BytesView command) {
+  static_assert(std::variant_size_v<filing::Command> == 10, "handle the new request, then update this count");
   const wire::Decoded<filing::Command> decoded(command, context.level);
   if (!decoded)
     return filing_reply(
@@ -331,6 +332,7 @@ Bytes DocumentFiles::apply(const Context& context, BytesView command) {
 }
 
 Bytes DocumentFiles::query(BytesView question) const {
+  static_assert(std::variant_size_v<filing::Question> == 5, "handle the new request, then update this count");
   const wire::Decoded<filing::Question> decoded(question);
   if (const auto* ask = decoded.get_if<filing::AskUnfiled>()) return state_->unfiled(*ask);
   if (const auto* ask = decoded.get_if<filing::AskUnfiledAsOperator>()) return state_->unfiled(*ask);

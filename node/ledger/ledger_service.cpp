@@ -23,6 +23,14 @@ namespace {
 constexpr wire::KindRange kOfficeKinds{7350, 7450};
 constexpr wire::KindRange kPledgeKinds{7480, 7490};
 
+template <class... Request>
+constexpr bool reach_the_office(std::type_identity<std::variant<Request...>> /*family*/) {
+  return ((kOfficeKinds.contains(Request::kKind) || kPledgeKinds.contains(Request::kKind)) && ...);
+}
+static_assert(reach_the_office(std::type_identity<OfficeCommand>()) &&
+                  reach_the_office(std::type_identity<OfficeQuestion>()),
+              "give the office's new request a number in kOfficeKinds");
+
 template <class Family, class Message>
 Bytes encode_or_refuse(const Result<Message>& result) {
   if (result) return wire::encode_as<Family>(*result);
@@ -99,6 +107,7 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
 }
 
 Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) {
+  static_assert(std::variant_size_v<consigned::Command> == 6, "handle the new request, then update this count");
   const wire::Decoded<consigned::Command> command(bytes, context.level);
   if (!command)
     return wire::encode_as<Reply>(
@@ -127,6 +136,7 @@ Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) 
 }
 
 Bytes LedgerService::execute_transfer(const Context& context, BytesView bytes) {
+  static_assert(std::variant_size_v<TransferCommand> == 5, "handle the new request, then update this count");
   const wire::Decoded<TransferCommand> command(bytes, context.level);
   if (!command)
     return wire::encode_as<Reply>(
@@ -154,6 +164,7 @@ Reply LedgerService::pay_own_invoice(const Context& context, const PayOwnInvoice
 }
 
 Reply LedgerService::execute(const Context& context, BytesView bytes) {
+  static_assert(std::variant_size_v<Command> == 11, "handle the new request, then update this count");
   const wire::Decoded<Command> command(bytes, context.level);
   if (!command) return with_code("request_unknown"_code, Refused{"invalid ledger command: " + command.error().message});
   if (const auto* payment = command.get_if<RecordPayment>()) return record_payment(context, *payment);
@@ -254,6 +265,7 @@ Bytes LedgerService::query(BytesView question) const {
   if (wire::claims_to_be<consigned::Question>(question)) return proceeds_.query(question);
   if (wire::claims_to_be<TransferQuestion>(question)) return query_transfers(question);
   if (kOfficeKinds.contains(kind) || kPledgeKinds.contains(kind)) return office_.query(question);
+  static_assert(std::variant_size_v<Question> == 8, "handle the new request, then update this count");
   const wire::Decoded<Question> asked(question);
   if (!asked)
     return wire::encode_as<Answer>(
@@ -272,6 +284,7 @@ Bytes LedgerService::query(BytesView question) const {
 }
 
 Bytes LedgerService::query_transfers(BytesView bytes) const {
+  static_assert(std::variant_size_v<TransferQuestion> == 3, "handle the new request, then update this count");
   const wire::Decoded<TransferQuestion> asked(bytes);
   if (const auto* ask = asked.get_if<AskBalance>())
     return encode_or_refuse<TransferAnswer>(customer_balance(store_.documents(), *ask));

@@ -19,6 +19,7 @@ PaymentsByTime::PaymentsByTime(const SQLite::Database& database)
 
 std::optional<Bytes> PaymentsByTime::query(BytesView question) const {
   if (!wire::claims_to_be<DatedPaymentsQuestion>(question)) return {};
+  static_assert(std::variant_size_v<DatedPaymentsQuestion> == 1, "handle the new request, then update this count");
   const wire::Decoded<DatedPaymentsQuestion> asked(question);
   if (!asked) return {};
   return wire::encode_as<DatedPaymentsAnswer>(list(std::get<AskDatedPayments>(*asked)));

@@ -330,6 +330,7 @@ void ProceedsBook::on(const consigned::ReturnReported& reported) {
 // Queries.
 
 Bytes ProceedsBook::query(BytesView question) const {
+  static_assert(std::variant_size_v<consigned::Question> == 3, "handle the new request, then update this count");
   const wire::Decoded<consigned::Question> asked(question);
   if (!asked)
     return wire::encode_as<Answer>(

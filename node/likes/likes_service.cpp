@@ -62,10 +62,10 @@ likes::Reply LikesService::execute(const Context& context, BytesView bytes, Even
   if (!command)
     return likes::Refused{
         worded(released::kMalformedLikesCommand, "invalid likes command: {0}", {command.error().message})};
-  return on_like(std::get<likes::Like>(*command), context.level, events);
+  return std::visit([&](const auto& one) -> likes::Reply { return this->on(one, context.level, events); }, *command);
 }
 
-likes::Liked LikesService::on_like(const likes::Like& like, Level level, Events& events) {
+likes::Liked LikesService::on(const likes::Like& like, Level level, Events& events) {
   if (!is_thing(like.thing) && !(level > kFirstLevel && is_lot(like.thing)))
     return refuse(likes::Verdict::bad_thing, like.thing,
                   worded(released::kInvalidLikeTarget,
@@ -106,19 +106,17 @@ std::uint64_t LikesService::total_of(const std::string& thing) const {
 
 Bytes LikesService::query(BytesView question) const {
   const auto asked = wire::decode_any<likes::Question>(question);
-  likes::Answer answer;
-  if (!asked)
-    answer = likes::Refused{"invalid likes query: " + asked.error().message};
-  else if (const auto* ask = std::get_if<likes::AskCount>(&*asked))
-    answer = likes::Counts{{{ask->thing, total_of(ask->thing)}}, {}};
-  else
-    answer = counts(std::get<likes::AskCounts>(*asked).from);
-  return wire::encode_any(answer);
+  if (!asked) return wire::encode_any(likes::Answer(likes::Refused{"invalid likes query: " + asked.error().message}));
+  return wire::encode_any(std::visit([this](const auto& ask) -> likes::Answer { return this->answer(ask); }, *asked));
 }
 
-likes::Counts LikesService::counts(const std::string& from) const {
+likes::Counts LikesService::answer(const likes::AskCount& ask) const {
+  return {{{ask.thing, total_of(ask.thing)}}, {}};
+}
+
+likes::Counts LikesService::answer(const likes::AskCounts& ask) const {
   likes::Counts page;
-  for (auto at = totals_.lower_bound(from); at != totals_.end(); ++at) {
+  for (auto at = totals_.lower_bound(ask.from); at != totals_.end(); ++at) {
     if (page.counts.size() == likes::kPage) {
       page.next = at->first;
       break;

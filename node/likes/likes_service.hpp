@@ -35,11 +35,12 @@ class LikesService {
 
  private:
   likes::Reply execute(const Context& context, BytesView bytes, Events& events);
-  likes::Liked on_like(const likes::Like& like, Level level, Events& events);
+  likes::Liked on(const likes::Like& like, Level level, Events& events);
   likes::Liked refuse(likes::Verdict verdict, const std::string& thing, std::string message) const;
   /// 0 if nobody likes it.
   std::uint64_t total_of(const std::string& thing) const;
-  likes::Counts counts(const std::string& from) const;
+  likes::Counts answer(const likes::AskCount& ask) const;
+  likes::Counts answer(const likes::AskCounts& ask) const;
 
   std::map<std::string, std::uint64_t> totals_;
   Digest digest_ = digest_of("likes");

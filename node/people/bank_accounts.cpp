@@ -38,8 +38,7 @@ class BankAccounts final : public Part {
     if (!wire::claims_to_be<BankQuestion>(question)) return {};
     const auto ask = wire::decode_any<BankQuestion>(question);
     if (!ask) return {};
-    const auto person = records_.find(std::get<AskBankAccount>(*ask).person);
-    return person ? wire::encode_any(BankAnswer(account_of(person->id))) : wire::encode_as<Answer>(unknown_person());
+    return std::visit([this](const auto& one) { return this->answer(one); }, *ask);
   }
 
   void on_change(const Context& /*context*/, const Person& /*before*/, const Person& after) override {
@@ -65,6 +64,11 @@ class BankAccounts final : public Part {
 
  private:
   static Refused unknown_person() { return {Refusal::unknown_person, "there is no person with this ID"}; }
+
+  Bytes answer(const AskBankAccount& ask) const {
+    const auto person = records_.find(ask.person);
+    return person ? wire::encode_any(BankAnswer(account_of(person->id))) : wire::encode_as<Answer>(unknown_person());
+  }
 
   BankAccountNow account_of(PersonId person) const {
     const BankAccountRow row = rows_.find(person).value_or(BankAccountRow{});

@@ -98,25 +98,27 @@ class GuestInvitations final : public Part, public OpenInvitations {
     const auto decoded = wire::decode_any<InvitationCommand>(command, context.level);
     if (!decoded) return {};
     if (forgives_) list_earlier_invitations();
-    if (const auto* invite = std::get_if<InviteGuests>(&*decoded)) {
-      if (invite->people.size() > kPage || !is_item_id(invite->sale)) return {};
-      return wire::encode_any(InvitationAnswer(on(context, *invite)));
-    }
-    const auto* issue = std::get_if<IssueInvitation>(&*decoded);
-    return issue != nullptr ? invitation_reply(on(context, *issue)) : on(context, std::get<AcceptInvitation>(*decoded));
+    return std::visit([&](const auto& one) -> std::optional<Bytes> { return this->on(context, one); }, *decoded);
   }
 
   std::optional<Bytes> query(BytesView question) const override {
     if (!wire::claims_to_be<InvitationQuestion>(question)) return {};
     const auto decoded = wire::decode_any<InvitationQuestion>(question);
     if (!decoded) return {};
-    if (const auto* link = std::get_if<AskInvitation>(&*decoded))
-      return wire::encode_any(InvitationAnswer(guest_with(link->token)));
-    if (const auto* link = std::get_if<AskInvitedAccount>(&*decoded))
-      return wire::encode_any(InvitationAnswer(InvitedAccount{!signed_up_account(link->token).account.empty()}));
-    if (const auto* link = std::get_if<AskInvitedOwner>(&*decoded))
-      return wire::encode_any(InvitationAnswer(InvitedAccount{has_owner(guest_with(link->token).email)}));
-    const auto& ask = std::get<AskInvitees>(*decoded);
+    return std::visit([this](const auto& ask) -> std::optional<Bytes> { return this->answer(ask); }, *decoded);
+  }
+
+  Bytes answer(const AskInvitation& ask) const { return wire::encode_any(InvitationAnswer(guest_with(ask.token))); }
+
+  Bytes answer(const AskInvitedAccount& ask) const {
+    return wire::encode_any(InvitationAnswer(InvitedAccount{!signed_up_account(ask.token).account.empty()}));
+  }
+
+  Bytes answer(const AskInvitedOwner& ask) const {
+    return wire::encode_any(InvitationAnswer(InvitedAccount{has_owner(guest_with(ask.token).email)}));
+  }
+
+  std::optional<Bytes> answer(const AskInvitees& ask) const {
     if (ask.people.size() > kPage) return {};
     Invitees found;
     for (const PersonId id : ask.people) found.people.push_back(invitee(person_with(id), ask.sale, ask.returning));
@@ -293,7 +295,12 @@ class GuestInvitations final : public Part, public OpenInvitations {
     return {listed ? listed->sale : latest_sale, name_or_company(details), details.email};
   }
 
-  Invitees on(const Context& context, const InviteGuests& invite) {
+  std::optional<Bytes> on(const Context& context, const InviteGuests& invite) {
+    if (invite.people.size() > kPage || !is_item_id(invite.sale)) return {};
+    return wire::encode_any(InvitationAnswer(invite_guests(context, invite)));
+  }
+
+  Invitees invite_guests(const Context& context, const InviteGuests& invite) {
     Invitees outcome;
     std::vector<PersonId> invited;
     for (const PersonId id : invite.people) {
@@ -325,7 +332,11 @@ class GuestInvitations final : public Part, public OpenInvitations {
     if (forgives_) list_sale(row);
   }
 
-  LinkOutcome on(const Context& context, const IssueInvitation& issue) {
+  Bytes on(const Context& context, const IssueInvitation& issue) {
+    return invitation_reply(issue_link(context, issue));
+  }
+
+  LinkOutcome issue_link(const Context& context, const IssueInvitation& issue) {
     const std::string sale = latest_sale_of(issue.person);
     if (sale.empty() || address_hash(person_with(issue.person).details.email) != issue.email.bytes)
       return {LinkVerdict::no_address, "the invitation was cancelled"};

@@ -55,6 +55,7 @@ class LinkChangeLog final : public Part {
 
   std::optional<Bytes> query(BytesView question) const override {
     if (!wire::claims_to_be<ChangesQuestion>(question)) return {};
+    static_assert(std::variant_size_v<ChangesQuestion> == 1, "handle the new request, then update this count");
     const auto ask = wire::decode_any<ChangesQuestion>(question);
     if (!ask) return {};
     return wire::encode_any(ChangesAnswer(LinkChangesPage{changes(std::get<AskLinkChanges>(*ask))}));

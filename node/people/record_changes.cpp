@@ -34,6 +34,7 @@ class RecordChangeLog final : public Part {
 
   std::optional<Bytes> query(BytesView question) const override {
     if (!wire::claims_to_be<RecordChangesQuestion>(question)) return {};
+    static_assert(std::variant_size_v<RecordChangesQuestion> == 1, "handle the new request, then update this count");
     const wire::Decoded<RecordChangesQuestion> asked(question);
     if (!asked) return {};
     return wire::encode_as<RecordChangesAnswer>(changes_since(std::get<AskChangedPeople>(*asked).since));

@@ -65,6 +65,7 @@ std::string why_still_moving(const SaleBook& book) {
 }
 
 Bytes list_moves(const SaleBook& book, BytesView question) {
+  static_assert(std::variant_size_v<handover::Question> == 2, "handle the new request, then update this count");
   const wire::Decoded<handover::Question> asked(question);
   if (!asked)
     return wire::encode_as<Answer>(

@@ -43,6 +43,7 @@ void SaleRoom::on_view(const Context& context, const GroupView& view, Events& ev
 }
 
 chat::Answer SaleRoom::answer(BytesView question) const {
+  static_assert(std::variant_size_v<chat::Question> == 2, "handle the new request, then update this count");
   const auto asked = wire::decode_any<chat::Question>(question);
   if (!asked) return chat::Refused{"invalid chat query: " + asked.error().message};
   const auto* ask = std::get_if<chat::AskRoom>(&*asked);

@@ -269,6 +269,7 @@ std::optional<Bytes> ItemOwners::apply(const Context& context, BytesView command
 
 std::optional<Bytes> ItemOwners::query(BytesView question) const {
   if (!wire::claims_to_be<consigned::ShopQuestion>(question)) return {};
+  static_assert(std::variant_size_v<consigned::ShopQuestion> == 3, "handle the new request, then update this count");
   const wire::Decoded<consigned::ShopQuestion> asked(question);
   if (!asked) return {};
   if (const auto* ask = asked.get_if<consigned::AskGoodsOwners>())

@@ -140,6 +140,7 @@ Bytes ProductsService::apply(const Context& context, BytesView command, Events& 
 
 Reply ProductsService::execute(const Context& context, BytesView bytes, Events& events) {
   if (wire::claims_to_be<ledger::ShopCommand>(bytes) && context.level >= 3) {
+    static_assert(std::variant_size_v<ledger::ShopCommand> == 1, "handle the new request, then update this count");
     const wire::Decoded<ledger::ShopCommand> done(bytes);
     if (const auto* recorded = done.get_if<ledger::PurchasesRecorded>())
       for (const std::uint64_t purchase : recorded->purchases) unrecorded_.remove(purchase);
@@ -302,6 +303,7 @@ Reply ProductsService::on(const Context& /*context*/, const CountFeedback& count
 Bytes ProductsService::query(BytesView question) const {
   if (auto answer = owners_.query(question)) return *std::move(answer);
   if (wire::claims_to_be<ledger::ShopQuestion>(question)) {
+    static_assert(std::variant_size_v<ledger::ShopQuestion> == 1, "handle the new request, then update this count");
     Purchases page;
     for (const std::uint64_t number : unrecorded_.oldest())
       if (auto purchase = book_.find(number)) page.purchases.push_back(*std::move(purchase));
