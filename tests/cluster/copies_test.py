@@ -39,7 +39,7 @@ class Copies(ClusterTest):
         self.ends(node)
 
     def ends(self, node: Node) -> None:
-        code = wait_until(f"{node.name} ends", lambda: not node.alive() and node.process.exit_code(), PATIENCE)
+        code = wait_until(f"{node.name} ends", lambda: not node.alive() and node.process.exit_code(), 30)
         self.say(f"{node.name} ends with exit code {code}: {node.log_tail(1)}")
         self.assertEqual(code, 1)
         self.assertIn("data is stale", node.log_tail(2))

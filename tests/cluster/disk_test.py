@@ -4,7 +4,6 @@ import resource
 import signal
 
 from harness import ClusterTest
-from patient_cluster import PATIENCE
 from processes import wait_until
 
 
@@ -21,7 +20,7 @@ class Disk(ClusterTest):
 
     def goes_on_without(self, node, auction, load):
         self.bids(load, 50)
-        said = wait_until("an alarm", lambda: self.alarms(node), PATIENCE)
+        said = wait_until("an alarm", lambda: self.alarms(node), 30)
         self.say(f"{node.name} says: {'; '.join(said)}")
         self.assertNotEqual(self.leader(auction).name, node.name)
         self.assertTrue(node.alive() or node.process.exit_code() not in (None, -signal.SIGXFSZ))

@@ -25,7 +25,8 @@ from patient_cluster import PATIENCE, PatientCluster  # noqa: E402
 from processes import wait_until  # noqa: E402
 from recorder import Recorder  # noqa: E402
 
-NEWEST_LEVEL = 9  # The feature level that a cluster reaches after an upgrade.
+# The feature level that a cluster reaches after an upgrade.
+NEWEST_LEVEL = int(re.search(r"kLevel = (\d+);", (ROOT / "common/base/level.hpp").read_text())[1])
 AUCTION_SECONDS = 300  # longer than any test
 # A single auction's end cannot move. If a test's set-up needs the running auction, it adds these seconds to the length.
 SET_UP = 8

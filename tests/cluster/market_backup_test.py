@@ -54,7 +54,7 @@ class MarketBackup(ClusterTest):
             states = self.states(products)
             known.problem = states
             return states if len(states) >= count and set(states.values()) <= {DONE, DECLINED, EXPIRED} else None
-        return wait_until("every purchase is over", known, PATIENCE)
+        return wait_until("every purchase is over", known, 60)  # Less than a reservation lasts.
 
     def assert_right(self, products: int, customers: int, states: dict[str, int]) -> None:
         done = {key for key, state in states.items() if state == DONE}

@@ -143,7 +143,7 @@ class Purchases(ClusterTest):
             over.problem = collections.Counter(states.values())
             return states if len(states) == len(bought) and set(states.values()) <= {DONE, DECLINED, EXPIRED} else None
         start = time.monotonic()
-        states = wait_until("every purchase is over", over, PATIENCE)
+        states = wait_until("every purchase is over", over, 60)  # Less than a reservation lasts.
         done = {key for key, state in states.items() if state == DONE}
         self.say(f"{len(done)} of {len(states)} purchases are done, the others declined, after {time.monotonic() - start:.2f} s")
         self.assertEqual(set(states), set(bought))

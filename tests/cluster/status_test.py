@@ -121,7 +121,7 @@ class Status(ClusterTest):
         def broken():
             findings = self.client.ask("status")["findings"]
             return next((f for f in findings if (f["finding"], f["group"]) == ("stalled", auction)), None)
-        self.say(wait_until("status finds it", broken, PATIENCE, 0.1)["what"])
+        self.say(wait_until("status finds it", broken, 30, 0.1)["what"])
         for node in self.cluster.nodes:
             inject(node, sync_delay=0)
         self.bids(load, 20)
@@ -140,7 +140,7 @@ class Status(ClusterTest):
         def found():
             code, told = self.health()
             return code == 1 and next((f for f in told["findings"] if (f["node"], f["group"]) == (deaf.name, auction)), None)
-        finding = wait_until("it is found", found, PATIENCE)
+        finding = wait_until("it is found", found, 30)
         self.say(finding["what"])
         self.assertEqual(finding["finding"], "deaf")
         self.assertIn(f"restart {deaf.name}", finding["what"])
