@@ -4,8 +4,10 @@
 #include <cstdlib>
 #include <fstream>
 #include <iomanip>
+#include <optional>
 #include <set>
 #include <sstream>
+#include <utility>
 
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
@@ -29,16 +31,20 @@ constexpr std::string_view kLegend =
 #   logged in         guest, bidder, bidder with an old login, seller, clerk, cashier, admin
 #   on the web        anonymous, bidder, admin through a web server of level 3
 #   old programs      anonymous at level 1, admin at level 2
-# One digest for each feature level follows. It covers the verdict, the refusal code, the rewritten body and the actor:
-# for all users and several bodies, with and without a key and required accounts, in a published, a draft and an
-# archived sale. The line ends with all refusal codes that occur.
+# Digests follow, each with the feature level from which it applies. A digest covers the verdict, the refusal code, the
+# rewritten body and the actor: for all users and several bodies, with and without a key and required accounts, in a
+# published, a draft and an archived sale. The line ends with all refusal codes that occur.
 )";
+
+/// Stands for the level of a current client. Some rewritten bodies contain it, so kLevel would change their digests
+/// with each new level.
+constexpr Level kCurrentClient = 100;
 
 enum class Via : std::uint8_t { client, operator_key, web_server, browser };
 struct User {
   const char* account = "";
   Via via = Via::client;
-  Level level = kLevel;
+  Level level = kCurrentClient;
 };
 
 std::vector<std::vector<User>> user_columns() {
@@ -331,7 +337,10 @@ std::string file_of(const Lines& lines) {
   for (const auto& [name, line] : lines) {
     out << std::left << std::setfill(' ') << std::setw(36) << name << line.letters << ' ' << std::right
         << std::setfill('0');
-    for (const auto& [level, digest] : line.digests) out << ' ' << std::setw(6) << (digest.value >> 40U);
+    std::optional<Digest> previous;
+    for (const auto& [level, digest] : line.digests)
+      if (std::exchange(previous, digest) != digest)
+        out << ' ' << std::to_string(level) << ':' << std::setw(6) << (digest.value >> 40U);
     for (const std::string& code : line.codes) out << ' ' << code;
     out << '\n';
   }
