@@ -159,7 +159,7 @@ REGISTRATION = ("node/core/services.hpp", "node/core/services.cpp")
 KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|refusals|replies|service|records|text|mistakes)\.hpp$")
 
 TOP_LEVEL = set("CMakeLists.txt CMakePresets.json Makefile README.md LICENSE common node client tools tests "
-                ".ci .gitattributes .gitignore .clang-format .clang-tidy .clangd .editorconfig".split())
+                ".ci .dockerignore .gitattributes .gitignore .clang-format .clang-tidy .clangd .editorconfig".split())
 MACHINE_PATH = re.compile(r"/(?<![\w./]/)([w]ork|[r]oot|[h]ome/\w+)/")
 
 # Levels 2 and 3 were released before features had names. "Above 3" is another way to write level 4.
