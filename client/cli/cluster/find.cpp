@@ -1,14 +1,24 @@
 // find: listens for the nodes' beacons.
 #include <map>
+#include <optional>
 
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/beacon_search.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/endpoint.hpp"
+#include "common/bus/machine_beacons.hpp"
 
 namespace gavel::cli {
 namespace {
+
+/// Where to listen for the peers of a node that runs on this machine.
+Settings on_network_of(const wire::Beacon& own_node, Settings settings) {
+  settings.beacon_address.clear();
+  if (const auto address = bus::parse_endpoint(own_node.client)) settings.beacon_interface = address->host;
+  return settings;
+}
 
 void find(Context& context, const std::string& duration) {
   const auto length = parse_duration(duration);
@@ -28,14 +38,21 @@ void find(Context& context, const std::string& duration) {
     if (const auto* one = message ? std::get_if<wire::Beacon>(&*message) : nullptr) found[one->uid] = *one;
   };
   const Bytes probe = wire::seal(wire::Envelope{context.settings.cluster, {}, {}, {}}, wire::Probe{});
+  // Only this machine's nodes send beacons to its multicast group.
+  const bool is_own_node = context.settings.beacon_address == bus::kMachineBeaconGroup;
+  std::optional<BeaconSearch> network;
   const TimePoint until = bus::steady_now() + *length;
   for (TimePoint probe_at = kLongAgo; bus::steady_now() < until && !interrupted();) {
     if (probe_at <= bus::steady_now()) {
       search.probe(probe);
+      if (network) network->probe(probe);
       probe_at = bus::steady_now() + 200ms;
     }
     search.wait();
     search.receive(on_datagram);
+    if (is_own_node && !network && !found.empty())
+      network.emplace(on_network_of(found.begin()->second, context.settings));
+    if (network) network->receive(on_datagram);
   }
 
   Section section{
