@@ -55,6 +55,10 @@ void wrap_suspend_handler() {
   if (current.sa_handler != SIG_DFL && current.sa_handler != SIG_IGN) std::signal(SIGTSTP, suspend_without_paste_mode);
 }
 
+/// Whether a shell waits for this very process. A parent such as make would stop before the screen has closed, so the
+/// shell's prompt would vanish with the screen. A container's first process could never resume it.
+bool is_job_of_shell() { return getpgrp() == getpid() && getppid() > 1; }
+
 void hold_errors() {
   std::array<int, 2> ends{};
   if (isatty(STDERR_FILENO) == 0 || pipe2(ends.data(), O_NONBLOCK | O_CLOEXEC) != 0) return;
@@ -161,7 +165,7 @@ Terminal::Terminal(bool colour, CtrlZ ctrl_z) : colour_(colour), utf8_(terminal_
   hold_errors();
   replace_fatal_handlers(SIG_DFL, restore_terminal_and_die);
   cli::full_screen_is_open = true;
-  keyboard_.emplace(ctrl_z);
+  keyboard_.emplace(is_job_of_shell() ? ctrl_z : CtrlZ::ignored);
   def_prog_mode();  // ncurses returns to the keyboard's modes after Ctrl-Z.
   typeahead(-1);
   follow_window_size();
