@@ -151,7 +151,7 @@ class RecordedScreen(unittest.TestCase):
         screen = self.open_screen()
         self.assertRegex(screen.text(styles=True), COLOUR)
         screen.press("?")
-        screen.wait_for("Draw the last election")
+        screen.wait_for("Draw the last failover")
         screen.type("/type=Bidé")
         screen.wait_for("^Filter: type=Bidé$")
         screen.press("BSpace", "Enter")

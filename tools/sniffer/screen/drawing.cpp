@@ -16,6 +16,8 @@ constexpr screen::Size kSmallestScreen{40, 7};
 /// A lower screen gives its title bar and its blank line to the list.
 constexpr std::size_t kRowsForTitle = 16;
 
+constexpr std::string_view kLastKeys = "? keys  q quit";
+
 constexpr const char* kKeyHelp = R"(KEYS
 Up Down, k j   Select a row, or scroll. PgUp, PgDn and Home move further.
 Enter          Open the row's trace or election, or the message's fields
@@ -25,7 +27,7 @@ m              Switch between the requests and the messages
 h              Show or hide reads, sessions, room presence and heartbeats
 Space, p, End  Pause or resume the list. End returns to the newest row.
 f              Follow the selected request, or else the latest listed bid
-e              Draw the last election. Left and Right show the others.
+e              Draw the last failover. Left and Right show all elections.
 d              List the current and earlier faults
 r, n, g        Show only the requests, the nodes or the groups
 ?, q           Show this help, quit
@@ -137,14 +139,17 @@ ScreenLines overview_tables(const ClusterState& cluster, screen::Size size) {
   return lines;
 }
 
-std::string list_keys(const ScreenState& state, bool has_title) {
+std::string list_keys(const ScreenState& state, screen::Size size) {
+  const bool has_title = size.rows >= kRowsForTitle;
   const Choices& choices = state.choices();
   std::string keys;
   if (!has_title && state.is_paused()) keys += "PAUSED  ";
   if (!has_title && !choices.filter.empty()) keys += "filter: " + choices.filter + "  ";
   keys += state.is_paused() ? "Esc resume" : choices.filter.empty() ? "Up select" : "Esc clear";
-  return keys + (choices.page == Page::messages ? "  Enter fields  f follow  / filter  m requests"
-                                                : "  Enter trace  / filter  m messages");
+  const bool lists_messages = choices.page == Page::messages;
+  keys += lists_messages ? "  Enter fields  f follow  / filter  m requests" : "  Enter trace  / filter  m messages";
+  const std::string with_election = keys + "  e election";
+  return screen::width_of(with_election) + kLastKeys.size() + 3 <= size.columns ? with_election : keys;
 }
 
 ScreenLines faults_page(const Diagnosis& diagnosis, std::size_t columns) {
@@ -184,10 +189,13 @@ ScreenLines election_page(const ScreenState& state, std::size_t columns) {
   const std::size_t age = state.choices().election;
   ScreenLines lines = titled_text(draw_text(elections.at(age), state.names(), columns, false));
   lines.front().add(" (" + std::to_string(elections.size() - age) + " of " + std::to_string(elections.size()) + ")");
+  lines.erase(lines.begin() + 1);  // The nodes' names follow the title directly, as a second heading.
   return lines;
 }
 
-/// The first line is the heading, which does not scroll.
+/// The first lines of a page, which do not scroll.
+std::size_t heading_lines(const ScreenState& state) { return state.choices().page == Page::election ? 2 : 1; }
+
 ScreenLines text_page(const ScreenState& state, std::size_t columns) {
   switch (state.choices().page) {
     case Page::nodes:
@@ -232,14 +240,15 @@ Drawing draw_screen(const ScreenState& state, const std::string& source, screen:
     drawing.viewport.rows = std::max(bottom, lines.size() + 2) - lines.size() - 1;
     const screen::Size room{size.columns, drawing.viewport.rows + 1};
     append_lines(lines, choices.page == Page::messages ? message_table(state, room) : request_table(state, room));
-    keys = list_keys(state, size.rows >= kRowsForTitle);
+    keys = list_keys(state, size);
   } else {
     const ScreenLines page = text_page(state, size.columns);
-    lines.push_back(page.front());
-    const std::size_t rows = std::min(bottom - lines.size(), page.size() - 1);
-    drawing.viewport = {rows, page.size() - 1 - rows};
+    const std::size_t headings = heading_lines(state);
+    for (std::size_t row = 0; row < headings; ++row) lines.push_back(page[row]);
+    const std::size_t rows = std::min(bottom - std::min(bottom, lines.size()), page.size() - headings);
+    drawing.viewport = {rows, page.size() - headings - rows};
     const std::size_t offset = std::min(choices.offset, drawing.viewport.last_offset);
-    for (std::size_t row = 1; row <= rows; ++row) lines.push_back(page[offset + row]);
+    for (std::size_t row = 0; row < rows; ++row) lines.push_back(page[headings + offset + row]);
     keys = choices.page == Page::election ? "Esc back  Left earlier  Right later" : "Esc back";
     if (offset < drawing.viewport.last_offset)
       keys += "  Down " + cli::plural(drawing.viewport.last_offset - offset, "more line");
@@ -249,7 +258,7 @@ Drawing draw_screen(const ScreenState& state, const std::string& source, screen:
   if (choices.typed_filter) {
     choices.typed_filter->draw(drawing.frame, "Filter: ", size.columns);
   } else {
-    lines.push_back(status_bar(keys, "? keys  q quit", size.columns));
+    lines.push_back(status_bar(keys, std::string(kLastKeys), size.columns));
   }
   return drawing;
 }

@@ -65,6 +65,7 @@ void ScreenState::keep_election() {
     choices_.election = std::min(choices_.election + 1, kKeptElections - 1);
   elections_.insert(elections_.begin() + static_cast<std::ptrdiff_t>(place), std::move(story));
   if (elections_.size() > kKeptElections) elections_.pop_back();
+  if (follows_failover_) select_last_failover();
   election_finder_->go_on();
 }
 
@@ -76,6 +77,7 @@ bool ScreenState::work() {
 void ScreenState::press(const screen::Key& key, Viewport viewport) {
   if (key.code == KeyCode::resize) return;
   choices_.notice.clear();
+  follows_failover_ = false;
   if (key.code == KeyCode::quit) return command('q');
   if (choices_.typed_filter) return edit_filter(key);
   switch (key.code) {
@@ -99,7 +101,7 @@ void ScreenState::press(const screen::Key& key, Viewport viewport) {
 
 void ScreenState::command(char letter) {
   constexpr std::pair<char, Page> kPages[]{
-      {'n', Page::nodes}, {'g', Page::groups}, {'d', Page::faults}, {'e', Page::election}, {'?', Page::help}};
+      {'n', Page::nodes}, {'g', Page::groups}, {'d', Page::faults}, {'?', Page::help}};
   for (const auto& [key, page] : kPages)
     if (key == letter) return open(choices_.page == page ? list_page() : page);
   switch (letter) {
@@ -121,6 +123,11 @@ void ScreenState::command(char letter) {
       return choose_list(choices_.page == Page::messages ? Page::overview : Page::messages);
     case 'r':
       return choose_list(choices_.page == Page::requests ? Page::overview : Page::requests);
+    case 'e':
+      if (choices_.page == Page::election) return open(list_page());
+      open(Page::election);
+      follows_failover_ = true;
+      return select_last_failover();
     case 'f':
       return follow();
     default:
@@ -254,6 +261,12 @@ bool ScreenState::open_election(const RequestRow& row) {
   open(Page::election);
   choices_.election = static_cast<std::size_t>(found - elections_.begin());
   return true;
+}
+
+/// A leadership transfer often follows a failover, as when the failed node returns. It must not hide the failover.
+void ScreenState::select_last_failover() {
+  const auto found = std::ranges::find_if(elections_, &Story::is_failover);
+  choices_.election = found == elections_.end() ? 0 : static_cast<std::size_t>(found - elections_.begin());
 }
 
 void ScreenState::follow() {

@@ -95,6 +95,7 @@ class ScreenState {
   /// These two return false if the messages or the election are no longer kept.
   bool open_trace(const TraceStart& start);
   bool open_election(const RequestRow& row);
+  void select_last_failover();
   void follow();
   void follow_message();
   void keep_election();
@@ -111,6 +112,8 @@ class ScreenState {
   std::unique_ptr<Trace> trace_;
   std::unique_ptr<StoryFinder> election_finder_;
   std::deque<Story> elections_;
+  /// From `e` until the next key, because a user may press it before the election has ended.
+  bool follows_failover_ = false;
   bool ended_ = false;
 };
 

@@ -44,6 +44,23 @@ void mention_omitted(ScreenLines& table, std::size_t omitted, const char* key) {
     table.push_back(screen::line("and " + std::to_string(omitted) + " more (press " + key + ")", Ink::faint));
 }
 
+/// On a narrow screen, default names lose their prefix: "node-7df5a8" becomes "7df5a8".
+std::string with_short_names(std::string text, std::size_t columns) {
+  constexpr std::size_t kColumnsForFullNames = 150;
+  constexpr std::string_view kPrefix = "node-";
+  constexpr std::size_t kFewestDigits = 4;
+  if (columns >= kColumnsForFullNames) return text;
+  for (std::size_t at = text.find(kPrefix); at != std::string::npos; at = text.find(kPrefix, at + 1)) {
+    const std::size_t start = at + kPrefix.size();
+    const std::string digits = text.substr(start, text.find(' ', start) - start);
+    const bool starts_name = at == 0 || text[at - 1] == ' ' || text[at - 1] == '.';
+    if (starts_name && digits.size() >= kFewestDigits &&
+        digits.find_first_not_of("0123456789abcdef") == std::string::npos)
+      text.erase(at, kPrefix.size());
+  }
+  return text;
+}
+
 std::string spaced(const NameSet& names) {
   return names.empty() ? "-" : cli::joined({names.begin(), names.end()}, " ");
 }
@@ -58,6 +75,14 @@ int urgency_of(const GroupState& group) {
   for (const ReplicaState& replica : group.replicas)
     urgency = std::max(urgency, ink_of(replica) != Ink::plain ? 2 : replica.ack_delay ? 1 : 0);
   return urgency;
+}
+
+/// Removes the last healthy voter from a row of the table of groups, or else the last voter.
+void drop_voter(screen::Line& row) {
+  constexpr std::ptrdiff_t kOtherColumns = 3;
+  const auto end = row.spans.rend() - kOtherColumns;
+  const auto healthy = std::ranges::find(row.spans.rbegin(), end, Ink::plain, &screen::Span::ink);
+  row.spans.erase(healthy == end ? row.spans.end() - 1 : std::prev(healthy.base()));
 }
 
 /// How many items of a list fit below its heading, and how many newer ones are out of view.
@@ -121,9 +146,8 @@ ScreenLines node_table(const ClusterState& cluster, screen::Size room) {
   ScreenLines rows;
   for (const NodeState* node : nodes) {
     const auto cell = [&](const NameSet& peers, std::size_t columns) {
-      return node->silent ? std::vector<std::string>{"?"}
-             : has_room   ? screen::wrap(spaced(peers), columns)
-                          : std::vector{spaced(peers)};
+      const std::string text = node->silent ? "?" : with_short_names(spaced(peers), room.columns);
+      return has_room ? screen::wrap(text, columns) : std::vector{text};
     };
     const auto received = cell(node->receives_from, width);
     const auto missed = cell(node->misses, 2 * width / 3);
@@ -151,11 +175,13 @@ ScreenLines group_table(const ClusterState& cluster, screen::Size room) {
   ScreenLines rows;
   for (const GroupState* group : groups) {
     const bool led = !group->leader.empty();
-    rows.push_back(
-        screen::line(group->name).add(led ? group->leader : "none", led ? Ink::plain : Ink::bad).add(group->term));
+    rows.push_back(screen::line(group->name)
+                       .add(led ? group->leader : "none", led ? Ink::plain : Ink::bad)
+                       .add(with_short_names(group->term, room.columns)));
     for (const ReplicaState& replica : group->replicas) {
-      std::string text = replica.node + " " + (replica.silent ? "silent" : lag_of(replica) + "/" + delay_of(replica));
-      text.resize(std::max(text.size() + 1, replica.node.size() + 9), ' ');
+      const std::string name = with_short_names(replica.node, room.columns);
+      std::string text = name + " " + (replica.silent ? "silent" : lag_of(replica) + "/" + delay_of(replica));
+      text.resize(std::max(text.size() + 1, name.size() + 9), ' ');
       if (replica.voter) rows.back().add(text, ink_of(replica));
     }
   }
@@ -165,7 +191,7 @@ ScreenLines group_table(const ClusterState& cluster, screen::Size room) {
     for (std::size_t voter = 3; voter < row.spans.size(); ++voter)
       while (row.spans[voter].text.ends_with("  ")) row.spans[voter].text.pop_back();
     if (screen::width_of(row.text()) <= room.columns + 1 || row.spans.size() <= 4) continue;
-    while (row.spans.size() > 4 && screen::width_of(row.text()) >= room.columns) row.spans.pop_back();
+    while (row.spans.size() > 4 && screen::width_of(row.text()) >= room.columns) drop_voter(row);
     row.add("…");
   }
   mention_omitted(table, cluster.groups.size() - groups.size(), "g");
@@ -238,7 +264,7 @@ ScreenLines message_table(const ScreenState& state, screen::Size room) {
                     : seen.lane == Lane::batch ? Ink::good
                                                : Ink::plain;
     rows.push_back(screen::line(shown_time(seen.at).substr(0, 12), Ink::faint)
-                       .add(route_of(seen, state.names()))
+                       .add(with_short_names(route_of(seen, state.names()), room.columns))
                        .add(type_name_of(seen), ink)
                        .add(state.names().group(seen.group))
                        .add(words_for(seen, state.names()), ink));
@@ -259,8 +285,9 @@ ScreenLines hop_table(const RequestWay& way, const Names& names) {
   ScreenLines rows;
   for (const Hop& hop : hops) {
     const bool decisive = hop.kind == Hop::Kind::commit || hop.kind == Hop::Kind::answer;
+    const std::string route = name_of(hop.from, names) + " → " + (hop.to == Actor{} ? "all" : name_of(hop.to, names));
     rows.push_back(screen::line(screen::fit_right("+" + shown_delay(hop.at - hops.front().at), 7))
-                       .add(name_of(hop.from, names) + " → " + (hop.to == Actor{} ? "all" : name_of(hop.to, names)))
+                       .add(hop.is_message() ? route : "")
                        .add(hop.text + (hop.again ? " (retry)" : ""), hop.again || hop.refused ? Ink::warning
                                                                       : decisive               ? Ink::good
                                                                                                : Ink::plain));

@@ -31,7 +31,7 @@ struct Told {
   wire::Term term;            ///< of tokens, questions, votes, views and acks
   std::uint32_t hops = 0;     ///< of tokens: 1 for the candidate's own
   bool direct = false;        ///< of tokens: to one voter and straight back
-  bool by_request = false;    ///< of tokens: after a hand-over
+  bool by_request = false;    ///< of tokens and requests for a vote: after a hand-over
   std::uint64_t id = 0;       ///< of tokens: of this hop
   std::uint64_t rank = 0;     ///< of questions and answers: the first, second, ... between these two
   bool decides = false;       ///< of votes: among those that made the majority

@@ -28,10 +28,10 @@ Told told_of(const Seen& seen, Told::Kind kind, std::string label, bool key = fa
   told.step = {seen.at, Step::Shape::arrow, {true, seen.from}, {true, seen.to}, std::move(label), 1, key};
   return told;
 }
-Told cast_to_all(const Seen& seen, Told::Kind kind, const wire::Term& term, std::string label, bool key = false) {
+/// A multicast, or an arrow if the message went to one node, as in a Raft group.
+Told as_sent(const Seen& seen, Told::Kind kind, const wire::Term& term, std::string label, bool key = false) {
   auto told = told_of(seen, kind, std::move(label), key);
-  told.step.shape = Step::Shape::cast;
-  told.step.to = {};
+  if (!seen.to) told.step.shape = Step::Shape::cast;
   told.term = term;
   return told;
 }
@@ -220,6 +220,7 @@ void Election::on_ask_vote(const Seen& seen, const wire::AskVote& question) {
       seen, Told::Kind::ask_vote,
       (question.trial ? "requests a pre-vote for " : "requests a vote for ") + shown_term(question.term, names_));
   told.term = question.term;
+  told.by_request = question.hand_over;
   told.rank = ++questions_[{seen.from, seen.to}];
   tell(std::move(told));
   for (const auto& early : std::exchange(early_votes_, {})) {
@@ -249,8 +250,8 @@ void Election::on_order(const Seen& seen, const wire::Order& order) {
     view_ = slot;
     view_at_ = seen.at;
     acked_.clear();
-    tell(cast_to_all(seen, Told::Kind::view, entry.term,
-                     "leader of " + shown_term(entry.term, names_) + " from index " + print(slot), true));
+    tell(as_sent(seen, Told::Kind::view, entry.term,
+                 "leader of " + shown_term(entry.term, names_) + " from index " + print(slot), true));
     const auto early = std::exchange(early_acks_, {});
     for (const auto& ack : early) on_ack(ack, *ack.as<wire::Ack>());
     return;
@@ -286,12 +287,7 @@ void Election::on_ack(const Seen& seen, const wire::Ack& ack) {
   if (early || ack.term != *new_term_) return;
   const bool own = by_votes_ && seen.from == new_term_->uid;
   if (!own && ack.durable >= view_ && acked_.insert(seen.from).second) {
-    auto told = cast_to_all(seen, Told::Kind::ack, ack.term, "ack " + print(ack.durable));
-    if (seen.to) {
-      told.step.shape = Step::Shape::arrow;
-      told.step.to = {true, seen.to};
-    }
-    tell(std::move(told));
+    tell(as_sent(seen, Told::Kind::ack, ack.term, "ack " + print(ack.durable)));
     if (!majority_at_ && has_quorum_acks()) majority_at_ = seen.at;
   }
   on_commit(ack.term, ack.applied, seen.at);
@@ -387,6 +383,10 @@ Story Election::story() const {
     return told.kind == Told::Kind::last_beat || told.kind == Told::Kind::hand_over;
   });
   if (!from_the_beginning) story.since = by_votes_ ? "its first vote request" : "its first token";
+  const auto is_transfer = [this](const Told& told) {
+    return told.by_request && (!new_term_ || told.term == *new_term_);
+  };
+  story.is_failover = old_.term.round > 0 && std::ranges::none_of(told_, is_transfer);
   story.left_out = left_out_;
   story.ring = ring_;
   std::size_t voters = own_log();

@@ -98,7 +98,7 @@ class Follow : public View {
                                  {"since_first_us", (hop.at - first).count()},
                                  {"since_previous_us", (hop.at - before).count()},
                                  {"from", actor(hop.from)},
-                                 {"to", target(hop)},
+                                 {"to", hop.is_message() ? cli::Row(target(hop)) : cli::Row()},
                                  {"group", names_.group(hop.group ? hop.group : way_.group())},
                                  {"session", way_.session().value},
                                  {"number", way_.number().value},
@@ -144,9 +144,11 @@ class Follow : public View {
                          options_.colour);
     before = first;
     for (const auto& hop : hops) {
+      const auto if_sent = [&hop](const std::string& part) { return hop.is_message() ? part : ""; };
       const auto text_of =
           line(shown_time(hop.at), "+" + millis(hop.at - first) + "ms", "+" + millis(hop.at - before) + "ms",
-               actor(hop.from), "→", target(hop), words_of(hop), bar_of(before - first, hop.at - first, whole, bar));
+               if_sent(actor(hop.from)), padded(if_sent("→"), 1), if_sent(target(hop)), words_of(hop),
+               bar_of(before - first, hop.at - first, whole, bar));
       const bool strong = hop.kind == Hop::Kind::commit || hop.kind == Hop::Kind::answer;
       const bool odd = hop.again || hop.refused || hop.kind == Hop::Kind::missing || hop.kind == Hop::Kind::repair;
       const auto ink = odd ? cli::Ink::warning : strong ? cli::Ink::good : cli::Ink::plain;

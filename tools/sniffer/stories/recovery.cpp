@@ -142,7 +142,8 @@ class RecoveryStory : public StoryFinder {
     asks_ = false;
     if (caught_up_) return;
     caught_up_ = true;
-    Step step{seen.at, Step::Shape::cast, {true, seen.from}, {}, "ack " + print(ack.durable), 1, true};
+    const auto shape = seen.to ? Step::Shape::arrow : Step::Shape::cast;
+    Step step{seen.at, shape, {true, seen.from}, {true, seen.to}, "ack " + print(ack.durable), 1, true};
     step.label += ack.durable >= newest_ ? ": caught up" : " of " + print(newest_);
     tell(Told::Kind::ack, std::move(step));
   }

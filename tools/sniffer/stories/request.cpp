@@ -36,6 +36,13 @@ std::optional<WallTime> follow_from(std::vector<Hop>& hops, Hop::Kind kind, std:
 /// A node, if it was sent to one alone.
 Actor receiver_of(const Seen& seen) { return seen.to ? Actor{true, seen.to} : Actor{}; }
 
+/// The commit index has no message of its own. These are the types that the list of messages shows.
+std::string carrier_of_commit(const Seen& seen) {
+  if (seen.as<wire::Ack>() != nullptr) return "an Ack";
+  if (seen.as<wire::Order>() != nullptr) return "an Order";
+  return seen.as<wire::Beat>() != nullptr ? "a Heartbeat" : "Entries";
+}
+
 }  // namespace
 
 std::string_view name_of(Hop::Kind kind) {
@@ -350,7 +357,12 @@ void RequestWay::on_commit(const Seen& seen, Slot commit) {
   count_own_log(seen);
   if (announced_) return;
   announced_ = true;
-  add({Hop::Kind::announced, seen.at, seen.number, {true, seen.from}, {}, "announces the commit"});
+  add({Hop::Kind::announced,
+       seen.at,
+       seen.number,
+       {true, seen.from},
+       receiver_of(seen),
+       "announces the commit in " + carrier_of_commit(seen)});
 }
 
 void RequestWay::add(Hop hop) {

@@ -25,7 +25,7 @@ struct Hop {
   WallTime at;
   std::uint64_t number = 0;  ///< of the message
   Actor from;
-  Actor to;              ///< calls, answers, questions and repairs
+  Actor to;              ///< Empty for a multicast.
   std::string text;      ///< "batch n1:7 with 3 requests"
   bool again = false;    ///< it was sent before
   bool settles = false;  ///< answers: nothing will become of the request after it
@@ -33,6 +33,9 @@ struct Hop {
   /// For the later commits of a purchase: the command's name, and its group.
   std::string step = {};
   GroupId group = {};
+
+  /// A commit is the sniffer's own conclusion from the acks, so it has no route.
+  bool is_message() const { return kind != Kind::commit; }
 };
 std::string_view name_of(Hop::Kind kind);
 

@@ -47,6 +47,8 @@ struct Story {
   std::set<Actor> gone;   ///< dead since their last step: nothing reaches them
   GroupId group = {};     ///< Set only for an election.
   wire::Term term = {};   ///< The term that the election's winner began.
+  /// The election replaced a lost leader. A group's first election and a leadership transfer do not.
+  bool is_failover = false;
 
   void add(Step step);
 };

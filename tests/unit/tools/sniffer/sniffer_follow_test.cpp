@@ -302,6 +302,21 @@ TEST_CASE("where the leader carries the payload, a request is followed to it, to
   CHECK(bus.text().find("again") == std::string::npos);
 }
 
+TEST_CASE("the trace of a Raft group shows no multicast, and its commit has no route") {
+  Followed table;
+  carried_way(table, 1);
+  table.pass(100ms);
+  CHECK_THAT(table.text(), !Catch::Contains("*") &&
+                               Catch::Contains("n3     → n1      announces the commit in Entries") &&
+                               Catch::Contains("ms                   committed by"));
+  FollowOptions options;
+  options.jsonl = true;
+  Followed json({}, options);
+  carried_way(json, 1);
+  json.pass(100ms);
+  CHECK_THAT(json.text(), !Catch::Contains("*") && Catch::Contains(R"("to":null)"));
+}
+
 TEST_CASE("an ack that is heard before the order counts, and is told after it") {
   Followed bus;
   bus.names.learn_voters(kLot, {Uid{1}, Uid{2}, Uid{3}});

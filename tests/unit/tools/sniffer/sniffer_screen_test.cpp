@@ -156,6 +156,44 @@ TEST_CASE_METHOD(Screen, "of the elections after one failure, the screen shows t
   CHECK_THAT(type("e"), Contains(pause < 1s ? "election of lot-1" : "election of likes"));
 }
 
+TEST_CASE_METHOD(Screen, "e opens the last failover, and not a later transfer or a group's first election") {
+  names.learn_group(GroupId{20}, "lot-2");
+  const auto elect = [this](GroupId group, const wire::Term& won, bool is_transfer) {
+    wire::Token token = token_of_three(won);
+    token.hand_over = is_transfer;
+    const std::uint64_t winner = won.uid.value;
+    const std::uint64_t index = 10 * won.round;
+    for (Seen seen : {heard(winner, token, 1), heard(winner, order(won, index, leader, {view(won)})),
+                      heard(winner, leader_beat(won, index + 1, index + 1))}) {
+      seen.group = group;
+      listener.take(seen);
+    }
+    listener.tick(now = now + 5s);
+  };
+  size = {80, 11};
+  CHECK_THAT(text(), Contains("m messages  e election"));
+  elect(kLot, term(2, 3), true);
+  CHECK_THAT(type("e"), Contains("won by n3 for term 2.n3"));
+  elect(kLot, term(3, 2), false);
+  elect(kLot, term(4, 3), true);
+  elect(GroupId{20}, term(1, 3), false);
+  CHECK_THAT(text(), Contains("won by n2 for term 3.n2 (2 of 4)"));
+  CHECK_THAT(type("ee"), Contains("won by n2 for term 3.n2 (2 of 4)"));
+  size.rows = 7;
+  CHECK_THAT(press({Code::end}), Contains(" n2\n") && Contains("ms since the first step"));
+  press({Code::right});
+  elect(kLot, term(5, 2), false);
+  CHECK_THAT(text(), Contains("won by n3 for term 4.n3"));
+}
+
+TEST_CASE_METHOD(Screen, "the screen's trace gives the commit no route") {
+  listener.take(named_call(call(1, 1, 21, 1), auction::Bid::kKind));
+  listener.take(heard(1, batch(ref(1, 9), 21, 1)));
+  listener.take(heard(3, order(leader, 40, leader, {entry(leader, {ref(1, 9)})}, 40)));
+  for (const std::uint64_t node : {1U, 2U, 3U}) listener.take(heard(node, ack(leader, 41, 40)));
+  CHECK_THAT(type("\n"), Contains("n3 → all     ack 41") && Contains("ms               committed by 3 of 4 voters"));
+}
+
 TEST_CASE_METHOD(Screen, "the screen opens on the requests, and one key or a filter for messages shows the messages") {
   bid(1, "ann", 25);
   listener.take(heard(2, ack(leader, 29)));
@@ -271,6 +309,20 @@ TEST_CASE_METHOD(Screen, "in 80 columns, an election names both nodes by their d
   bid(1, "ann", 2, "too low");
   for (const std::uint64_t node : {1U, 2U}) listener.take(heard(node, leader_beat(term(node, node), 29, 29)));
   CHECK_THAT(text(), Contains("node-0a77c2 replaces node-d31b14") && Contains("refused (too low)"));
+}
+
+TEST_CASE_METHOD(Screen, "in 80 columns, default names hide no peer, no silent voter and no receiver") {
+  for (std::uint64_t node = 1; node <= 5; ++node) names.learn_node(Uid{node}, "node-7df5a" + std::to_string(node));
+  busy = true;
+  run(2s);
+  down = {4};
+  run(4s);
+  CHECK_THAT(text(), Contains("DOES NOT RECEIVE FROM") && Contains("7df5a2 7df5a3 7df5a5  "));
+  CHECK_THAT(text(), Contains("node-7df5a3  1.7df5a3") && Contains("7df5a4 silent"));
+  bid(1);
+  CHECK_THAT(type("m"), Contains("client → 7df5a1"));
+  size = {160, 24};
+  CHECK_THAT(text(), Contains("client → node-7df5a1"));
 }
 
 TEST_CASE_METHOD(Screen, "a row fits any width, and keeps its bid and its result") {

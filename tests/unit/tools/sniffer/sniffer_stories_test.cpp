@@ -385,6 +385,27 @@ TEST_CASE("an election by votes is told from the last beat through trial and vot
                             "n3: requests a vote for 6.n3", "n3: requests a vote for 6.n3: no response from n4",
                             "n1: votes for 6.n3", "n2: votes for 6.n3", "n3: leader of 6.n3 from index 10",
                             "n1: ack 10", "n2: ack 10", "n3: committed by 2 of 4 voters and the leader after 20 ms"});
+  CHECK(std::ranges::count(bus.finder->story().steps, Step::Shape::cast, &Step::shape) == 0);
+}
+
+TEST_CASE("an election by votes is a failover unless the leader has asked for it") {
+  const bool is_transfer = GENERATE(false, true);
+  Heard bus(find_election);
+  bus.hear(4, MadeBus::leader_beat(kOld, 9, 9));
+  bus.hear(3, wire::AskVote{kNew, {{}, kOld, Slot{9}, {}}, false, is_transfer}, 1);
+  CHECK(bus.finder->story().is_failover == !is_transfer);
+}
+
+TEST_CASE("a recovery shows an ack to the leader alone as an arrow") {
+  Heard bus(find_recovery);
+  bus.hear(2, wire::Fetch{kOld, Slot{21}, false}, 3);
+  bus.hear(3, MadeBus::entries(MadeBus::order(kOld, 20, kOld, {MadeBus::entry(kOld, {})}, 20)), 2);
+  bus.hear(2, MadeBus::ack(kOld, 21, 20), 3);
+  bus.pass(500ms);
+  const Step last = bus.finder->story().steps.back();
+  CHECK(last.label == "ack 21: caught up");
+  CHECK(last.shape == Step::Shape::arrow);
+  CHECK(last.to.uid == Uid{3});
 }
 
 TEST_CASE("an election shows the votes that reach the sniffer before the first request for a vote") {
