@@ -44,6 +44,7 @@ Then click here (or F2) and try:
   make partition A=1,2 B=3,4,5
   make heal
   gavel status
+Top pane: e draws the failover.
 Type tips to see this again."""
 
 SHELL_SETUP = """\

@@ -11,6 +11,7 @@ client/remote/checkout_cluster.cpp reads cluster.json too.
 """
 
 import dataclasses
+import functools
 import json
 import os
 import pathlib
@@ -121,7 +122,6 @@ class LocalCluster:
         self.options = list(options)
         self.host = host
         self.prefix = prefix or (lambda node: [])
-        self.programs = programs_directory()
         self.operators_key = None  # a file, if the nodes have a key: for clients and the sniffer
         self.nodes = []
         self.started = 0  # When its first running node started, in clock ticks since boot
@@ -129,6 +129,11 @@ class LocalCluster:
         self.web = None  # the Process of a web server that stops with the cluster
         self.mail = None  # the same for gavel-mail
         self.web_group = WebGroup(self.directory)
+
+    @functools.cached_property
+    def programs(self):
+        """Looked up on first use, because stopping a cluster needs no programs."""
+        return programs_directory()
 
     # -- its state on disk
 
@@ -233,9 +238,12 @@ class LocalCluster:
             self.launch(self.nodes[-1])
         self.wait_serving(self.nodes)
 
+    def next_number(self):
+        return max((node.number for node in self.nodes), default=0) + 1
+
     def add_node(self, options=()):
         """One more node, which joins by itself."""
-        node = Node(self, max((n.number for n in self.nodes), default=0) + 1, options)
+        node = Node(self, self.next_number(), options)
         self.nodes.append(node)
         self.launch(node)
         return node

@@ -96,7 +96,11 @@ def describe_start(settings: dict[str, str], interface: network_interfaces.Inter
     if bootstraps:
         lines.append(f"It creates the cluster '{name}'. If that exists, omit FIRST=1 to join it, or choose another name with CLUSTER=.")
     elif cluster_id():
-        lines.append(f"It is already a member of the cluster '{name}' (ID {cluster_id()}).")
+        lines += [f"It is already a member of the cluster '{name}' (ID {cluster_id()}), so it creates and joins no other.",
+                  "If it had partners, it waits for them until a quorum of that cluster runs.",
+                  f"To start over, press Ctrl-C, delete its data and settings with `rm -r {os.path.relpath(DIRECTORY)}`, "
+                  "and run this command again.",
+                  f"If a log recommends --leave-cluster, run: make node ARGS=--leave-cluster={cluster_id()}"]
     else:
         lines.append(f"It joins the first cluster named '{name}' that it finds. To create one, run `make node FIRST=1` on one machine.")
     if not interface.broadcasts:

@@ -3,6 +3,7 @@
 import dataclasses
 import os
 import pathlib
+import shlex
 import sys
 from collections.abc import Sequence
 from typing import NoReturn
@@ -64,7 +65,7 @@ def saved_choice() -> dict[str, str] | None:
 class Target:
     network: NetworkCluster | None = None  # None means the local cluster.
     note: str = ""  # Names the cluster that the user may have expected instead.
-    needs_consent: bool = False  # The user has joined a cluster, so a new private one would be a surprise.
+    needs_consent: bool = False  # The user has joined or named a cluster, so a new private one would be a surprise.
 
     def environment(self) -> dict[str, str]:
         return {"GAVEL_SCREEN_NOTE": self.note}
@@ -83,7 +84,19 @@ def for_lab() -> Target:
     return Target(note="The lab does not use the cluster of `make node`." if is_member else "")
 
 
-def choose(directory: pathlib.Path) -> Target:
+def choose(directory: pathlib.Path, cluster: str, join: str) -> Target:
+    """`cluster` and `join` are settings of `make node`. They choose nothing here, but show that the user expects a shared cluster."""
+    target = choose_by_state(directory)
+    if target.network or not (cluster or join):
+        return target
+    local = LocalCluster.load(directory)
+    nodes = [word for node in join.split(",") if node for word in ("--node", node)]
+    use = shlex.join(["build/bin/gavel", "cluster", "use", *([cluster] if cluster else []), *nodes])
+    return Target(note=f"Only `make node` reads CLUSTER= and JOIN=. To use that cluster, run `{use}`.",
+                  needs_consent=not (local and local.live()))
+
+
+def choose_by_state(directory: pathlib.Path) -> Target:
     """The lab's shell, or any directory but build/cluster, always gets the local cluster in `directory`."""
     if "GAVEL_LAB_AUCTION" in os.environ or directory.resolve() != (ROOT / "build/cluster").resolve():
         return Target()
