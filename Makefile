@@ -17,7 +17,7 @@ bus      = gavel-node gavel gavel-sniff
 cluster  = tools/cluster/cluster
 install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
-           --output-junit $(CURDIR)/build/results/$@-$(notdir $(1)).xml
+           --output-junit "$(CURDIR)/build/results/$@-$(notdir $(1)).xml"
 
 # Only the demo and the lab run in a container. CONTAINER counts only on the command line, because it is common in the environment.
 ifneq ($(shell uname -s),Linux)
@@ -150,10 +150,10 @@ required_node = $(or $(node),$(error Name the node with N=, as in "make $@ N=$(f
 .PHONY: bid sniff restart add
 
 bid: house ## open the bidding screen on a sample auction (BIDDER=ann)
-	@$(cluster) bid $(if $(BIDDER),--as "$$BIDDER")
+	@$(cluster) bid $(if $(BIDDER),--as "$$BIDDER") $(call typed,CLUSTER,cluster) $(call typed,JOIN,join)
 
 sniff: house ## open the sniffer, which shows requests and diagnoses faults
-	@$(cluster) sniff
+	@$(cluster) sniff $(call typed,CLUSTER,cluster) $(call typed,JOIN,join)
 
 # $(call typed,VARIABLE,OPTION) passes on a variable only from the command line, because names such as KEY are common in the environment.
 typed = $(if $(filter command line,$(origin $(1))),--$(2)="$$$(1)")
@@ -203,7 +203,7 @@ chaos soak: deps-programs ## inject random faults, or look for leaks (MINUTES=10
 
 field: deps-programs ## test network outages under load (ten minutes; needs root)
 	@$(call targets,release,gavel-node gavel gavel-sniff)
-	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py --field
+	@GAVEL_BIN="$(CURDIR)/build/release/bin" python3 tests/cluster/run.py --field
 
 bench: bench-programs ## run the main benchmarks (RUNS=2: about 90 seconds)
 	@build/bin/gavel-bench goals --runs $(RUNS)
@@ -279,12 +279,12 @@ house-trials: deps-tests ## run the model test of the whole house over SEEDS
 
 .PHONY: sniffer-trials
 sniffer-trials: build ## check the diagnosis of random faults (five minutes)
-	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py diagnosis_trial
+	@GAVEL_BIN="$(CURDIR)/build/release/bin" python3 tests/cluster/run.py diagnosis_trial
 
 serve-trials: deps modules ## test gavel serve on three machines and upgraded (needs root)
 	@$(call targets,release,$(served))
-	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial trouble_trial alerts_trial upgrade_trial
-	@GAVEL_BIN=$(CURDIR)/build/release/bin node tests/web/serve.trial.js
+	@GAVEL_BIN="$(CURDIR)/build/release/bin" python3 tests/cluster/run.py serve_trial trouble_trial alerts_trial upgrade_trial
+	@GAVEL_BIN="$(CURDIR)/build/release/bin" node tests/web/serve.trial.js
 
 screenshots: deps modules ## take the screenshots of the README and the manual again
 	@$(install) screenshots
@@ -347,7 +347,7 @@ generate: deps-tests tests/web/node_modules ## rewrite the generated files (tool
 	@build/quick/tests/property_wire '[.write]'
 	@GAVEL_REWRITE_VERDICTS=1 build/quick/tests/unit_admission
 	@build/quick/tests/trace_scenarios '[.write]'
-	@GAVEL_BIN=$(CURDIR)/build/quick/bin npm run --silent --prefix tests/web types
+	@GAVEL_BIN="$(CURDIR)/build/quick/bin" npm run --silent --prefix tests/web types
 	@python3 -B tools/package/manual_tables.py build/quick/bin
 	@build/quick/tests/property_wire '[tables]'
 
@@ -390,7 +390,9 @@ check-arm64: house ## test an emulated arm64 node among x86 nodes (needs root)
 	@$(call compile,arm64) --target $(bus)
 	@python3 -B tests/install/arm64_test.py
 
-clean: ## remove all build output
+# This avoids $(cluster), which is an error outside Linux. A state file that cannot be read must not prevent the removal.
+clean: ## stop the local cluster, and remove all build output
+	@test ! -f build/cluster/cluster.json || tools/cluster/cluster down || true
 	@rm -rf build $(modules)
 
 .PHONY: generate thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
