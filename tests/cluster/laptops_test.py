@@ -103,6 +103,7 @@ class Tutorial(LaptopsTest):
         self.assertIn("The traffic is open", self.machines.log(1))
         self.assertIn("using this machine's node", self.run_on(*self.step("health")))
         self.run_on(2, "gavel-sniff -n 1 --timeout 30")
+        self.assertCountEqual(re.findall(r"tcp://(\S+)", self.run_on(2, "gavel cluster find --duration 3s")), map(self.at, (1, 2, 3)))
         screen = self.terminal(*self.step("make bid"))
         screen.wait_for(r"(?s)A brass desk lamp.*1h5\dm left", PATIENCE)
 
@@ -171,6 +172,27 @@ class DroppedBroadcasts(LaptopsTest):
         second.end(30)
         self.start(2, f"gavel-node --data-dir .node/data --join {self.at(1)}")
         self.assertIn("--listen", self.machines.wait_for_log(1, "advertises the loopback address"))
+
+
+class NextWeek(LaptopsTest):
+    LANE = "patient"
+    COUNT = 2
+
+    def test_start_over(self) -> None:
+        """make node with old data says that it waits for its partners, and its advice on starting over works as printed"""
+        nodes = [self.start(1, "make node FIRST=1"), self.start(2, "make node")]
+        old = self.cluster_id(2)
+        self.run_on(1, f"gavel health --node {self.at(1)} --wait 60s --expect 2")
+        for node in nodes:
+            node.end(30)
+        self.start(1, "make node FIRST=1").end(30)
+        self.run_on(1, re.findall(r"waits for them.*\n.*`(rm .*)`", self.machines.log(1))[0])
+        self.start(1, "make node FIRST=1")
+        self.assertNotEqual(self.cluster_id(1), old)
+        self.start(2, "make node").end(30)
+        self.start(2, re.findall(r"--leave-cluster, run: (.*)", self.machines.log(2))[0])
+        self.run_on(1, f"gavel health --node {self.at(1)} --wait 60s --expect 2")
+        self.assertEqual(self.cluster_id(2), self.cluster_id(1))
 
 
 class TwoClusters(LaptopsTest):

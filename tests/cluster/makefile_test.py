@@ -2,6 +2,8 @@
 
 import pathlib
 import re
+import shlex
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -41,7 +43,8 @@ class MakeTargets(unittest.TestCase):
         lab = self.enterContext(Tmux(self.command("lab BIDDER=ann"), {"GAVEL_CLUSTER": "another"}, rows=23))
         lab.wait_for(r"rival-\d +bid ", 120)
         lab.wait_for("The high bidder is rival-")
-        lab.wait_for(rf"(?s)Bid on the left.*{kill_leader}.*{low_bid}.*make restart N=.*A=1,2 B=3,4,5.*make heal.*F9 quit")
+        lab.wait_for(rf"(?s)Bid on the left.*{kill_leader}.*{low_bid}.*make restart N=.*A=1,2 B=3,4,5.*make heal.*e draws.*F9 quit")
+        lab.wait_for("e election")
         lab.type("25\r")
         lab.wait_for(r"ann +bid 25.00 +lamp-1 .* accepted", 60)
         lab.wait_for("accepted: 25.00 EUR")
@@ -142,6 +145,55 @@ class MakeTargets(unittest.TestCase):
         self.assertIn("n3 runs", subprocess.check_output(advice, shell=True, cwd=ROOT, text=True, timeout=COMMAND_LIMIT))
         self.assertIn("n2 runs", self.make("restart N=2"))
         self.assertIn("n4 runs", self.make("add"))
+
+    def test_ids(self) -> None:
+        """the nodes' IDs rise with their names, also for an added node and after a restart with kept data"""
+        self.make("up N=3")
+        self.make("add")
+        self.make("down")
+        subprocess.run([ROOT / "tools/cluster/cluster", "--dir", self.directory / "cluster", "up", "--keep"], check=True,
+                       timeout=COMMAND_LIMIT)
+        self.assertEqual([int(node.uid, 16) >> 48 for node in self.live_nodes()], [1, 2, 3, 4])
+
+    def test_named_cluster(self) -> None:
+        """with CLUSTER= or JOIN=, make bid asks before it starts a private cluster, and says so if one runs"""
+        for variable, choice in (("CLUSTER=blue", "blue"), ("JOIN=127.0.0.1:9,127.0.0.1:10", "--node 127.0.0.1:9 --node 127.0.0.1:10")):
+            with Tmux(self.command(f"bid {variable}"), columns=160) as screen:
+                screen.wait_for(rf"gavel cluster use {choice}`.*\n.*\[y/N\]", PATIENCE)
+                screen.press("Enter")
+                self.assertEqual(screen.wait_for_exit(), 2)
+        self.assertIn("gavel cluster use blue", self.make("sniff CLUSTER=blue", code=2))
+        self.assertFalse((self.directory / "cluster").exists())
+        self.make("up N=1")
+        self.enterContext(Tmux(self.command("bid CLUSTER=blue"))).wait_for(r"(?s)Only `make node` reads.*q quit", PATIENCE)
+
+    def test_ctrl_z(self) -> None:
+        """a screen ignores Ctrl-Z under make, and returns to the prompt if the shell has started it"""
+        self.make("up N=1")
+        cluster = LocalCluster.load(self.directory / "cluster")
+        shell = self.enterContext(Tmux(["bash", "--norc"], {**cluster.environment(), "PS1": "ready> ", "HISTFILE": ""}))
+        for target in ("bid", "sniff"):
+            shell.type(f"clear; {shlex.join(self.command(target))}; echo {target} exited with $?\r")
+            shell.wait_for("q quit", PATIENCE)
+            shell.press("C-z", "q")
+            shell.wait_for(f"{target} exited with 0\nready>", PATIENCE)
+        shell.type(f"{shlex.quote(str(cluster.programs / 'gavel-sniff'))} --screen\r")
+        shell.wait_for("q quit", PATIENCE)
+        shell.press("C-z")
+        shell.wait_for(r"(?s)Stopped.*^ready>", PATIENCE)
+        shell.type("fg\r")
+        shell.wait_for("q quit", PATIENCE)
+
+    def test_clean(self) -> None:
+        """make clean stops the cluster in build/cluster, even without the programs"""
+        shutil.copy(ROOT / "Makefile", self.directory)
+        shutil.copytree(ROOT / "tools/cluster", self.directory / "tools/cluster")
+        subprocess.run([ROOT / "tools/cluster/cluster", "--dir", self.directory / "build/cluster", "up", "1"], check=True,
+                       timeout=COMMAND_LIMIT)
+        node, = LocalCluster.load(self.directory / "build/cluster").live()
+        self.addCleanup(node.process.kill)
+        subprocess.run(["env", "-u", "GAVEL_BIN", "MAKEFLAGS=", "make", "-C", self.directory, "clean"], check=True, timeout=COMMAND_LIMIT)
+        self.assertEqual((node.alive(), (self.directory / "build").exists()), (False, False))
 
     def test_partition(self) -> None:
         """make partition lists each auction's voters on each side, and says which side has a quorum"""

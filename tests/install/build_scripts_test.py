@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tests the scripts behind `make demo`, `make package`, `make image`, `make release-check` and .ci/run on small projects."""
 
+import fnmatch
 import os
 import pathlib
 import re
@@ -81,7 +82,7 @@ class BuildScripts(unittest.TestCase):
 
     def make(self, words: str, code: int = 0, terminal: bool = False) -> str:
         """Runs make with only this test's programs and a few that every system has."""
-        for name in ("make", "dirname", "cat", "id"):
+        for name in ("make", "dirname", "cat", "id", "find", "sort", "cksum", "sed"):
             self.write_program(name, f'exec {shutil.which(name)} "$@"')
         command = ["/bin/sh", "-c", f'PATH=$PWD CONTAINER=1 make -s -C "$0" {words} 2>&1', str(ROOT)]
         if terminal:
@@ -102,6 +103,58 @@ class BuildScripts(unittest.TestCase):
             self.assertRegex(self.make(words, code=2), f"^.*{refusal}")
         self.write_program("docker", '[ $1 != buildx ] && echo Docker $DOCKER_BUILDKIT "$@"')
         self.assertRegex(self.make("demo"), "Docker 0 build .*--target lab-without-buildx")
+
+    def test_the_lab_is_built_only_after_a_change_and_pulls_its_base_once(self) -> None:
+        shutil.copytree(ROOT / "tools/package", self.folder / "tools/package")
+        self.write_program("engine", """\
+case "$*" in
+  --version) echo "Docker version $VERSION" ;;
+  pull*) echo "$*" | tee base ;;
+  *inspect*gavel-lab) cat label ;;
+  *inspect*) test -e base ;;
+  build\\ *) echo "$*"; echo "${3#gavel.source=}" >label ;;
+  run*) echo run ;;
+esac""")
+
+        def run_demo(*variables: str) -> str:
+            return self.output("env", "ENGINE=./engine", "VERSION=28.0.0", *variables, "sh", "-c",
+                               "tools/package/run-in-container demo 2>&1")
+        for name in ("CMakeLists.txt", "CMakePresets.json", "Makefile", "common/a", "node/a", "client/a"):
+            self.write(name)
+        self.assertRegex(run_demo(), r"\npull \S+/debian:\S+\nbuild .* --load .*\nrun\n$")
+        self.write("tools/__pycache__/a.pyc")
+        self.assertEqual(run_demo(), "run\n")
+        self.write("node/a", "edited")
+        self.assertRegex(run_demo(), r"source\.\nbuild .*\nrun\n$")
+        shown = run_demo("BASE=other", "VERSION=20.10.24")
+        self.assertEqual(("BASE=other" in shown, "--load" in shown), (True, False))
+
+    def test_no_engine_receives_the_history_the_build_or_a_secret(self) -> None:
+        self.assertEqual(list((ROOT / "tools/package").glob("*ignore")), [], "Buildx would prefer this file")
+        rules = [line for line in (ROOT / ".dockerignore").read_text().splitlines() if not line.startswith("#")]
+
+        def is_sent(name: str) -> bool:
+            path = pathlib.PurePath(name)
+            last = [rule for rule in rules if any(fnmatch.fnmatch(str(part), rule.lstrip("!")) for part in (path, *path.parents))][-1]
+            return last.startswith("!")
+        names = (".git/config", "build/bin/gavel", ".node/data/log", ".env", "tools/package/house/.env", "Makefile", "node/main.cpp")
+        self.assertEqual([name for name in names if is_sent(name)], ["Makefile", "node/main.cpp"])
+
+    def test_test_results_stay_in_a_checkout_whose_path_has_a_space(self) -> None:
+        self.write("my gavel/Makefile", (ROOT / "Makefile").read_text())
+        self.write("my gavel/build/quick/CTestTestfile.cmake", "add_test(one true)\n")
+        self.output("make", "-C", "my gavel", "--old-file=test-programs", "JOBS=1", "thorough-tests")
+        self.assertEqual([str(path.relative_to(self.folder)) for path in self.folder.rglob("*.xml")],
+                         ["my gavel/build/results/thorough-tests-quick.xml"])
+
+    def test_clean_works_on_a_mac_and_with_a_corrupt_cluster(self) -> None:
+        shutil.copy(ROOT / "Makefile", self.folder)
+        shutil.copytree(ROOT / "tools/cluster", self.folder / "tools/cluster")
+        self.write_program("uname", "echo Darwin")
+        for name in ("build/file", "build/cluster/cluster.json"):
+            self.write(name, "corrupt")
+            self.output("sh", "-c", "PATH=$PWD:$PATH make clean")
+            self.assertFalse((self.folder / "build").exists())
 
     def test_on_linux_only_the_command_line_chooses_a_container(self) -> None:
         self.write_program("uname", "echo Linux")
