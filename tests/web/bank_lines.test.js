@@ -24,7 +24,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const rows = ['-1200.00,Jan,Proceeds', '-1008.00,Ann,Cheque may-0001', '50.00,<b>Gallery</b>,Deposit', '1.20,,Interest', '7.00,,Rebate', '-900.00,Lee,Wages'];
     const csv = `Date,Amount,Name,Text\n${rows.map(row => `${daysAgo(3)},${row}\n`).join('')}`;
     await page.setInputFiles('input[type=file]:enabled', { name: 'bank.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
-    await shows(page, 'td', 'The books lack this debit');
+    await shows(page, 'td', /The books lack this debit.*dismiss it/);
     assert.deepEqual(await house.gavel('ledger bank lines'), []);
     await look(page, 'office-bank-debits');
     await page.route('**/api/ledger/bank/import', async route => {
@@ -150,5 +150,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await confirm('Lee, Bonus');
     await shows(page, 'tr', /Bonus.*dismissed earlier/);
     assert.deepEqual((await house.gavel('ledger bank lines')).map(line => line.amount_minor).sort(), [-5500, -7700]);
+  });
+
+  await claim('a debit that fits only by name is dismissed in its own row', async () => {
+    const { id } = (await house.gavel('ledger bank lines')).find(line => line.name === 'Uma');
+    await page.goto(`${url}/office#/books/bank/lines`);
+    await shows(page, 'p', 'such as a wage, dismiss it');
+    await press(page, `Dismiss the line: Bank line ${id}`);
+    await confirm('Uma, Advance');
+    assert.deepEqual((await house.gavel('ledger bank lines')).map(line => line.amount_minor), [-7700]);
   });
 });

@@ -158,8 +158,12 @@ export default {
   'It repeats bank line {0}. If it is a further transfer, import a statement that has both.':
     'Das wiederholt Bankumsatz {0}. Ist es eine weitere Überweisung, importieren Sie einen Auszug mit beiden.',
   'It is already recorded.': 'Der Umsatz ist schon erfasst.',
-  'The books lack this debit. Finish it after the import.':
-    'Dieser Ausgang fehlt in den Büchern. Bearbeiten Sie ihn nach dem Import.',
+  'The books lack this debit. Book it after the import, or dismiss it if it is something else, such as a wage.':
+    'Dieser Ausgang fehlt in den Büchern. Buchen Sie ihn nach dem Import, oder verwerfen Sie ihn, wenn er etwas anderes ist, etwa ein Gehalt.',
+  'A debit can fit by its name alone. If it is something else, such as a wage, dismiss it.':
+    'Ein Ausgang kann allein wegen des Namens passen. Ist er etwas anderes, etwa ein Gehalt, verwerfen Sie ihn.',
+  'Dismiss the line': 'Umsatz verwerfen',
+  'Dismiss this line?': 'Diesen Umsatz verwerfen?',
   'Keep the open lines': 'Offene Umsätze speichern',
   'No lines are kept until the upgrade is complete. Record the debits before the next payout run.':
     'Bis das Upgrade abgeschlossen ist, werden keine Umsätze gespeichert. Erfassen Sie die Ausgänge vor dem nächsten Zahllauf.',

@@ -76,7 +76,10 @@ function reasonOf(line) {
   if (isFinished(line)) return line.state === 'dismissed' ? reasonText('dismissed') : t('It is already recorded.');
   if (line.is_unmatched_debit && line.state) return t('It fits nothing in the books, so it holds no payout.');
   if (line.is_unmatched_debit) return t('It fits nothing in the books, and is not kept until the upgrade is complete.');
-  if (line.status === 'debit' && line.state) return t('The books lack this debit. Finish it after the import.');
+  if (line.status === 'debit' && line.state)
+    return t(
+      'The books lack this debit. Book it after the import, or dismiss it if it is something else, such as a wage.',
+    );
   return line.group === UNKNOWN_WORD ? unknownWordsOf(line) : reasonText(line.group || line.reason);
 }
 

@@ -15,6 +15,8 @@ const BOOK = '/api/ledger/bank/lines/book';
 const list = new ListState();
 
 const isDebit = (/** @type {Line} */ line) => line.amount.minor < 0;
+const dismissalNote = () =>
+  t('A debit can fit by its name alone. If it is something else, such as a wage, dismiss it.');
 const nameOf = (/** @type {Line} */ line) => t('Bank line {0}', line.id);
 const summaryOf = (/** @type {Line} */ line) =>
   [money(line.amount, true), dayNamed(line.date), line.name, line.text].filter(Boolean).join(', ');
@@ -98,7 +100,15 @@ async function assign(line, invoices) {
     nameOf(line),
     { book_as: choice(t('Book as'), kinds, line.book_as || kinds[0][0]), documents },
     async chosen => (next = [await runTask(BOOK, { ...chosen, line: line.id }), chosen]),
-    { about: summaryOf(line), action: t('Preview'), repeatable: true },
+    {
+      about: el(
+        'div',
+        el('p', summaryOf(line)),
+        isDebit(line) && line.documents.length > 0 && el('p', dismissalNote()),
+      ),
+      action: t('Preview'),
+      repeatable: true,
+    },
   );
   return next ? confirmPlan(...next) : false;
 }
@@ -107,7 +117,9 @@ async function assign(line, invoices) {
 async function dismiss(lines) {
   if (!lines.length) throw new Error(t('No open line is selected.'));
   const debits = lines.filter(isDebit).length;
+  const isSingle = lines.length === 1;
   const content = [
+    isSingle && el('p', summaryOf(lines[0])),
     el(
       'p',
       t(
@@ -118,7 +130,10 @@ async function dismiss(lines) {
     ),
     debits > 0 && el('p.wrong', t('Payout runs ignore a dismissed debit, and can pay its settlements.')),
   ];
-  if (!(await confirmed(t('Dismiss these lines?'), content, t('Dismiss the lines')))) return false;
+  const [question, answer] = isSingle
+    ? [t('Dismiss this line?'), t('Dismiss the line')]
+    : [t('Dismiss these lines?'), t('Dismiss the lines')];
+  if (!(await confirmed(question, content, answer))) return false;
   return runTask('/api/ledger/bank/lines/dismiss', { lines: lines.map(line => line.id) });
 }
 
@@ -167,6 +182,7 @@ function linesTable(lines, invoices, selected) {
             null,
             line.book_as && rowAction(t('Confirm'), nameOf(line), () => confirmPlan(line)),
             rowAction(t('Assign'), nameOf(line), () => assign(line, invoices)),
+            isDebit(line) && rowAction(t('Dismiss the line'), nameOf(line), () => dismiss([line])),
           ),
       ],
     ],
@@ -207,6 +223,8 @@ export async function bankLinesScreen() {
               'p.cap',
               null,
               t('Payout runs omit the settlements that an open debit fits, and warn of the other debits.'),
+              ' ',
+              dismissalNote(),
             ),
             filters,
             h(
