@@ -1,5 +1,7 @@
 #include "client/staff/open_debits.hpp"
 
+#include <algorithm>
+
 #include "client/print/output.hpp"
 #include "client/staff/bank_lines.hpp"
 
@@ -13,11 +15,12 @@ DebitWarning check_open_debits(cli::Cluster& cluster) {
   for (const ledger::StatementLine& line : *lines)
     if (line.amount.minor < 0) warning.lines.push_back(line.id);
   if (warning.lines.empty()) return warning;
+  // Staff have seen the older ones in earlier runs.
+  const std::size_t older = warning.lines.size() - std::min(warning.lines.size(), kMaxListed);
   std::vector<std::string> ids;
-  for (const std::uint64_t id : warning.lines)
-    if (ids.size() < kMaxListed) ids.push_back(std::to_string(id));
+  for (std::size_t i = older; i < warning.lines.size(); ++i) ids.push_back(std::to_string(warning.lines[i]));
   warning.message = cli::plural(warning.lines.size(), "open debit") + " may have paid a consignor already: bank line " +
-                    cli::joined(ids, ", line ") + (ids.size() < warning.lines.size() ? " and others" : "") +
+                    cli::joined(ids, ", line ") + (older == 0 ? "" : " and " + cli::plural(older, "older one")) +
                     ". Book or dismiss each before you pay. See gavel ledger bank lines";
   return warning;
 }

@@ -2,6 +2,7 @@
 
 import csv
 import datetime
+import re
 import shutil
 from decimal import Decimal
 from xml.etree import ElementTree
@@ -165,6 +166,33 @@ class OpenBankLines(PayoutTest):
         self.assertIn("1 open debit may", self.typed("ledger payouts due"))
         self.assertEqual(self.balances(), {"may-S0001": 60000, "may-S0002": 3000})
         self.typed("verify house/ledger")
+
+    def test_wages(self) -> None:
+        """an import prints each wage once, its advice to dismiss works, and a run warns of the newest debits"""
+        self.add_people(1, 1)
+        self.hold_sale("may", [(1, 2, 1000)])
+        self.typed("sale paid may-0001 --by cash")
+        today = datetime.datetime.now(datetime.timezone.utc).date()
+        rows = [f"{today},-2400.00,Jörg Weiß 1,Salary"]
+        rows += [f"{today},-{100 + i}.00,Lee Lord,Wages for the evening of the preview of week {i}" for i in range(11)]
+        statement = "ledger bank import " + self.write("bank.csv", "Date,Amount,Name,Text", rows)
+
+        def shown_once(line: str) -> str:
+            output = self.typed(line)
+            self.assertEqual((output.count("Lee Lord"), output.count("of the preview of week")), (11, 11), output)
+            return output
+
+        [preview] = re.findall(r"--preview \d+", shown_once(statement + " --dry-run"))
+        imported = shown_once(f"{statement} {preview}")
+        self.assertRegex(imported, "gavel ledger bank book 1.*wage.*gavel ledger bank dismiss 1")
+        self.assertIn("with --dismiss-unmatched-debits and without --preview", imported)
+        self.assertIn("gavel ledger bank dismiss ID", self.typed("ledger bank lines"))
+        self.assertIn("gavel ledger bank dismiss 1", self.typed("ledger bank book 1", REJECTED))
+        self.assertRegex(self.typed("ledger payouts due"), "12 open debits .*: bank line 3, .* line 12 and 2 older ones")
+
+        self.assertIn("dismissed 11 debits", shown_once(statement + " --dismiss-unmatched-debits"))
+        self.typed("ledger bank dismiss 1")
+        self.assertEqual([row["selected"] for row in self.data("ledger payouts due --new-accounts")], [True])
 
 
 class PayoutRuns(PayoutTest):

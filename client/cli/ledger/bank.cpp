@@ -182,9 +182,11 @@ void list_bank_lines(Context& context, const std::vector<bank::Proposal>& propos
           (one.contains("open") && one["open"] != one["amount"] ? ", " + cell(one["open"]) + " open)" : ")"));
     return joined(shown);
   };
-  for (const bank::Proposal& proposal : proposals)
-    section.rows.push_back(bank_line_row(section.rows.size() + 1, proposal));
-  context.output().list(section);
+  // The table shortens names and texts, so show_unmatched_debits() prints those debits instead.
+  for (std::size_t i = 0; i < proposals.size(); ++i)
+    if (!context.output().for_people() || !proposals[i].is_unmatched_debit())
+      section.rows.push_back(bank_line_row(i + 1, proposals[i]));
+  if (proposals.empty() || !section.rows.empty()) context.output().list(section);
 }
 
 void list_suggestion_groups(const std::vector<bank::Proposal>& proposals) {
@@ -217,23 +219,34 @@ void explain_unknown_words(const std::vector<bank::Proposal>& proposals) {
   }
 }
 
-/// The ledger does not store their words, so staff see them only here. Returns the stored lines.
-std::vector<ledger::StatementLine> list_unmatched_debits(const std::vector<bank::Proposal>& proposals) {
-  std::vector<ledger::StatementLine> stored;
-  for (const bank::Proposal& one : proposals) {
-    if (!one.is_unmatched_debit() || one.kept_id() == 0) continue;
-    if (stored.empty()) std::cerr << "gavel: these debits fit nothing in the books, so they hold no payout:\n";
-    stored.push_back(one.kept);
-    std::vector<std::string> parts{one.kept.day, format(one.kept.amount), one.line.name, one.line.text,
+/// The ledger does not store their words, so staff see them only here.
+void show_unmatched_debits(Context& context, const std::vector<bank::Proposal>& proposals) {
+  std::string list;
+  for (std::size_t i = 0; i < proposals.size(); ++i) {
+    const bank::Proposal& one = proposals[i];
+    if (!one.is_unmatched_debit()) continue;
+    std::vector<std::string> parts{one.kept.day, format(one.line.amount_with_fee()), one.line.name, one.line.text,
                                    one.line.extra_text};
     std::erase(parts, "");
-    std::cerr << "  bank line " << one.kept_id() << ": " << harmless(joined(parts)) << '\n';
+    list += "\n  line " + std::to_string(i + 1) +
+            (one.kept_id() == 0 ? "" : ", bank line " + std::to_string(one.kept_id())) + ": " + harmless(joined(parts));
   }
+  if (list.empty()) return;
+  if (context.output().for_people())
+    context.output().text("These debits fit nothing in the books, so they hold no payout:" + list);
+  else
+    std::cerr << "gavel: these debits fit nothing in the books, so they hold no payout:" << list << '\n';
+}
+
+std::vector<ledger::StatementLine> stored_unmatched_debits(const std::vector<bank::Proposal>& proposals) {
+  std::vector<ledger::StatementLine> stored;
+  for (const bank::Proposal& one : proposals)
+    if (one.is_unmatched_debit() && one.kept_id() != 0) stored.push_back(one.kept);
   return stored;
 }
 
 void dismiss_unmatched_debits(Context& context, const TypedWords& typed, std::vector<bank::Proposal>& proposals) {
-  const auto stored = list_unmatched_debits(proposals);
+  const auto stored = stored_unmatched_debits(proposals);
   if (stored.empty()) return;
   const std::string counted = plural(stored.size(), "debit");
   if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, "dismiss " + counted + "?")) return;
@@ -243,11 +256,16 @@ void dismiss_unmatched_debits(Context& context, const TypedWords& typed, std::ve
   std::cerr << "gavel: dismissed " << counted << ". To reopen one, run gavel ledger bank reopen ID\n";
 }
 
-void report_unmatched_debits(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books,
-                             bool knows_holders) {
-  if (!list_unmatched_debits(proposals).empty() && knows_holders)
-    std::cerr << "gavel: book any payout or refund among them with gavel ledger bank book ID DOCUMENT. To dismiss the "
-                 "rest, repeat this import with --dismiss-unmatched-debits\n";
+void report_unmatched_debits(const TypedWords& typed, const std::vector<bank::Proposal>& proposals,
+                             const bank::LedgerView& books, bool knows_holders) {
+  // A dry run dismisses nothing, and an import outdates its own preview.
+  std::vector<std::string> obstacles;
+  for (const char* option : {"--dry-run", "--preview"})
+    if (typed.has(option)) obstacles.emplace_back(option);
+  if (!stored_unmatched_debits(proposals).empty() && knows_holders)
+    std::cerr << "gavel: if a debit that fits nothing is a payout or a refund, run gavel ledger bank book ID DOCUMENT "
+                 "with its bank line. To dismiss the rest, repeat this import with --dismiss-unmatched-debits"
+              << (obstacles.empty() ? "" : " and without ") << joined(obstacles, " or ") << '\n';
   if (books.keeps_lines && !books.keeps_all_debits &&
       std::ranges::any_of(proposals, &bank::Proposal::is_unmatched_debit))
     std::cerr << "gavel: debits that fit nothing are not kept until the cluster has feature level 9, so record any "
@@ -269,9 +287,10 @@ void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank:
                 << " of another statement. If it is a further transfer, import a statement that has both\n";
     else if (is_open)
       std::cerr << "gavel: line " << i + 1 << " is a debit that the books lack. "
-                << (one.is_new ? "The import keeps it open, and payout runs then omit its settlements"
-                               : "Payout runs omit its settlements until you run gavel ledger bank book " +
-                                     std::to_string(one.kept_id()))
+                << (one.is_new
+                        ? "The import keeps it open, and payout runs omit its settlements until you book or dismiss it"
+                        : "Payout runs omit its settlements while it is open. " +
+                              advice_on_debit(std::to_string(one.kept_id())))
                 << '\n';
   }
   if (open > 0 && !is_dry_run)
@@ -390,13 +409,15 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
     refuse_early_matches(proposals, choices);
   }
   const bool wants_dismissal = typed.has("--dismiss-unmatched-debits") && !typed.has("--dry-run");
+  // People see the debits before they dismiss them. Programs get each line's final state.
+  const bool for_people = context.output().for_people();
+  if (!prompts && for_people) list_bank_lines(context, proposals);
+  if (for_people || prompts || wants_dismissal) show_unmatched_debits(context, proposals);
   if (wants_dismissal && holders) dismiss_unmatched_debits(context, typed, proposals);
-  if (!prompts) {
-    list_bank_lines(context, proposals);
-    explain_bank_dates(proposals, books);
-  }
+  if (!prompts && !for_people) list_bank_lines(context, proposals);
+  if (!prompts) explain_bank_dates(proposals, books);
   report_kept_lines(proposals, books, typed.has("--dry-run"));
-  report_unmatched_debits(proposals, books, static_cast<bool>(holders));
+  report_unmatched_debits(typed, proposals, books, static_cast<bool>(holders));
   if (!holders) std::cerr << "gavel: warning: " << harmless(holders.error().message) << '\n';
   summarize_bank_lines(proposals, books);
   if (wants_dismissal && !holders)

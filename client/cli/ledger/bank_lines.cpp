@@ -1,5 +1,6 @@
 #include "client/cli/ledger/bank_lines.hpp"
 
+#include <algorithm>
 #include <iostream>
 
 #include "client/cli/ledger/commands.hpp"
@@ -77,17 +78,20 @@ void list_open_bank_lines(Context& context, const TypedWords& typed) {
   if (typed.has("--closed")) return list_closed_debits(context);
   Section section = sale_section("lines", "id date amount name text book_as documents note", "no bank line is open");
   section.columns[3].shown = section.columns[4].shown = short_bank_text;
-  for (const bank::LinePlan& plan :
-       bank::suggest_for_open_lines(need(staff::read_view_for_open_lines(context.cluster()))))
-    section.rows.push_back(open_line_row(plan));
+  const auto plans = bank::suggest_for_open_lines(need(staff::read_view_for_open_lines(context.cluster())));
+  for (const bank::LinePlan& plan : plans) section.rows.push_back(open_line_row(plan));
   context.output().list(section);
+  if (context.output().for_people() &&
+      std::ranges::any_of(plans, [](const bank::LinePlan& plan) { return plan.line.amount.minor < 0; }))
+    std::cerr << "gavel: a debit can fit by its name alone. " << advice_on_debit("ID") << '\n';
 }
 
 void book_open_bank_line(Context& context, const TypedWords& typed) {
   auto planned =
       staff::plan_bank_line(context.cluster(), {typed.number("ID"), typed["--as"], typed_list(typed, "DOCUMENT")});
   if (!planned && planned.error().code == "bank_line_unclear"_code)
-    planned.error().message += ". See --as and DOCUMENT in gavel ledger bank book --help";
+    planned.error().message += " with gavel ledger bank dismiss " + std::to_string(typed.number("ID")) +
+                               ". For --as and DOCUMENT, see gavel ledger bank book --help";
   const bank::LinePlan plan = need(std::move(planned));
   const bool is_dry_run = typed.has("--dry-run");
   if (!is_dry_run) {
@@ -147,11 +151,16 @@ std::string_view bank_reason_note(bank::Reason reason) {
                                                                                "the payer is not the named buyer",
                                                                                "several buyers fit",
                                                                                "may take back a payment",
-                                                                               "a payout",
+                                                                               "may be a payout",
                                                                                "a returned payout or a repayment",
                                                                                "the date is in the future",
                                                                                "dismissed earlier"};
   return kBankNotes[static_cast<std::size_t>(reason)];
+}
+
+std::string advice_on_debit(const std::string& id) {
+  return "To book it, run gavel ledger bank book " + id +
+         ". If it is something else, such as a wage, run gavel ledger bank dismiss " + id;
 }
 
 std::string short_bank_text(const Row& value) {

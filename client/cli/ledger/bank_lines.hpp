@@ -6,6 +6,9 @@
 
 namespace gavel::cli {
 
+/// Offers to book an open debit, and to dismiss it.
+std::string advice_on_debit(const std::string& id);
+
 void add_bank_lines(args::Command& noun, Context& context);
 
 // The import's table has these cells too.

@@ -356,7 +356,7 @@ constexpr std::array<std::string_view, kLineActionNames.size()> kWhyNoPlan{
     ("it returns no single recorded transfer by bank or cheque on these documents. "
      "If that transfer's line is still open, book it first. Otherwise choose the document, or book a refund"),
     "it fits no single unconfirmed payout run. Confirm the right run, which links the line",
-    "no unlinked transfer on these documents has its amount. Choose another document, or dismiss the line"};
+    "no unlinked transfer on these documents has its amount. Choose another document"};
 
 }  // namespace
 
@@ -408,7 +408,9 @@ Result<LinePlan> plan_open_line(const LedgerView& books, const LineChoice& choic
   if (!is_wanted(plan) && (action != LineAction::none || !numbers->empty()))
     plan = LinePlanner(books, index, line, *numbers).plan(action);
   if (is_wanted(plan)) return with_booking_day(std::move(plan), books);
-  return fail("bank_line_unclear"_code, "cannot book " + name + ": " + std::string(kWhyNoPlan[position]));
+  return fail("bank_line_unclear"_code, "cannot book " + name + ": " + std::string(kWhyNoPlan[position]) +
+                                            ". If it is something else, such as " +
+                                            (line.amount.minor < 0 ? "a wage" : "interest") + ", dismiss it");
 }
 
 std::string fingerprint_of(const LinePlan& plan) {
