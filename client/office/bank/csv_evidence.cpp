@@ -183,6 +183,7 @@ TableEvidence::TableEvidence(const std::vector<sheet::SheetRow>& all_rows, const
     return parse_day(text, options.date_order) || is_date(text);
   };
   for (const sheet::SheetRow& row : std::span(all_rows).subspan(layout.first_row)) {
+    if (layout.is_memo(row)) continue;
     const std::vector<std::size_t> filled = row.cells.filled();
     if (std::ranges::any_of(filled, [&](std::size_t i) { return is_day(row.cells.text(i)); }) &&
         std::ranges::any_of(filled, [&](std::size_t i) { return thousandths_in(row.cells.text(i)).has_value(); }))

@@ -288,6 +288,10 @@ std::string_view CsvLayout::cell(const sheet::SheetRow& row, Field field) const 
   return column < columns.size() ? row.cells.text(column) : std::string_view();
 }
 
+bool CsvLayout::is_memo(const sheet::SheetRow& row) const {
+  return impact_column && letters_in(row.cells.text(*impact_column)) == "memo";
+}
+
 char detect_separator(const std::string& text) {
   const std::string top = text.substr(0, 65'536);
   char best = ',';
@@ -306,8 +310,11 @@ CsvLayout detect_layout(const std::vector<sheet::SheetRow>& rows) {
   CsvLayout layout = find_table(first_rows(rows, sheet::kMostTitleLines));
   if (layout.has_header) {
     const sheet::PackedCells& headers = rows[layout.first_row - 1].cells;
-    for (std::size_t column = 0; column < headers.size(); ++column)
+    for (std::size_t column = 0; column < headers.size(); ++column) {
       append_text(layout.columns.emplace_back().header, headers.text(column));
+      if (sheet::is_among(letters_in(headers.text(column)), "balanceimpact auswirkungaufguthaben"))
+        layout.impact_column = column;
+    }
   }
   std::vector<const sheet::SheetRow*> transfers;
   for (const sheet::SheetRow& row : first_rows(Rows(rows).subspan(layout.first_row), kSampleRows)) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 
 #include "client/office/bank/statement.hpp"
 #include "client/sheet/sheet.hpp"
@@ -24,11 +25,14 @@ struct CsvLayout {
   std::vector<std::size_t> date_columns = {};
   LabelFindings labels = {};
   std::vector<std::string> amount_mappings = {};  ///< As in StatementFile.
+  std::optional<std::size_t> impact_column = {};  ///< PayPal's "Balance Impact".
 
   /// The first column with this field, or the number of columns.
   std::size_t column_of(Field field) const;
   bool has(Field field) const { return column_of(field) < columns.size(); }
   std::string_view cell(const sheet::SheetRow& row, Field field) const;
+  /// Whether PayPal lists the row only for information, such as an authorization. Its status can still be "Completed".
+  bool is_memo(const sheet::SheetRow& row) const;
 };
 
 struct HeaderMeaning {

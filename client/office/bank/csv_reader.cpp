@@ -358,7 +358,8 @@ class CsvStatementReader {
     const bool is_at_edge = &row - &body_.front() < 2 || &body_.back() - &row < 2;
     const bool is_balance = (!day || !has_amount || is_at_edge) && read_balance(row);
     const bool is_pending = booking_status(layout_.cell(row, Field::status)) == BookingStatus::not_booked ||
-                            (!day && booking_status(date) == BookingStatus::not_booked);
+                            (!day && booking_status(date) == BookingStatus::not_booked) ||
+                            (has_amount && layout_.is_memo(row));
     if (line_ && !is_balance && !is_pending && !has_amount && (!day || (day == line_->day && is_continuation(row)))) {
       for (const std::size_t column : row.cells.filled())
         if (is_searchable(row.cells.text(column))) append_text(line_->extra_text, row.cells.text(column));

@@ -456,6 +456,21 @@ TEST_CASE("bank: a heading, a text or a third direction can mark a credit as not
         Texts{"", "", "Direction: NEUTRAL"});
 }
 
+TEST_CASE("bank: PayPal's memo rows are not lines, and do not disturb the running balance") {
+  const std::string rows =
+      "13.12.2026,Ann Abel,Completed,EUR,50.00,150.00,Credit\n"
+      "14.12.2026,Frame Shop,Completed,EUR,-20.00,150.00,Memo\n"
+      "14.12.2026,Frame Shop,Completed,EUR,-20.00,130.00,Debit\n"
+      "15.12.2026,Bo Berg,Completed,EUR,70.00,130.00,Memo\n";
+  const std::string header = "Date,Name,Status,Currency,Net,Balance,";
+  for (const char* impact : {"Balance Impact\n", "Auswirkung auf Guthaben\n"}) {
+    const std::string csv = header + impact + rows;
+    CHECK(outline(csv) == "12-13 50.00, 12-14 -20.00, =0");
+    CHECK(read_statement_file(csv, {}).remarks == Texts{"skipped 2 lines that the bank has not booked"});
+  }
+  CHECK(outline("Date,Amount,Text\n13.12.2026,5.00,Memo\n") == "12-13 5.00, ?");
+}
+
 TEST_CASE("bank: a second table is not read with the columns or the currency of the first") {
   const std::string table = "Date,Debit,Credit\n1.12.26,,5\n";
   CHECK(outline("Main,EUR\n" + table + "Savings,EUR\n" + table + "Date,Amount\n") == "12-01 5.00, 12-01 5.00, ?");
