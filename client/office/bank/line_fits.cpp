@@ -1,6 +1,7 @@
 #include "client/office/bank/line_fits.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <numeric>
 
 #include "client/office/bank/values.hpp"
@@ -27,6 +28,13 @@ bool spells_whole_name(const std::vector<std::string>& text, const Words& name) 
   for (auto first = text.begin(); text.end() - first >= std::ssize(name); ++first)
     if (has_whole_name(Words(first, first + std::ssize(name)), name)) return true;
   return false;
+}
+
+/// Single letters alone are not enough, because they are also a legal form, as in "e.K.".
+bool has_two_words_of(const Words& text, const Words& name) {
+  std::vector<std::string> shared;
+  std::ranges::set_intersection(text, name, std::back_inserter(shared));
+  return shared.size() > 1 && std::ranges::any_of(shared, [](const std::string& word) { return word.size() > 1; });
 }
 
 /// Whether the debit has the amount of this payment or refund. A return may also include the bank's fee.
@@ -165,11 +173,11 @@ DocumentNumbers LineFits::without_old_links(const Line& line, DocumentNumbers nu
 }
 
 /// The payee's unpaid settlements, after those with a recorded payout of this amount, which the ledger can link.
-LineFit LineFits::by_consignor(const Line& line, bool in_text) const {
+LineFit LineFits::by_consignor(const Line& line, const DocumentNumbers& settlements) const {
   DocumentNumbers recorded;
   DocumentNumbers unpaid;
   std::vector<ledger::Amount> due;
-  for (const std::string& number : settlements_of_payee(line, in_text)) {
+  for (const std::string& number : settlements) {
     const ledger::Statement& one = *index_.find(number);
     const ledger::Amount balance = ledger::balance_of(one);
     if (one.document.currency != line.amount.currency) continue;
@@ -186,6 +194,24 @@ LineFit LineFits::by_consignor(const Line& line, bool in_text) const {
   const bool is_by_name_alone = !was_due && recorded.empty();
   add_numbers(recorded, unpaid);
   return {.documents = without_old_links(line, recorded, kDaysFromPayout), .is_by_name_alone = is_by_name_alone};
+}
+
+/// Any text can mention a name, and banks shorten names, so the amount must agree. A whole name outranks two words.
+DocumentNumbers LineFits::by_amount_and_consignor(const Line& line) const {
+  const LineFit whole = by_consignor(line, settlements_of_payee(line, true));
+  if (!whole.documents.empty() && !whole.is_by_name_alone) return whole.documents;
+  const Words words = name_words(line.name + ' ' + line.text + ' ' + line.extra_text);
+  DocumentNumbers numbers;
+  for (const std::string& word : words) {
+    if (!payees_by_word_.contains(word)) continue;
+    for (const Words& name : payees_by_word_.at(word)) {
+      if (!has_two_words_of(words, name)) continue;
+      const LineFit fit = by_consignor(line, settlements_by_payee_.at(name));
+      if (!fit.is_by_name_alone) add_numbers(numbers, fit.documents);
+    }
+  }
+  // One consignor's recorded payout must not explain the payout that is due to another.
+  return by_consignor(line, numbers).documents;
 }
 
 /// The payee is the buyer, or someone who has paid for the buyer. A return of no known amount fits all their invoices.
@@ -283,10 +309,8 @@ LineFit LineFits::fit_of(const Line& line) const {
   fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
   if (fit.documents.empty()) fit = by_number(line, clues, text);
   if (fit.documents.empty() && !names_run) {
-    fit = by_consignor(line, line.name.empty());
-    // Some banks name the payer or an IBAN instead of the payee. Any text can mention a name, so the amount must agree.
-    if (const LineFit in_text = by_consignor(line, true); fit.documents.empty() && !in_text.is_by_name_alone)
-      fit = in_text;
+    fit = by_consignor(line, settlements_of_payee(line, line.name.empty()));
+    if (fit.documents.empty()) fit = {.documents = by_amount_and_consignor(line)};
     if (fit.documents.empty()) fit = {.documents = by_typed_reference(line, words)};
     add_numbers(fit.documents, by_buyer(line, clues));
   }

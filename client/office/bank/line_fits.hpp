@@ -43,7 +43,8 @@ class LineFits {
   LineFit by_number(const Line& line, const Clues& clues, const std::string& text) const;
   DocumentNumbers by_typed_reference(const Line& line, const std::vector<std::string>& words) const;
   std::vector<std::uint64_t> by_total(const Line& line) const;
-  LineFit by_consignor(const Line& line, bool in_text) const;
+  LineFit by_consignor(const Line& line, const DocumentNumbers& settlements) const;
+  DocumentNumbers by_amount_and_consignor(const Line& line) const;
   DocumentNumbers by_buyer(const Line& line, const Clues& clues) const;
   DocumentNumbers by_overpayment(const Line& line, const std::map<DocumentNumbers, ledger::Amount>& unbooked) const;
   DocumentNumbers by_amount_alone(const Line& line) const;

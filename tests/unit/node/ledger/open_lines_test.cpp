@@ -210,6 +210,57 @@ TEST_CASE("a consignor's name beside another name holds the settlement only at i
   CHECK(room.unmatched() == Euros{30});
 }
 
+TEST_CASE("two words of a consignor's name hold the settlement only at its exact amount") {
+  BankRoom room;
+  const auto [holder, words] = GENERATE(table<std::string, std::string>({
+      {"Hanna Maria Horn", "Hanna Horn,Proceeds"},
+      {"Margaret Anne Worthington", "MARGARET ANNE WORT,Proceeds"},
+      {"Galerie Nord e.K.", "Galerie Nord,Proceeds"},
+      {"Dora Dorn", ",ONLINE TRANSFER TO DORA M DORN"},
+  }));
+  room.holders[1] = holder;
+  room.import_rows({"-100.00," + words, "-30.00," + words});
+  CHECK(room.held() == Texts{"winter-S0001"});
+  CHECK(room.open_lines() == Texts{"1:payout"});
+  CHECK(room.unmatched() == Euros{30});
+}
+
+TEST_CASE("one word or the letters of a legal form hold nothing, even at the exact amount") {
+  BankRoom room;
+  room.holders[1] = "Galerie Nord e.K.";
+  room.import_rows({"-100.00,Nord Energie,", "-100.00,Rahmen Kunz e.K.,"});
+  CHECK(room.unmatched() == Euros{100, 100});
+}
+
+TEST_CASE("a debit does not hold the settlement of a consignor who only shares two words with its payee") {
+  BankRoom room;
+  room.holders = {{1, "Anna Maria Horn"}, {2, "Anna Maria Weber"}};
+  const bool is_shortened = GENERATE(false, true);
+  if (is_shortened) room.type("winter-S0002", 40);
+  room.import_rows({is_shortened ? "-100.00,ANNA MARIA HO," : "-100.00,Example Auctions,To Anna Maria Horn"});
+  CHECK(room.held() == Texts{"winter-S0001"});
+}
+
+TEST_CASE("a debit to a shortened name links its recorded payout, unless it may have paid a namesake") {
+  BankRoom room;
+  const bool has_namesake = GENERATE(false, true);
+  room.holders = {{1, "Anna Maria Horn"}, {2, has_namesake ? "Anna Maria Weber" : "Eva Dean"}};
+  room.type("winter-S0001");
+  CHECK(room.import_rows({"-100.00,ANNA MARIA,"}) == Texts{has_namesake ? "debit open" : "debit reconciled"});
+  CHECK(room.held() == (has_namesake ? Texts{"winter-S0002"} : Texts{}));
+}
+
+TEST_CASE("every refusal to book a wage that fits a consignor's name offers to dismiss it") {
+  BankRoom room;
+  room.holders[2] = "Jan Roe";
+  room.import_rows({"-2400.00,Jan Roe,Wages"});
+  for (const char* action : {"", "payment", "payout", "refund", "reversal", "run", "link"}) {
+    const auto refused = bank::plan_open_line(room.books(), {1, action});
+    REQUIRE(!refused);
+    CHECK_THAT(refused.error().message, Catch::Contains("dismiss"));
+  }
+}
+
 TEST_CASE("a partial payout is suggested by its number, wherever the row has it") {
   BankRoom room;
   if (GENERATE(false, true))
