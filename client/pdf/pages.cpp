@@ -1,6 +1,7 @@
 #include "client/pdf/pages.hpp"
 
 #include <algorithm>
+#include <sstream>
 #include <utility>
 
 #include "client/pdf/table.hpp"
@@ -115,13 +116,27 @@ class PageSetter {
     return all;
   }
 
-  /// Puts a label at the left and its value at the right, on the same baseline.
+  double widest_word(const std::string& text, TextStyle style) {
+    double widest = 0;
+    std::istringstream words(text);
+    for (std::string word; words >> word;) widest = std::max(widest, typesetter_.measure(word, style));
+    return widest;
+  }
+
+  /// Puts a label at the left and its value at the right, on the same baseline. If that would break a word, the value
+  /// goes below the label.
   Block labelled(const office::Fact& fact, TextStyle label_style, TextStyle value_style, double width) {
     constexpr double kGap = 8;
-    const double label_wants = typesetter_.measure(fact.label, label_style);
-    const double value_width =
-        std::min(typesetter_.measure(fact.value, value_style), width - kGap - std::min(label_wants, 0.3 * width));
-    Block label = typesetter_.text(fact.label, label_style, width - kGap - value_width);
+    const double label_needs = std::max(widest_word(fact.label, label_style),
+                                        std::min(typesetter_.measure(fact.label, label_style), 0.3 * width));
+    const double value_room = width - kGap - label_needs;
+    if (widest_word(fact.value, value_style) > value_room) {
+      Block stacked = typesetter_.text(fact.label, label_style, width);
+      stacked.append(typesetter_.text(fact.value, value_style, width, Align::right));
+      return stacked;
+    }
+    const double value_width = std::min(typesetter_.measure(fact.value, value_style), value_room);
+    Block label = typesetter_.text(fact.label, label_style, std::max(label_needs, width - kGap - value_width));
     Block value = typesetter_.text(fact.value, value_style, value_width, Align::right);
     const auto baseline = [](const Block& block) { return block.marks.empty() ? 0 : block.marks.front().baseline; };
     const double lower = baseline(value) - baseline(label);

@@ -102,6 +102,14 @@ std::vector<std::string> pages_of(std::vector<Document> all) {
   return pages;
 }
 
+TEST_CASE("a long invoice number breaks neither itself nor its German label") {
+  auto invoice = invoice_with({lot_line("1", 100'000, 25'000, 19'000)});
+  invoice.document.party.language = "de";
+  invoice.document.number = GENERATE("winter-0004", "herbstauktion-0004", "kunst-und-antiquitaeten-0004");
+  CHECK_THAT(pages_of({ledger_document(invoice)}).at(0),
+             Contains("Rechnungsnummer") && Contains(invoice.document.number));
+}
+
 TEST_CASE("an invoice prints both parties, its dates, and the taxable amount and tax of each rate") {
   const auto invoice = invoice_with({lot_line("1", 100'000, 25'000, 19'000), lot_line("2", 40'000, 10'000, 7'000)});
   const auto pages = pages_of({ledger_document(invoice)});
