@@ -287,6 +287,7 @@ ClusterResult<void> add_invitation(const Gathering& from, Content& content) {
   Fields& fields = content.values.fields;
   fields["sale_title"] = view->terms.title;
   fields["paddle"] = *paddle == 0 ? "" : std::to_string(*paddle);
+  if (view->closed != WallTime{}) fields["sale_ended"] = "yes";
   fields["link_url"] = from.site + "/account/invitation?token=" + token;
   const Duration left = std::clamp<Duration>(until - from.job.queued, {}, people::kInvitationLifetime);
   fields["link_days"] = std::to_string(left / std::chrono::hours(24));
