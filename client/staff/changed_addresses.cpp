@@ -83,7 +83,8 @@ cli::ClusterResult<std::vector<ChangedAddress>> find_changed_addresses(cli::Clus
   const auto stored = cli::find_people(cluster, refs);
   if (!stored) return cli::fail(stored.error());
   for (std::size_t i = 0; i < changes.size(); ++i)
-    if (replaces_login_address(stored->at(i), changes[i])) found.push_back({.person = stored->at(i)});
+    if (replaces_login_address(stored->at(i), changes[i]))
+      found.push_back({.person = stored->at(i), .has_new_address = !changes[i].details.email.empty()});
   if (found.empty()) return found;
   if (const auto identified = identify_account_holders(cluster, found); !identified && will_unlink)
     return cli::fail(identified.error());
@@ -111,6 +112,16 @@ std::string describe_old_access(const ChangedAddress& changed) {
                       std::to_string(person.id) + " (" + office::display_name(person) + ")";
   if (changed.holder == AccountHolder::guest) return words;
   return words + ", because " + (changed.holder == AccountHolder::staff ? "staff" : "consignors") + " stay linked";
+}
+
+std::string describe_kept_login(const ChangedAddress& changed) {
+  std::string words = "while person " + std::to_string(changed.person.id) + " stays linked, " +
+                      (changed.has_new_address ? "neither address" : "no address") +
+                      " logs in or gets a login link. They must log in with the user name " + changed.person.account +
+                      " and their password";
+  if (changed.has_new_address) words += ", and then verify the new address";
+  if (changed.holder == AccountHolder::guest) words += ". If they have no password, unlink the account";
+  return words;
 }
 
 cli::ClusterResult<void> unlink_and_save(cli::Cluster& cluster, const std::string& account, people::Put change) {

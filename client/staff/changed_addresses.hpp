@@ -21,6 +21,7 @@ std::string_view name_of_holder(AccountHolder holder);
 struct ChangedAddress {
   people::Person person = {};  ///< Before the change.
   AccountHolder holder = AccountHolder::guest;
+  bool has_new_address = true;
 };
 
 /// Lists the people whom these changes concern. Telling the holders apart needs an admin's login and every sale. If
@@ -35,6 +36,9 @@ cli::ClusterResult<std::vector<ChangedAddress>> plan_changed_addresses(cli::Clus
 
 /// Says who keeps access to the record, and why. It advises no remedy.
 std::string describe_old_access(const ChangedAddress& changed);
+/// Says how the person logs in if the account stays linked. A guest's password may be a random one that was discarded,
+/// and Gavel cannot tell, so the advice to unlink has a condition.
+std::string describe_kept_login(const ChangedAddress& changed);
 
 /// Unlinks the account, and then saves the change. In this order, the old account never sees the new address, and an
 /// interruption leaves it without access. `change.revision` must be that of the record with this account.

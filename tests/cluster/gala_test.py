@@ -121,6 +121,8 @@ class Gala(mail_test.MailTest):
         self.assertIn("paddle number is 1", self.inbox.wait_for("ann@example.net", "invitation")["text"])
         kept = self.warnings_of("office", "person set 2 --email bo@example.net")
         self.assertRegex(kept, r"bo@example.org keeps its access.*person unlink 2")
+        lockout = r"neither address logs in or gets a login link.* user name {} .*verify the new address"
+        self.assertRegex(kept, lockout.format(logins["bo"]) + ".*no password, unlink")
 
         write_list("example.net", "flo")
         self.assertIn("flo@example.org keeps its access", self.warnings_of("office", "person import guests.csv"))
@@ -128,6 +130,8 @@ class Gala(mail_test.MailTest):
         preview = self.warnings_of("office", "person import guests.csv --dry-run")
         for line in (r"Cy Guest\), because staff stay", r"Di Guest\), because consignors stay", r"Ed Guest.*--unlink-changed"):
             self.assertRegex(preview, line)
+        for name, ending in (("cy", "\n"), ("di", "\n"), ("ed", ".*no password, unlink")):
+            self.assertRegex(preview, lockout.format(logins[name]) + ending)
         self.office("person import guests.csv --unlink-changed --dry-run")
         self.assertEqual(linked(), ["bo", "cy", "di", "ed", "flo"])
         self.office("person import guests.csv --unlink-changed")
@@ -141,6 +145,19 @@ class Gala(mail_test.MailTest):
         self.assertIn("This address is not verified", notice)
         self.assertNotRegex(notice, "(?i)link|#email")
         self.assertEqual([self.inbox.messages(f"{name}@example.org", "has changed") for name in ("ann", "ed")], [[], []])
+
+        self.typed("bo", "login", logins["bo"])
+        self.typed("bo", "account", "verify")
+        self.typed("bo", "account", "verify", self.inbox.wait_for("bo@example.net", "Verify")["links"][0])
+        self.assertTrue(self.office("person show 2")["email_verified"])
+
+        self.assertIn("start bidding", self.inbox.wait_for("ann@example.net", "invitation")["text"])
+        for line in ("sale start gala --for 1h", "sale end gala --reason over --yes", "person set 2 --email bo@example.com --unlink-changed"):
+            self.office(line)
+        late = self.inbox.wait_for("bo@example.com", "invitation")
+        self.assertIn("Gala has ended", late["text"])
+        self.assertNotRegex(late["text"], "to bid in|start bidding")
+        self.assertIn("/account/invitation", late["links"][0])
 
     def test_checkout(self) -> None:
         """the printed list names a guest with a generated login, and a guest who has paid gets a receipt with the invoice"""

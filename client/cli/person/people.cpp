@@ -128,6 +128,7 @@ void set_person(Context& context, const TypedWords& typed) {
     return;
   std::cerr << ". To end that account's access, run: gavel person unlink " << person.id
             << (is_guest ? ". Then invite the new address with gavel sale invite\n" : "\n");
+  if (!changed.empty()) std::cerr << "gavel: " << harmless(staff::describe_kept_login(changed.front())) << '\n';
 }
 
 void show_record(Context& context, const TypedWords& typed) {

@@ -66,15 +66,17 @@ void preview_people(Context& context, const office::PeoplePlan& plan, bool regis
 void plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
   for (const staff::ChangedAddress& one : need(staff::plan_changed_addresses(context.cluster(), plan, unlinks))) {
     const bool is_guest = one.holder == staff::AccountHolder::guest;
-    if (is_guest && unlinks)
+    if (is_guest && unlinks) {
       plan.remarks.push_back("the import unlinks the account of " + one.person.details.email + " from person " +
                              std::to_string(one.person.id) + " (" + office::display_name(one.person) +
                              "). Afterwards, invite the new address with gavel sale invite");
-    else
-      plan.remarks.push_back(
-          staff::describe_old_access(one) + ". To end it, " +
-          (is_guest ? "add --unlink-changed before the new address is saved. Once it is saved, " : "") +
-          "run: gavel person unlink " + std::to_string(one.person.id));
+      continue;
+    }
+    plan.remarks.push_back(
+        staff::describe_old_access(one) + ". To end it, " +
+        (is_guest ? "add --unlink-changed before the new address is saved. Once it is saved, " : "") +
+        "run: gavel person unlink " + std::to_string(one.person.id));
+    plan.remarks.push_back(staff::describe_kept_login(one));
   }
 }
 
