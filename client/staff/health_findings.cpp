@@ -16,6 +16,7 @@
 #include "common/wire/doubt.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
+#include "common/wire/machine_findings.hpp"
 #include "common/wire/standstill.hpp"
 
 namespace gavel::cli {
@@ -563,8 +564,12 @@ std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups,
   const Health worst = worst_of(findings);
   const auto troubles =
       std::ranges::count_if(findings, [](const Finding& one) { return one.health != Health::healthy; });
+  // These leave the exit code at 0, but the operator must still act on them.
+  const auto notices = static_cast<std::size_t>(
+      std::ranges::count_if(findings, [](const Finding& one) { return wire::finding::is_for_production(one.code); }));
+  const std::string healthy = notices == 0 ? "all healthy" : "healthy except for " + counted(notices, "finding");
   return nodes + " up, " + counted(there, "group") + led + still + ", " +
-         (worst == Health::healthy ? "all healthy"
+         (worst == Health::healthy ? healthy
                                    : word_for(worst) + ": " + counted(static_cast<std::size_t>(troubles), "finding"));
 }
 

@@ -106,6 +106,13 @@ TEST_CASE("terminal: a cluster that lacks nothing is healthy") {
   CHECK(cluster.summary() == "5 nodes up, 2 groups, all healthy");
 }
 
+TEST_CASE("terminal: the summary does not say \"all healthy\" beside a finding that fails the production check") {
+  SmallCluster cluster;
+  cluster.node(1).report->coded_alarms = {{"certificate_expiring", "the certificate expires tomorrow", "", true}};
+  CHECK(worst_of(cluster.findings()) == Health::healthy);
+  CHECK(cluster.summary() == "5 nodes up, 2 groups, healthy except for 1 finding");
+}
+
 TEST_CASE("terminal: a slow leader is named with a better one, and the cluster stays healthy") {
   SmallCluster cluster;
   // Each node's own link adds this many milliseconds to its round trips.
