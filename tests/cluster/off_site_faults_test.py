@@ -10,6 +10,7 @@ import time
 from unittest import mock
 
 from alerted import wait_for_finding
+from harness import ROOT
 from house_backup_test import OffSiteTest
 from restic_repository import create_repository
 from served import Served, until
@@ -157,6 +158,9 @@ class OffSiteFaults(OffSiteTest):
         for machine in old:
             machine.wait_until_ready()
         advice = wait_for_finding(south, "house_replaced")["what"].rpartition(": gavel ")[2]
+        # An operator who undoes a mistaken restore is in the same state, so that section must give the same command.
+        manual = (ROOT / "tools/docs/how-to/troubleshooting.md").read_text()
+        self.assertIn(f"`gavel {advice}`", manual.partition("### `foreign_cluster`")[2].partition("\n#")[0])
         north.ask("sale end may --reason test", "office")
         until("the win is queued", lambda: any(row["kind"] == "won" for row in north.ask("mail list", "office")))
         north.ask("mail retry all", "office")
