@@ -843,6 +843,7 @@ export interface components {
             edition: number;
             ready: boolean;
             changed_addresses: string[];
+            changed_accounts: string[];
         };
         InvitedAccount: {
             exists: boolean;

@@ -77,7 +77,8 @@ struct ImportPlan {
   std::uint64_t edition = 0;
   bool ready = false;
   std::vector<std::string> changed_addresses = {};  ///< The guests whose old address has access to their record.
-  GAVEL_FIELDS(known_fields, columns, questions, rows, remarks, edition, ready, changed_addresses);
+  std::vector<std::string> changed_accounts = {};   ///< Their user names, in the same order.
+  GAVEL_FIELDS(known_fields, columns, questions, rows, remarks, edition, ready, changed_addresses, changed_accounts);
 };
 
 office::CatalogueFile spreadsheet_in(TaskCall& call, const SheetImport& request, const office::Vocabulary& vocabulary) {
@@ -173,10 +174,13 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
                     cells);
   plan.remarks = people.remarks;
   for (const auto& one : must(staff::plan_changed_addresses(call.cluster, people, request.unlink_changed))) {
-    if (one.holder == staff::AccountHolder::guest)
+    if (one.holder == staff::AccountHolder::guest) {
       plan.changed_addresses.push_back(office::display_name(one.person));
-    else
+      plan.changed_accounts.push_back(one.person.account);
+    } else {
       plan.remarks.push_back(staff::describe_old_access(one));
+      plan.remarks.push_back(staff::describe_kept_login(one));
+    }
   }
   plan.ready = people.can_be_imported();
   if (request.commit) must(staff::import_people(call.cluster, std::move(people), registrar));
