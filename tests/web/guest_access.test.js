@@ -125,6 +125,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await office.getByLabel('E-mail address').fill(devs);
     await press(office, 'Save');
     await shows(office, 'dialog', `The old address ${mistyped} still has access`);
+    await shows(office, 'dialog', new RegExp(`neither address logs in.*user name ${(await recordOf('Dev Patel')).account} .*no password, unlink`));
     await look(office, 'guest-unlink');
     await office.keyboard.press('Escape');
     await shows(office, '.wrong', 'Nothing was saved');
@@ -264,6 +265,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, 'p', /still has access to their record: Eve Lin$/);
     await press(office, 'Import');
     await shows(office, 'dialog', /Keep the old accounts linked.*Eve Lin/s);
+    await shows(office, 'dialog', new RegExp(`neither address logs in.*${(await recordOf('Eve Lin')).account} \\(Eve Lin\\).*no password`));
     await look(office, 'guest-import-question');
     await press(office, 'Cancel');
     assert.equal((await recordOf('Eve Lin')).details.email, 'eve@example.org');
@@ -290,7 +292,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(office, 'Edit');
     await office.getByLabel('E-mail address').fill('eve@example.org');
     await press(office, 'Save');
-    await shows(office, 'dialog', 'Staff and consignors stay linked');
+    await shows(office, 'dialog', new RegExp(`user name ${account} .*Staff and consignors stay linked`));
     await submit(office);
     await shows(office, 'dd', 'eve@example.org');
     assert.equal((await recordOf('Eve Lin')).account, account);

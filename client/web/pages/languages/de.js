@@ -781,6 +781,11 @@ export default {
   'Address not verified': 'Adresse nicht bestätigt',
   'The old address {0} still has access. Anyone who has logged in with it can see the details of {1}, and bid in their name.':
     'Die alte Adresse {0} hat weiterhin Zugriff. Wer sich damit angemeldet hat, kann die Daten von {1} sehen und in diesem Namen bieten.',
+  'While the account stays linked, neither address logs in or gets a login link. The person must log in with the user name {0} and their password, and then verify the new address.':
+    'Solange das Konto verknüpft bleibt, gilt keine der beiden Adressen für die Anmeldung oder für Anmeldelinks. Die Person muss sich mit dem Benutzernamen {0} und ihrem Passwort anmelden und dann die neue Adresse bestätigen.',
+  'While the account stays linked, the person can log in only with the user name {0} and their password.':
+    'Solange das Konto verknüpft bleibt, kann sich die Person nur mit dem Benutzernamen {0} und ihrem Passwort anmelden.',
+  'If the guest has no password, unlink the account.': 'Hat der Gast kein Passwort, trennen Sie das Konto.',
   'Unlink the old account?': 'Altes Konto trennen?',
   'Unlink that account, and invite {0}': 'Dieses Konto trennen und {0} einladen',
   'Unlink that account': 'Dieses Konto trennen',
@@ -803,8 +808,10 @@ export default {
     'Die alte Adresse dieser Gäste hat weiterhin Zugriff auf ihren Datensatz: {0}',
   'Unlink their accounts': 'Ihre Konten trennen',
   'Keep the old accounts linked?': 'Die alten Konten verknüpft lassen?',
-  'If an address was wrong, cancel and tick “Unlink their accounts”.':
-    'War eine Adresse falsch, brechen Sie ab und wählen Sie „Ihre Konten trennen“.',
+  'While an account stays linked, neither address logs in or gets a login link. The guest must log in with their user name and password, and then verify the new address. User names: {0}':
+    'Solange ein Konto verknüpft bleibt, gilt keine der beiden Adressen für die Anmeldung oder für Anmeldelinks. Der Gast muss sich mit Benutzername und Passwort anmelden und dann die neue Adresse bestätigen. Benutzernamen: {0}',
+  'If an address was wrong, or a guest has no password, cancel and tick “Unlink their accounts”.':
+    'War eine Adresse falsch oder hat ein Gast kein Passwort, brechen Sie ab und wählen Sie „Ihre Konten trennen“.',
   'Import anyway': 'Trotzdem importieren',
   'The guests keep their paddles, bids and invoices. Invite them again after the import.':
     'Die Gäste behalten Bieternummern, Gebote und Rechnungen. Laden Sie sie nach dem Import erneut ein.',

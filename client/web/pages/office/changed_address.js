@@ -20,6 +20,18 @@ const oldAccess = person =>
     ),
   );
 
+/** How the person logs in afterwards. @param {Api['Person']} person @param {string} email the new address */
+const keptLogin = ({ account }, email) =>
+  email
+    ? t(
+        'While the account stays linked, neither address logs in or gets a login link. The person must log in with the user name {0} and their password, and then verify the new address.',
+        account,
+      )
+    : t(
+        'While the account stays linked, the person can log in only with the user name {0} and their password.',
+        account,
+      );
+
 /**
  * @param {Api['Person']} person @param {string} email the new address, which may be empty
  * @returns {Promise<string>} 'unlink' or 'keep', or '' if the user cancels
@@ -32,6 +44,7 @@ async function askAboutGuest(person, email) {
     t('Unlink the old account?'),
     [
       oldAccess(person),
+      el('p', keptLogin(person, email), ' ', el('b', t('If the guest has no password, unlink the account.'))),
       option(email ? t('Unlink that account, and invite {0}', email) : t('Unlink that account'), 'unlink'),
       option(t('Keep it linked, because the account is this guest’s'), 'keep'),
       el(
@@ -47,14 +60,13 @@ async function askAboutGuest(person, email) {
   return chosen;
 }
 
-/** @param {Api['Person']} person @returns {Promise<string>} 'keep', or '' if the user cancels */
-async function warnAboutStaffOrConsignor(person) {
+/** @param {Api['Person']} person @param {string} email @returns {Promise<string>} 'keep', or '' if the user cancels */
+async function warnAboutStaffOrConsignor(person, email) {
   const remedy = t(
     'Staff and consignors stay linked. If the account is not theirs, clear the user name under “Link an account”.',
   );
-  return (await confirmed(t('The account stays linked'), [oldAccess(person), el('p', remedy)], t('Save')))
-    ? 'keep'
-    : '';
+  const content = [oldAccess(person), el('p', keptLogin(person, email)), el('p', remedy)];
+  return (await confirmed(t('The account stays linked'), content, t('Save'))) ? 'keep' : '';
 }
 
 /** @param {Api['Person']} person @param {Change} change @returns {Promise<boolean>} */
@@ -65,7 +77,7 @@ async function choosesToUnlink(person, change) {
     return false;
   const { holder } = await runTask('/api/people/correct-address', { person: change, dry_run: true });
   if (!holder) return false;
-  const chosen = await (holder === 'guest' ? askAboutGuest(person, email) : warnAboutStaffOrConsignor(person));
+  const chosen = await (holder === 'guest' ? askAboutGuest(person, email) : warnAboutStaffOrConsignor(person, email));
   if (!chosen) throw new Error(t('Nothing was saved.'));
   return chosen === 'unlink';
 }

@@ -13,6 +13,13 @@ import { ListState, action, h, heading, report, runTask, screen, section, status
 const oldAccess = names =>
   t('The old address of each of these guests still has access to their record: {0}', names.join(', '));
 
+/** @param {Api['ImportPlan']} plan */
+const keptLogins = ({ changed_addresses: names, changed_accounts: accounts }) =>
+  t(
+    'While an account stays linked, neither address logs in or gets a login link. The guest must log in with their user name and password, and then verify the new address. User names: {0}',
+    names.map((name, i) => `${accounts[i]} (${name})`).join(', '),
+  );
+
 /** @returns {Record<string, string>} */
 const fieldNames = () => ({
   lot: t('Lot number'),
@@ -205,11 +212,13 @@ class Import {
   }
 
   /** The checkbox can be off the screen, and a later import no longer offers it. @param {Api['ImportPlan']} plan */
-  async confirmOldAccess({ changed_addresses: names }) {
+  async confirmOldAccess(plan) {
+    const names = plan.changed_addresses;
     if (!names.length || this.request.unlink_changed) return true;
     const content = [
       el('p', oldAccess(names)),
-      el('p', t('If an address was wrong, cancel and tick “Unlink their accounts”.')),
+      el('p', keptLogins(plan)),
+      el('p', t('If an address was wrong, or a guest has no password, cancel and tick “Unlink their accounts”.')),
     ];
     if (await confirmed(t('Keep the old accounts linked?'), content, t('Import anyway'))) return true;
     document.querySelector('[name=unlink_changed]')?.scrollIntoView({ block: 'center' });
@@ -330,7 +339,8 @@ class Import {
   }
 
   /** @param {Api['ImportPlan']} plan */
-  changedAddresses({ changed_addresses: names }) {
+  changedAddresses(plan) {
+    const names = plan.changed_addresses;
     const onChange = (/** @type {{currentTarget: HTMLInputElement}} */ event) =>
       this.update({ unlink_changed: event.currentTarget.checked });
     return (
@@ -339,6 +349,8 @@ class Import {
         t('Changed addresses: {0}', names.length),
         null,
         h('p', null, oldAccess(names)),
+        h('p', null, keptLogins(plan)),
+        h('p', null, t('If the guest has no password, unlink the account.')),
         h(
           'label.check',
           null,
