@@ -170,20 +170,31 @@ function linesTable(lines, invoices, selected) {
         line => [
           kindsOf(line)[line.book_as] ?? status('out', t('Not assigned')),
           notesOf(line).map(note => h('span.cap', null, note)),
+          isDebit(line) &&
+            h(
+              'div',
+              null,
+              rowAction(t('Dismiss the line'), nameOf(line), () => dismiss([line])),
+            ),
         ],
       ],
       [t('Documents'), line => documentsOf(line).map(name => h('div', null, name))],
       [t('Select'), box],
       [
         '',
-        line =>
+        line => [
+          line.book_as &&
+            h(
+              'div',
+              null,
+              rowAction(t('Confirm'), nameOf(line), () => confirmPlan(line)),
+            ),
           h(
-            'div.line',
+            'div',
             null,
-            line.book_as && rowAction(t('Confirm'), nameOf(line), () => confirmPlan(line)),
             rowAction(t('Assign'), nameOf(line), () => assign(line, invoices)),
-            isDebit(line) && rowAction(t('Dismiss the line'), nameOf(line), () => dismiss([line])),
           ),
+        ],
       ],
     ],
     { name: 'table.data.transfers', props: line => ({ key: line.id }) },
