@@ -152,8 +152,9 @@ class Gala(mail_test.MailTest):
         self.assertTrue(self.office("person show 2")["email_verified"])
 
         self.assertIn("start bidding", self.inbox.wait_for("ann@example.net", "invitation")["text"])
-        for line in ("sale start gala --for 1h", "sale end gala --reason over --yes", "person set 2 --email bo@example.com --unlink-changed"):
+        for line in ("sale start gala --for 1h", "sale end gala --reason over --yes"):
             self.office(line)
+        self.office("person set 2 --email bo@example.com --unlink-changed")
         late = self.inbox.wait_for("bo@example.com", "invitation")
         self.assertIn("Gala has ended", late["text"])
         self.assertNotRegex(late["text"], "to bid in|start bidding")

@@ -153,11 +153,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('a debit that fits only by name is dismissed in its own row', async () => {
-    const { id } = (await house.gavel('ledger bank lines')).find(line => line.name === 'Uma');
+    writeFileSync(`${house.directory}/wage.csv`, `Date,Amount,Name,Text\n${daysAgo(1)},-2400.00,Uma,Salary\n`);
+    const [{ id, invoices }] = await house.gavel('ledger bank import wage.csv');
+    assert.deepEqual(invoices.map(one => one.buyer), ['Uma']);
     await page.goto(`${url}/office#/books/bank/lines`);
     await shows(page, 'p', 'such as a wage, dismiss it');
     await press(page, `Dismiss the line: Bank line ${id}`);
-    await confirm('Uma, Advance');
-    assert.deepEqual((await house.gavel('ledger bank lines')).map(line => line.amount_minor), [-7700]);
+    await confirm('Uma, Salary');
+    assert.deepEqual((await house.gavel('ledger bank lines --closed')).filter(line => line.id === id).map(line => line.state), ['dismissed']);
   });
 });
