@@ -464,7 +464,7 @@ TEST_CASE("bank: PayPal's memo rows are not lines, and do not disturb the runnin
       "15.12.2026,Bo Berg,Completed,EUR,70.00,130.00,Memo\n";
   const std::string header = "Date,Name,Status,Currency,Net,Balance,";
   for (const char* impact : {"Balance Impact\n", "Auswirkung auf Guthaben\n"}) {
-    const std::string csv = header + impact + rows;
+    const std::string csv = std::string(header).append(impact).append(rows);
     CHECK(outline(csv) == "12-13 50.00, 12-14 -20.00, =0");
     CHECK(read_statement_file(csv, {}).remarks == Texts{"skipped 2 lines that the bank has not booked"});
   }
