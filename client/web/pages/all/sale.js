@@ -113,12 +113,22 @@ export const reserveOf = (/** @type {Api['LotView']} */ view) =>
   ({ none: '', met: t('Reserve met'), not_met: t('Reserve not met'), untold: t('Has a reserve') })[view.reserve];
 export const bidderOf = (/** @type {number} */ paddle) => (paddle ? t('Paddle {0}', paddle) : t('From the floor'));
 
-/** Of a sale by the hammer: the lot on the desk, the one that was there last, and those to come. */
+/** The lots that were last seen open without a closing time. The clerk can also sell a lot that is not marked as live. */
+const seenOnDesk = /** @type {Set<string>} */ (new Set());
+
+/** Returns the lot on the clerk's desk, the one that was there last, and those to come. */
 export function atTheDesk() {
   const all = views();
+  const open = all.filter(view => ['open', 'paused'].includes(view.state));
+  for (const view of open)
+    if (view.end) seenOnDesk.delete(view.number);
+    else seenOnDesk.add(view.number);
+  // A lot that has ended no longer shows whether it was timed. A sale with both kinds marks its live lots.
+  const marked = all.filter(view => board.lots[view.number].live);
+  const clerksLots = marked.length ? [...marked, ...all.filter(view => seenOnDesk.has(view.number))] : all;
   return {
-    live: all.find(view => ['open', 'paused'].includes(view.state) && !view.end),
-    last: all
+    live: open.find(view => !view.end),
+    last: clerksLots
       .filter(view => ['sold', 'passed'].includes(view.state) && !view.offered_to)
       .sort((a, b) => b.end - a.end)
       .at(0),

@@ -26,7 +26,7 @@ follow(() => {
   const timed = views()
     .filter(view => view.state === 'open' && view.end)
     .sort((a, b) => a.end - b.end);
-  const view = live ?? timed.at(0) ?? last ?? views().at(0);
+  const view = live ?? timed.at(0) ?? last ?? next.at(0) ?? views().at(0);
   const after = [...timed, ...next].find(other => other !== view);
   // Every page receives the bids on a live lot. A bid on a timed lot can change which one ends next.
   watch.follow(
