@@ -220,10 +220,6 @@ async function loginFields(way, guest) {
       return [
         passwordField(),
         el('p.small', t('If you have already signed up with this address, enter that password.')),
-        el(
-          'p',
-          button('button.link', t('Continue with a new account, without a password'), () => offerInvitation('new')),
-        ),
       ];
     default:
       return [
@@ -284,8 +280,6 @@ async function offerInvitation(wanted) {
         premium.length > 0 &&
           el('p.small', t('Buyer’s premium: {0}.', premium.map(band => rate(band.rate)).join(', '))),
         conditions && el('details', el('summary', t('Conditions of sale')), el('p.serif.lines', conditions)),
-        way !== 'owner' &&
-          el('p', button('button.link', t('Accept with an account that has another address'), withOtherAccount)),
         progress,
       ],
       t('Accept the terms and start bidding'),
@@ -300,6 +294,11 @@ async function offerInvitation(wanted) {
       },
       remedy,
     );
+    const alternative = (/** @type {string} */ label, /** @type {() => unknown} */ act) =>
+      form.append(el('p', button('button.link', label, act)));
+    if (way === 'signed_up')
+      alternative(t('Continue with a new account, without a password'), () => offerInvitation('new'));
+    if (way !== 'owner') alternative(t('Accept with an account that has another address'), withOtherAccount);
   } catch (error) {
     if (!isDeadLink(error))
       show(
