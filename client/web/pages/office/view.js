@@ -110,6 +110,7 @@ export const figures = entries =>
   );
 
 /**
+ * On a narrow screen, each row wraps, and each cell shows its column's heading from `data-label`.
  * @template Row
  * @param {string} label @param {Row[]} rows the first column names the row
  * @param {[string, (row: Row) => View, string?][]} columns heading, content and class
@@ -123,8 +124,8 @@ export function table(
 ) {
   if (!rows.length) return h('p.quiet', null, empty);
   const cells = (/** @type {Row} */ row) =>
-    columns.map(([, content, kind], i) =>
-      h(i ? 'td' : 'th', { class: kind, scope: i ? undefined : 'row' }, content(row)),
+    columns.map(([title, content, kind], i) =>
+      h(i ? 'td' : 'th', { class: kind, scope: i ? undefined : 'row', 'data-label': title || undefined }, content(row)),
     );
   return h(
     'div.scroll',
