@@ -7,7 +7,7 @@ const pages = `${root}client/web/pages`;
 const read = file => String(readFileSync(file));
 const inHtml = html => [...html.replace(/\{\{\w+\}\}/g, '').matchAll(/(?:>|aria-label="|placeholder=")([^<>"]+)/g)];
 const inPages = readdirSync(pages).filter(page => !['house', 'languages'].includes(page)).flatMap(page => readdirSync(`${pages}/${page}`).filter(file => file !== 'preact.js').flatMap(file =>
-  file.endsWith('.html') ? inHtml(read(`${pages}/${page}/${file}`)) : [...read(`${pages}/${page}/${file}`).matchAll(/\bt\(\s*'([^']+)'/g)]));
+  file.endsWith('.html') ? inHtml(read(`${pages}/${page}/${file}`)) : [...read(`${pages}/${page}/${file}`).matchAll(/\b(?:t|phrase)\(\s*['"]((?<=')[^']+|(?<=")[^"]+)['"]/g)]));
 // The server names the details of a lot. The page has its own places for the maker and the condition.
 const lotFields = ['Category', 'Fair market value'];
 for (const label of lotFields) assert.ok(read(`${root}client/office/lot_fields.cpp`).includes(`"${label}"`), label);
@@ -56,6 +56,40 @@ const { wordsFor } = await wordsIn('en-GB');
 for (const [verdict, code, words] of [['forbidden', 'role_required', /not approved/], ['forbidden', 'no_payment_service', /bank transfer/],
   ['refused', 'invoice_outdated', /must be corrected/], ['refused', 'a_later_code', /^Any text\.$/]])
   assert.match(wordsFor({ verdict, code, message: 'any text' }), words);
+
+// In another language, a code's meaning replaces the message. Only staff see a rare refusal in English.
+const german = await wordsIn('de');
+const refusal = (code, message) => ({ verdict: 'refused', code, message });
+for (const [pathname, error, words] of [
+  ['/office', refusal('unknown_paddle', 'cannot record the result of lot 12A: paddle 99 is not registered'), /^Los 12A, Bieter 99: Diese Bieternummer/],
+  ['/office', refusal('nothing_to_undo', 'the lot has no step'), /^Es gibt nichts/],
+  ['/office', refusal('a_later_code', 'any text'), /^Any text\.$/],
+  ['/sales/may/desk', refusal('a_later_code', 'any text'), /^Any text\.$/],
+  ['/sales/may/lots/1', refusal('a_later_code', 'any text'), /^Das hat nicht geklappt.*a_later_code$/],
+  ['/sales/office', refusal('a_later_code', 'any text'), /^Das hat nicht geklappt/],
+  ['/sales/may', new Error('Nicht gespeichert.'), /^Nicht gespeichert\.$/],
+]) {
+  globalThis.location = { pathname };
+  assert.match(german.wordsFor(error), words, pathname);
+}
+const codes = read(`${root}tools/docs/reference/error-codes.md`);
+for (const [, code] of read(`${pages}/all/server_words.js`).matchAll(/^ {2}(\w+): phrase\(/gm)) assert.ok(codes.includes(`\`${code}\``), code);
+
+// The pages translate the texts that the servers store. Each of these phrases still occurs in the source.
+for (const [kind, text, words] of [
+  ['event', 'title, price to buy now corrected', 'Titel, Sofortkaufpreis korrigiert'],
+  ['event', 'entered by staff: not sold (was sold to paddle 7 for 90.00 EUR)', 'vom Auktionshaus erfasst: nicht verkauft (zuvor an Bieter 7 für 90.00 EUR verkauft)'],
+  ['reason', 'bidding was unavailable for 5 min, so the closing time is extended by 7 min', 'das Bieten war 5 min lang nicht möglich, daher verschiebt sich das Ende um 7 min'],
+  ['reason', 'paused for {0} (lunch)', 'paused for {0} (lunch)'],
+  ['decline', 'the card has expired', 'die Karte ist abgelaufen'],
+  ['obstacle', 'the payment of invoice may-0001 in sale may', 'die Zahlung der Rechnung may-0001 der Auktion may'],
+]) assert.equal(german.fromServer(kind, text), words);
+const sources = ['node', 'tools/payment', 'common/wire', 'client/staff', 'client/cli/site', 'client/web/pages'].flatMap(folder =>
+  readdirSync(root + folder, { recursive: true }).filter(file => /\.([ch]pp|js)$/.test(file) && !/server_words|languages/.test(file))
+    .map(file => read(`${root}${folder}/${file}`))).join();
+const [stored] = read(`${pages}/all/server_words.js`).split('const meanings');
+const fixedParts = [...stored.matchAll(/phrase\(\s*(['"])(.+?)\1/g)].flatMap(found => found[2].split(/\{\d\}|[:,] /));
+assert.deepEqual(fixedParts.filter(part => !sources.includes(part.trim())), []);
 
 // The reason of a failed payment can begin with a marker that the payment protocol fixes.
 const [, marker] = read(`${root}common/wire/payment.hpp`).match(/kNoCheckout = "([^"]+)"/);

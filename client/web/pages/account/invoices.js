@@ -5,7 +5,7 @@ import { $, button, el, fill, link } from '../all/dom.js';
 import { goToCheckout, hadNoCheckout, isBackFromCheckout, showProvider, testNotice } from '../all/payment.js';
 import { ifThere } from '../all/person.js';
 import { account, complain, confirmed, gavel, notice, whole } from '../all/site.js';
-import { dayIn, language, money, t } from '../all/words.js';
+import { dayIn, fromServer, language, money, t } from '../all/words.js';
 import { isPayable, isUnderWay, summaryOfDocument, summaryOfInvoice } from './invoice.js';
 
 /** @import { Api } from '../all/words.js' @import { Summary } from './invoice.js' */
@@ -184,11 +184,14 @@ function articleOf(one, isFirstDue) {
       el('p.price.fig', amountIn(one, one.total)),
       el('p.small.quiet', facts.filter(Boolean).join(' ')),
     ),
-    last?.state === 'declined' && last.reason && isPayable(one) && el('p.wrong.small', t('Reason: {0}', last.reason)),
+    last?.state === 'declined' &&
+      last.reason &&
+      isPayable(one) &&
+      el('p.wrong.small', t('Reason: {0}', fromServer('decline', last.reason))),
     last &&
       hadNoCheckout(last.reason) &&
       isPayable(one) &&
-      el('p.wrong.small', `${t('Card payment unavailable')}. ${t('Reason: {0}', last.reason)}`),
+      el('p.wrong.small', `${t('Card payment unavailable')}. ${t('Reason: {0}', fromServer('decline', last.reason))}`),
     isBackFromCheckout &&
       isUnderWay(one) &&
       el('p.small', t('If you have paid, the confirmation will appear here. Do not pay again.')),

@@ -1,8 +1,18 @@
 // The dialogs for logging in and creating an account.
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { button, checkbox, el, field, fill, set } from './dom.js';
-import { tellLinkSent } from './person.js';
-import { account, ask, become, complain, gavel, hasLogin, isStaff, tellNotLoaded, verdictOf } from './site.js';
+import {
+  account,
+  ask,
+  become,
+  complain,
+  gavel,
+  hasLogin,
+  isStaff,
+  tellLinkSent,
+  tellNotLoaded,
+  verdictOf,
+} from './site.js';
 import { isGenerated } from './user_names.js';
 import { language, t } from './words.js';
 

@@ -1,7 +1,7 @@
 // The visitor's personal details, and what the auction house still requires before the visitor can register for a sale.
 import { url } from './config.js';
 import { button, el, link } from './dom.js';
-import { complain, gavel, notice, verdictOf } from './site.js';
+import { complain, gavel, tellLinkSent, verdictOf } from './site.js';
 import { isGenerated } from './user_names.js';
 import { t } from './words.js';
 
@@ -42,10 +42,6 @@ export async function readPeople(wanted) {
 
 /** @returns {Promise<string>} the address that replaces the verified one once it is verified too, or '' */
 export const readNewEmail = async () => (await ifThere(gavel.get('/api/person/new-email')))?.email ?? '';
-
-/** The cluster sends the link by itself when an account saves a new address. @param {string} email */
-export const tellLinkSent = email =>
-  notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email));
 
 const sendLink = (/** @type {string} */ email) =>
   gavel.command('/api/person/verify/send').then(

@@ -120,6 +120,10 @@ export function notice(standing, word, rest = '') {
   if (standing === 'lead') fading = setTimeout(() => fill($('notice')), 6000);
 }
 
+/** The cluster sends the link by itself when an account saves a new address. @param {string} email */
+export const tellLinkSent = email =>
+  notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email));
+
 /** The latest notice about a request that failed in an outage. */
 let outage = { text: '', at: 0 };
 

@@ -10,15 +10,13 @@ const preferred = navigator.languages
 const locale = preferred[0] ?? 'en';
 const available = ['en', ...config.languages];
 export const language = preferred.flatMap(tag => [tag, tag.split('-')[0]]).find(tag => available.includes(tag)) ?? 'en';
-/** @type {Map<string, string>} */
-const translations = new Map(
+/** English pages need neither of these files. */
+const [languageFile, serverWords] =
   language === 'en'
     ? []
-    : await import(`../languages/${language}.js`).then(
-        file => Object.entries(file.default),
-        () => [],
-      ),
-);
+    : await Promise.all([import(`../languages/${language}.js`), import('./server_words.js')]).catch(() => []);
+/** @type {Map<string, string>} */
+const translations = new Map(Object.entries(languageFile?.default ?? {}));
 
 /** As in e-mail, the currency decides, because visitors and cashiers cannot read the invoice details. */
 export const isUsHouse = () => config.currency === 'USD';
@@ -40,6 +38,9 @@ export const t = (english, ...values) =>
     /\{(\d)\}/g,
     (_, i) => String(values[i]),
   );
+
+/** Translates a text that a server has stored in English. @param {import('./server_words.js').Kind} kind @param {string} text */
+export const fromServer = (kind, text) => serverWords?.translate(kind, text, t) ?? text;
 
 /** What stands in the HTML. To be called before anything is filled in. */
 export function translatePage() {
@@ -245,7 +246,7 @@ export function countdown(ms) {
   return minutes ? t('{0} min {1} s', number(minutes), number(seconds % 60)) : t('{0} s', number(seconds));
 }
 
-/** What went wrong. Where there is no sentence here, the cluster's own stands, in English. @param {any} error */
+/** Says what went wrong, in the visitor's language if possible. @param {any} error */
 export function wordsFor(error) {
   /** @type {Record<string, string>} */
   const known = {
@@ -260,9 +261,19 @@ export function wordsFor(error) {
     address_taken: t('Another account already uses this address. Log in to that account, or reset its password.'),
     needs_upgrade: t('This feature is not available yet. Contact the auction house.'),
     ...(error.body?.field === 'email' && { bad_field: t('Enter a valid e-mail address, such as name@example.org.') }),
+    ...(error.body?.field?.endsWith('_country') && {
+      bad_field: t('Enter a two-letter country code, such as DE or US.'),
+    }),
     ...(error.body?.field === 'role' && {
       conflict: t('You are the last admin. Make another account an admin first.'),
     }),
+    ...(error.body?.lot &&
+      ['too_low', 'below_increment'].includes(error.code) && {
+        [error.code]: t(
+          'The bid is too low. The minimum bid is {0}.',
+          money({ ...error.body.lot.price, minor: error.body.lot.enough }),
+        ),
+      }),
     bidding_against_self: t(
       'You already have a bid on this lot with another paddle. To change it, contact the auction house.',
     ),
@@ -289,6 +300,7 @@ export function wordsFor(error) {
   return (
     (error.code === 'sale_archived' ? t('This sale is archived.') : known[error.verdict]) ??
     known[error.code] ??
+    serverWords?.explainRefusal(error, t, location.pathname.slice(config.base.length)) ??
     String(error.message)
       // Advice that names a command or an option is for the CLI.
       .replace(/([.;] |, or )((?![.;] |, or ).)*( --[a-z]|\bgavel [a-z])((?![.;] ).)*/g, '')

@@ -23,6 +23,194 @@ export default {
   'A watched lot closes soon': 'Ein gemerktes Los endet bald',
   'Absentee bid': 'Schriftliches Gebot',
   'Absentee bid for paddle {0}': 'Schriftliches Gebot für Bieter {0}',
+  'sold to paddle {0} for {1}': 'an Bieter {0} für {1} verkauft',
+  'not sold': 'nicht verkauft',
+  'title': 'Titel',
+  'description': 'Beschreibung',
+  'estimate': 'Schätzpreis',
+  'picture': 'Bild',
+  'photographs': 'Fotos',
+  'maker': 'Hersteller',
+  'category': 'Kategorie',
+  'condition report': 'Zustandsbericht',
+  'fair market value': 'Marktwert',
+  'live or timed': 'Live- oder Zeitauktion',
+  'marks': 'Kennzeichen',
+  'start price': 'Startpreis',
+  'reserve': 'Mindestpreis',
+  'price to buy now': 'Sofortkaufpreis',
+  'steps': 'Gebotsschritte',
+  'seller': 'Einlieferer',
+  'quantity': 'Menge',
+  'tax': 'Steuer',
+  'premium': 'Aufgeld',
+  'resale right': 'Folgerecht',
+  'consignment terms': 'Einlieferungsbedingungen',
+  'paused': 'pausiert',
+  'resumed': 'fortgesetzt',
+  'ended by the house': 'vom Auktionshaus beendet',
+  'timed lots ended by the house': 'Lose mit Endzeit vom Auktionshaus beendet',
+  'withdrawn': 'zurückgezogen',
+  'opened again': 'wieder geöffnet',
+  'some lots opened again': 'einige Lose wieder geöffnet',
+  'reopened': 'wieder geöffnet',
+  'rescheduled': 'neu terminiert',
+  'put off': 'verlängert',
+  'terms changed': 'Bedingungen geändert',
+  'terms changed to full disclosure': 'Bedingungen auf Offenlegung aller Gebote geändert',
+  'sale cancelled': 'Verkauf storniert',
+  'offered to the next bidder, paddle {0}': 'dem nächsten Bieter angeboten, Bieter {0}',
+  'bid {0} voided': 'Gebot {0} storniert',
+  'entered by staff: {0} (was {1})': 'vom Auktionshaus erfasst: {0} (zuvor {1})',
+  'entered by staff: {0}': 'vom Auktionshaus erfasst: {0}',
+  '{0} corrected': '{0} korrigiert',
+  'the clerk is disconnected': 'das Auktionspult ist nicht verbunden',
+  'resumed by the clerk': 'am Auktionspult fortgesetzt',
+  'bidding was unavailable for {0}, so the closing time is extended by {1}':
+    'das Bieten war {0} lang nicht möglich, daher verschiebt sich das Ende um {1}',
+  'bidding was unavailable for over an hour, so the timed lots close {0} hours later':
+    'das Bieten war über eine Stunde lang nicht möglich, daher enden die Lose {0} Stunden später',
+  "the server's clock was ahead, so the closing time is extended by {0}":
+    'die Uhr des Servers ging vor, daher verschiebt sich das Ende um {0}',
+  'restored from a backup; later bids may be lost':
+    'aus einer Sicherung wiederhergestellt; spätere Gebote können fehlen',
+  'restored from the archive': 'aus dem Archiv wiederhergestellt',
+  'the catalogue was imported again': 'der Katalog wurde erneut importiert',
+  'the same photographs were uploaded again': 'dieselben Fotos wurden erneut hochgeladen',
+  'a photograph was replaced': 'ein Foto wurde ersetzt',
+  "the consignor's record was linked": 'der Datensatz des Einlieferers wurde verknüpft',
+  'insufficient funds': 'die Deckung reicht nicht aus',
+  'the card has expired': 'die Karte ist abgelaufen',
+  "the card's limit is exceeded": 'das Limit der Karte ist überschritten',
+  'the bank did not confirm the payment': 'die Bank hat die Zahlung nicht bestätigt',
+  'the checkout could not be opened: {0}': 'die Zahlungsseite ließ sich nicht öffnen: {0}',
+  'the auction house cannot accept cards at the moment': 'das Auktionshaus kann zurzeit keine Karten annehmen',
+  'an open bid on lot {0} in sale {1}': 'ein offenes Gebot auf Los {0} der Auktion {1}',
+  'the offer of lot {0} in sale {1}': 'das Angebot für Los {0} der Auktion {1}',
+  'the invoice for paddle {0} in sale {1}': 'die Rechnung für Bieter {0} der Auktion {1}',
+  'the invoice for lot {0} in sale {1}': 'die Rechnung für Los {0} der Auktion {1}',
+  'the invoice for a pledge in sale {0}': 'die Rechnung für eine Spendenzusage in der Auktion {0}',
+  'the payment of invoice {0} in sale {1}': 'die Zahlung der Rechnung {0} der Auktion {1}',
+  'the payment of invoice {0}': 'die Zahlung der Rechnung {0}',
+  'the refund of invoice {0}': 'die Erstattung der Rechnung {0}',
+  'the end of consigned lot {0} in sale {1}': 'das Ende des eingelieferten Loses {0} der Auktion {1}',
+  'the move of consigned lot {0} in sale {1}': 'das Verschieben des eingelieferten Loses {0} der Auktion {1}',
+  'the settlement of lot {0} in sale {1}, which is archived and must be reopened first':
+    'die Abrechnung von Los {0} der Auktion {1}, die archiviert ist und erst wieder geöffnet werden muss',
+  'the settlement of lot {0} in sale {1}': 'die Abrechnung von Los {0} der Auktion {1}',
+  'the settlement of shop purchase {0}': 'die Abrechnung des Shop-Kaufs {0}',
+  'the payout of settlement {0}': 'die Auszahlung der Abrechnung {0}',
+  'the repayment of settlement {0}': 'die Rückzahlung der Abrechnung {0}',
+  'the confirmation of payout run {0}': 'die Bestätigung des Zahllaufs {0}',
+  'an open bid in auction {0}': 'ein offenes Gebot in der Auktion {0}',
+  'the end of auction {0}': 'das Ende der Auktion {0}',
+  'the payment of purchase {0}': 'die Zahlung des Kaufs {0}',
+  'the shipment of purchase {0}': 'den Versand des Kaufs {0}',
+  'the removal of items from the shop': 'das Entfernen von Artikeln aus dem Shop',
+  'the sale or recall of consigned shop item {0}':
+    'den Verkauf oder die Rücknahme des eingelieferten Shop-Artikels {0}',
+  'mutes {0} for {1}': '{0} ist für {1} stummgeschaltet',
+  'lets {0} speak again': '{0} darf wieder schreiben',
+  'A clerk cannot do this. Ask an admin.': 'Ein Protokollführer darf das nicht. Fragen Sie einen Admin.',
+  'Enter a two-letter country code, such as DE or US.':
+    'Geben Sie einen Ländercode mit zwei Buchstaben ein, etwa DE oder US.',
+  'Another bid has just come in. Check the amount and try again.':
+    'Soeben ist ein weiteres Gebot eingegangen. Prüfen Sie den Betrag und versuchen Sie es erneut.',
+  'This would exceed the bidding limit. The auction house can raise it.':
+    'Das würde das Bietlimit überschreiten. Das Auktionshaus kann es erhöhen.',
+  'The server is busy. Try again in a moment.': 'Der Server ist ausgelastet. Versuchen Sie es gleich noch einmal.',
+  'The buy-now price must be at least the start price and the reserve.':
+    'Der Sofortkaufpreis darf nicht unter dem Startpreis oder dem Limit liegen.',
+  'This account is being deleted. Cancel the deletion to continue.':
+    'Dieses Konto wird gelöscht. Brechen Sie die Löschung ab, um fortzufahren.',
+  'This has just been changed. Reload the page, then try again.':
+    'Das wurde soeben geändert. Laden Sie die Seite neu und versuchen Sie es erneut.',
+  'The high estimate is below the low one. Correct one of them.':
+    'Die obere Schätzung liegt unter der unteren. Korrigieren Sie eine davon.',
+  'This paddle has bid at least as much. Check the result, or have an admin override this check.':
+    'Dieser Bieter hat mindestens ebenso viel geboten. Prüfen Sie das Ergebnis, oder lassen Sie einen Admin die Prüfung übergehen.',
+  'This name has a paddle that is not linked to an account. The auction house can link it.':
+    'Zu diesem Namen gibt es eine Bieternummer ohne Konto. Das Auktionshaus kann sie verknüpfen.',
+  'This link has expired or was already used. Request a new one.':
+    'Dieser Link ist abgelaufen oder wurde schon verwendet. Fordern Sie einen neuen an.',
+  'The lot is already sold. Check the lot number, or correct its result.':
+    'Das Los ist bereits verkauft. Prüfen Sie die Losnummer, oder korrigieren Sie das Ergebnis.',
+  'The lot has bids, which prevent this change. Void them, or withdraw the lot.':
+    'Das Los hat Gebote, die diese Änderung verhindern. Streichen Sie sie, oder ziehen Sie das Los zurück.',
+  'Bidding has not ended, or an offer is pending. Wait for that, or end it first.':
+    'Das Bieten ist nicht beendet, oder ein Angebot ist offen. Warten Sie das ab, oder beenden Sie es zuerst.',
+  'That is not a valid lot number. Use one such as 12 or 12A.':
+    'Das ist keine gültige Losnummer. Verwenden Sie eine wie 12 oder 12A.',
+  'A lot number occurs twice. Give each lot its own number.':
+    'Eine Losnummer kommt doppelt vor. Geben Sie jedem Los eine eigene Nummer.',
+  'A lot is still open at the clerk’s desk. Sell or pass it first.':
+    'Am Auktionspult ist noch ein Los aufgerufen. Schlagen Sie es zuerst zu, oder lassen Sie es zurückgehen.',
+  'A maximum bid can only be raised. Enter a higher amount.':
+    'Ein Maximalgebot lässt sich nur erhöhen. Geben Sie einen höheren Betrag ein.',
+  'This lot is no longer on offer. Reload the page.': 'Dieses Los wird nicht mehr angeboten. Laden Sie die Seite neu.',
+  'The lot is not open. Reload the page, and check its status.':
+    'Das Los ist nicht geöffnet. Laden Sie die Seite neu und prüfen Sie seinen Status.',
+  'This is not paid in full. The payment must be recorded first.':
+    'Das ist nicht vollständig bezahlt. Zuerst muss die Zahlung erfasst werden.',
+  'The bidder is not registered for this sale. Register first.':
+    'Der Bieter ist für diese Auktion nicht registriert. Holen Sie zuerst die Registrierung nach.',
+  'Nothing is due, so there is nothing to pay.': 'Es ist nichts offen, daher ist nichts zu zahlen.',
+  'There is nothing to undo.': 'Es gibt nichts rückgängig zu machen.',
+  'This paddle has bids, so its number cannot be changed.':
+    'Dieser Bieter hat schon geboten, daher lässt sich seine Nummer nicht ändern.',
+  'This number is taken. Choose another one.': 'Diese Nummer ist vergeben. Wählen Sie eine andere.',
+  'The payment is more than the balance due. Check the amount.':
+    'Die Zahlung ist höher als der offene Betrag. Prüfen Sie den Betrag.',
+  'A card payment is still in progress. Wait for its result.':
+    'Eine Kartenzahlung läuft noch. Warten Sie ihr Ergebnis ab.',
+  'This change needs a reason. Enter one.': 'Diese Änderung braucht einen Grund. Geben Sie einen an.',
+  'The price is below the reserve or the start price. Check the price, or ask an admin.':
+    'Der Preis liegt unter dem Limit oder dem Startpreis. Prüfen Sie den Preis, oder fragen Sie einen Admin.',
+  'The sale has not begun yet. Wait for its start, or reschedule it.':
+    'Die Auktion hat noch nicht begonnen. Warten Sie den Beginn ab, oder ändern Sie den Termin.',
+  'The sale is paused. Try again after it has resumed.':
+    'Die Auktion ist pausiert. Versuchen Sie es erneut, wenn sie fortgesetzt wird.',
+  'These times are not possible. They must be in the future, in order, and within a year.':
+    'Diese Zeiten sind nicht möglich. Sie müssen in der Zukunft, in der richtigen Reihenfolge und innerhalb eines Jahres liegen.',
+  'Your account is not allowed to do this. Ask an admin.': 'Ihr Konto darf das nicht. Fragen Sie einen Admin.',
+  'The terms of the sale have just changed. Read them and register again.':
+    'Die Auktionsbedingungen haben sich soeben geändert. Lesen Sie sie und registrieren Sie sich erneut.',
+  'The text is too long. Shorten it.': 'Der Text ist zu lang. Kürzen Sie ihn.',
+  'There is no such lot. Check its number.': 'Dieses Los gibt es nicht. Prüfen Sie die Nummer.',
+  'This paddle is not registered. Check the number, or register the bidder.':
+    'Diese Bieternummer ist nicht registriert. Prüfen Sie die Nummer, oder registrieren Sie den Bieter.',
+  'The bid is too low. The minimum bid is {0}.': 'Das Gebot ist zu niedrig. Das Mindestgebot beträgt {0}.',
+  'That did not work. Check your entries, or contact the auction house. Error code: {0}':
+    'Das hat nicht geklappt. Prüfen Sie Ihre Angaben, oder wenden Sie sich an das Auktionshaus. Fehlercode: {0}',
+  'You are leading, with a maximum bid of {0}.': 'Sie führen mit einem Maximalgebot von {0}.',
+  'You are leading.': 'Sie führen.',
+  'The reserve is not met.': 'Der Mindestpreis ist nicht erreicht.',
+  'Buy now': 'Sofort kaufen',
+  'Bought': 'Gekauft',
+  'You bought lot {0} for {1}.': 'Sie haben Los {0} für {1} gekauft.',
+  'You buy this lot immediately for {0}.': 'Sie kaufen dieses Los sofort für {0}.',
+  'Your bid was placed, but it did not buy the lot. It counts as your maximum bid.':
+    'Ihr Gebot wurde abgegeben, aber Sie haben das Los damit nicht gekauft. Es gilt als Ihr Maximalgebot.',
+  'Open lots that close now: {0}. Each is sold to its highest bidder, if its reserve is met.':
+    'Offene Lose, die jetzt enden: {0}. Jedes geht an den Höchstbietenden, wenn sein Limit erreicht ist.',
+  'Timed lots that have not opened end unsold, even if they have bids: {0}.':
+    'Noch nicht geöffnete Lose mit Endzeit bleiben unverkauft, auch wenn sie Gebote haben: {0}.',
+  'To undo this, you must reopen each lot.': 'Um das rückgängig zu machen, müssen Sie jedes Los einzeln wieder öffnen.',
+  'A clerk registers bidders and runs the desk, and sees personal details, reserves and maximum bids.':
+    'Ein Protokollführer registriert Bieter, führt das Pult und sieht persönliche Daten, Limits und Maximalgebote.',
+  'An admin can do everything: see all personal details and bids, move money, and change every account, including yours.':
+    'Ein Admin darf alles: alle persönlichen Daten und Gebote sehen, Geld bewegen und jedes Konto ändern, auch Ihres.',
+  'A cashier also takes payments.': 'Ein Kassierer nimmt auch Zahlungen an.',
+  'This logs the account out on all devices. Staff cannot log in with a link, so an owner who has no password must request a link and choose one.':
+    'Das Konto wird auf allen Geräten abgemeldet. Mitarbeiter können sich nicht per Link anmelden. Wer kein Passwort hat, muss daher einen Link anfordern und eines wählen.',
+  'Staff cannot log in with a link, so the account’s latest login by link ends. Its password stays.':
+    'Mitarbeiter können sich nicht per Link anmelden, daher endet die letzte Anmeldung des Kontos per Link. Das Passwort bleibt.',
+  'The address is saved. The invitation to {0} no longer works.':
+    'Die Adresse ist gespeichert. Die Einladung zu {0} gilt nicht mehr.',
+  'Send a new one to {0}?': 'Eine neue an {0} senden?',
+  'Send the invitation again?': 'Einladung erneut senden?',
+  'Not now': 'Jetzt nicht',
+  'Invite the guest from the sale’s bidders.': 'Laden Sie den Gast über die Bieter der Auktion ein.',
   'Accept': 'Annehmen',
   'Accept an overpayment. It pays other invoices, or is due as a refund':
     'Überzahlung annehmen. Sie begleicht andere Rechnungen oder ist zu erstatten',

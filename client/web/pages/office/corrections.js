@@ -1,5 +1,6 @@
 // Corrections of a lot or a sale: pause, resume, end, withdraw, reopen, offer and void. Each needs a reason.
 import { stateCheck } from '../all/changes.js';
+import { el } from '../all/dom.js';
 import { hasEnded, isKnockedDown } from '../all/lots.js';
 import { correctResult, outcomeOf } from '../all/result_dialog.js';
 import { gavel, isStaff, whole } from '../all/site.js';
@@ -116,7 +117,7 @@ export const corrections = (sale, lot) =>
 
 /**
  * @param {Sale} sale @param {'pause' | 'resume' | 'end'} action @param {string} title
- * @param {{about?: string, timed_only?: boolean}} [options]
+ * @param {{about?: HTMLElement, timed_only?: boolean}} [options]
  */
 export const correctSale = (sale, action, title, { about, timed_only } = {}) =>
   edit(
@@ -131,14 +132,32 @@ export function endActions(sale, lots) {
   const remaining = lots.filter(lot => !hasEnded(lot.view));
   const live = remaining.filter(lot => !lot.view.end).length;
   const timed = remaining.length - live;
+  const planned = remaining.filter(lot => lot.view.state === 'planned');
+  const [unopened, toCome] = [true, false].map(
+    isTimed => planned.filter(lot => Boolean(lot.view.end) === isTimed).length,
+  );
+  const open = timed - unopened;
+  const consequences = [
+    open > 0 && t('Open lots that close now: {0}. Each is sold to its highest bidder, if its reserve is met.', open),
+    unopened > 0 && t('Timed lots that have not opened end unsold, even if they have bids: {0}.', unopened),
+  ];
+  const sentences = (/** @type {(string | false)[]} */ ...all) =>
+    el('div.stack', ...[...all, t('To undo this, you must reopen each lot.')].map(one => one && el('p', one)));
   const endTimed = () =>
     correctSale(sale, 'end', t('End the timed lots'), {
       timed_only: true,
-      about: t('Timed (silent) lots that end now: {0}. Live lots that stay for the auctioneer: {1}.', timed, live),
+      about: sentences(
+        t('Timed (silent) lots that end now: {0}. Live lots that stay for the auctioneer: {1}.', timed, live),
+        ...consequences,
+      ),
     });
   const endAll = () =>
     correctSale(sale, 'end', t('End all lots'), {
-      about: live ? t('This also ends the live lots that are still to come, and leaves them unsold: {0}', live) : '',
+      about: sentences(
+        live > toCome && t('A lot is still open at the clerk’s desk. Sell or pass it first.'),
+        ...consequences,
+        toCome > 0 && t('This also ends the live lots that are still to come, and leaves them unsold: {0}', toCome),
+      ),
     });
   return [
     timed > 0 && live > 0 && action(t('End the timed lots'), endTimed),

@@ -1,9 +1,11 @@
 // Invites a sale's bidders by e-mail to set up their logins, and lists those who cannot be invited.
 import { el } from '../all/dom.js';
-import { confirmed, notice } from '../all/site.js';
+import { confirmed, gavel, isStaff, notice } from '../all/site.js';
 import { t } from '../all/words.js';
+import { listSales } from './data.js';
 import { ListState, action, h, rowAction, runTask, section, status, table } from './view.js';
 
+/** @import { SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['ListedGuest']} Guest */
 
@@ -37,15 +39,59 @@ function stateOf(guest) {
   return [status('out', t('Skipped')), h('span.cap', null, whySkipped(guest))];
 }
 
+const linkWarning = () =>
+  el('p', t('Anyone who has a guest’s link can bid in their name, so check the addresses first.'));
+
+/** @param {SalePath} api @param {Guest[]} chosen */
+async function sendInvitations(api, chosen, again = false) {
+  const { guests } = await runTask(`${api}/invitations`, { paddles: chosen.map(one => one.paddle), again });
+  const queued = guests.filter(one => progressOf(one) === 'invited').length;
+  notice(queued === chosen.length ? 'lead' : 'watch', t('Invitations on their way: {0} of {1}', queued, chosen.length));
+}
+
 /** @param {Sale} sale @param {Guest[]} chosen */
 async function invite(sale, chosen, again = false) {
   const whom = chosen.length === 1 ? chosen[0].email : t('Guests: {0}', chosen.length);
-  const warning = t('Anyone who has a guest’s link can bid in their name, so check the addresses first.');
-  if (!(await confirmed(t('Send invitations'), [el('p', whom), el('p', warning)], t('Send')))) return false;
-  const { guests } = await runTask(`${sale.api}/invitations`, { paddles: chosen.map(one => one.paddle), again });
-  const queued = guests.filter(one => progressOf(one) === 'invited').length;
-  notice(queued === chosen.length ? 'lead' : 'watch', t('Invitations on their way: {0} of {1}', queued, chosen.length));
+  if (!(await confirmed(t('Send invitations'), [el('p', whom), linkWarning()], t('Send')))) return false;
+  await sendInvitations(sale.api, chosen, again);
   return true;
+}
+
+/** @typedef {{api: SalePath, title: string, paddle: number}} Invitation */
+
+/** @param {Invitation} invitation @returns {Promise<Guest>} */
+const guestOf = async ({ api, paddle }) =>
+  (await runTask(`${api}/invitations`, { paddles: [paddle], dry_run: true })).guests[0];
+
+/**
+ * Returns the person's unaccepted invitations to the sales that have not ended. A new address cancels them.
+ * @param {Api['Person']} person @returns {Promise<Invitation[]>}
+ */
+export async function pendingInvitations(person) {
+  if (!isStaff() || person.account) return [];
+  const [{ registrations }, sales] = await Promise.all([gavel.get(`/api/people/${person.id}/lots`), listSales()]);
+  const pending = [];
+  for (const { sale: id, bidder } of registrations) {
+    const sale = sales.find(one => one.sale === id && (one.open || one.planned || !one.lots));
+    if (!sale) continue;
+    const invitation = { api: /** @type {const} */ (`/api/sales/${id}`), title: sale.title, paddle: bidder.paddle };
+    if ((await guestOf(invitation)).status === 'pending') pending.push(invitation);
+  }
+  return pending;
+}
+
+/** Offers to replace those of the invitations that a new address has cancelled. @param {Invitation[]} invitations */
+export async function offerToInviteAgain(invitations) {
+  for (const invitation of invitations) {
+    const guest = await guestOf(invitation);
+    if (guest.status === 'pending' || guest.status === 'has_login') continue;
+    const cancelled = t('The address is saved. The invitation to {0} no longer works.', invitation.title);
+    const content = [el('p', cancelled), el('p', t('Send a new one to {0}?', guest.email)), linkWarning()];
+    if (guest.status !== 'ready') notice('watch', t('Not invited'), `${cancelled} ${whySkipped(guest)}.`);
+    else if (await confirmed(t('Send the invitation again?'), content, t('Send'), t('Not now')))
+      await sendInvitations(invitation.api, [guest]);
+    else notice('watch', t('Not invited'), `${cancelled} ${t('Invite the guest from the sale’s bidders.')}`);
+  }
 }
 
 /** @param {Sale} sale @returns {Promise<Draw>} */

@@ -7,13 +7,14 @@ import { balanceFigures, readBalance } from './balances.js';
 import { savePerson } from './changed_address.js';
 import { currentPerson, nameOf, personFinder, readPeople, saleNameOf, searchPeople, shownName } from './data.js';
 import { edit, editRecord, lines, rare, required, text } from './forms.js';
+import { offerToInviteAgain, pendingInvitations } from './invitations.js';
 import { documentTable } from './money.js';
 import { duplicates } from './parties.js';
 import { personActions } from './person_actions.js';
 import { personLots } from './person_lots.js';
 import { RemoteList } from './remote.js';
 import { consignorSections } from './terms.js';
-import { ListState, action, facts, h, heading, rowAction, section, status, table } from './view.js';
+import { ListState, action, facts, h, heading, report, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
@@ -66,15 +67,22 @@ export function recordIn(values) {
 }
 
 /** @param {string} title @param {Api['Person']} [person] absent for a new one */
-function editPerson(title, person) {
+async function editPerson(title, person) {
+  /** @type {import('./invitations.js').Invitation[]} */
+  let invitations = [];
   /** @param {Record<string, string>} values @param {Api['Person']} [current] */
-  const save = (values, current) =>
-    savePerson({ id: person?.id ?? 0, revision: current?.revision, ...recordIn(values) }, current);
-  return person
-    ? editRecord(title, person, () => currentPerson(person), personFields, save, {
-        together: [RegExp(`^(${addressParts.join('|')})$`), /^delivery_/],
-      })
-    : edit(title, personFields(), save);
+  const save = async (values, current) => {
+    // A sale that does not respond must not prevent the correction.
+    if (current?.details.email && values.email !== current.details.email)
+      invitations = await pendingInvitations(current).catch(() => []);
+    await savePerson({ id: person?.id ?? 0, revision: current?.revision, ...recordIn(values) }, current);
+  };
+  if (!person) return edit(title, personFields(), save);
+  const wasSubmitted = await editRecord(title, person, () => currentPerson(person), personFields, save, {
+    together: [RegExp(`^(${addressParts.join('|')})$`), /^delivery_/],
+  });
+  await offerToInviteAgain(invitations).catch(report);
+  return wasSubmitted;
 }
 
 /** An address that staff have edited is not verified, which locks out a guest. @param {Api['Person']} person */

@@ -2,7 +2,7 @@
 import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
-import { t } from '../all/words.js';
+import { fromServer, t } from '../all/words.js';
 import { condition } from './conflicts.js';
 import { currentPerson, listAccounts, nameOf, readPeople } from './data.js';
 import { edit, editRecord, requireUnchanged, text } from './forms.js';
@@ -70,7 +70,7 @@ export async function personActions(person, registrations) {
       action(t('Merge into another record'), () => mergeInto(person)),
       h('a.button', { href: url(`/api/people/${person.id}/export`) }, t('Download all data')),
       person.state === 'deleting'
-        ? [action(t('Cancel the deletion'), keep), h('span.cap', null, person.waits_for)]
+        ? [action(t('Cancel the deletion'), keep), h('span.cap', null, fromServer('obstacle', person.waits_for))]
         : action(t('Delete'), () => remove(person)),
     );
 }

@@ -1,6 +1,7 @@
 // What a bidder may do: blocked paddles, and an account's role and limit.
-import { el } from '../all/dom.js';
+import { el, fill, set } from '../all/dom.js';
 import { confirmed, explain, gavel } from '../all/site.js';
+import { isGenerated } from '../all/user_names.js';
 import { t } from '../all/words.js';
 import { condition, hasClusterRules } from './conflicts.js';
 import { Sale, currentAccount, readShownName } from './data.js';
@@ -73,6 +74,38 @@ export async function setBlocked(registrations, blocked, rights) {
   return true;
 }
 
+/** Says what a staff role allows, and which logins a first one ends. @param {Api['Account']} account @param {string} role */
+function consequencesOf({ name, profile }, role) {
+  const clerk = t('A clerk registers bidders and runs the desk, and sees personal details, reserves and maximum bids.');
+  const admin = t(
+    'An admin can do everything: see all personal details and bids, move money, and change every account, including yours.',
+  );
+  const cashier = `${clerk} ${t('A cashier also takes payments.')}`;
+  const rights = /** @type {Record<string, string>} */ ({ clerk, cashier, admin, house: admin })[role];
+  if (!rights || profile.role === 'house' || profile.clerk) return [rights];
+  return [
+    rights,
+    isGenerated(name)
+      ? t(
+          'This logs the account out on all devices. Staff cannot log in with a link, so an owner who has no password must request a link and choose one.',
+        )
+      : t('Staff cannot log in with a link, so the account’s latest login by link ends. Its password stays.'),
+  ];
+}
+
+/**
+ * A choice of role that states the consequences of a promotion.
+ * @template {string} const Role
+ * @param {Api['Account']} account @param {[Role, string][]} options @param {string} current
+ */
+export function roleChoice(account, options, current) {
+  const { element, read } = choice(t('Role'), options, current);
+  const note = set(el('div.stack.small'), { role: 'status' });
+  element.onchange = () =>
+    void fill(note, ...(read() === current ? [] : consequencesOf(account, read())).map(one => one && el('p', one)));
+  return { element: el('div.stack', element, note), read };
+}
+
 /** @param {Api['Account']} account */
 export async function editRights(account) {
   const { name, profile } = account;
@@ -87,8 +120,8 @@ export async function editRights(account) {
     rightsOf(account),
     () => currentAccount(account).then(rightsOf),
     rights => ({
-      role: choice(
-        t('Role'),
+      role: roleChoice(
+        account,
         [
           ['usual', t('The usual one')],
           ['guest', t('Guest, who cannot bid')],

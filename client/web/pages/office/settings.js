@@ -21,7 +21,7 @@ import {
 import { pickFiles } from './photos.js';
 import { houseAccountSection, readHouseAccount } from './house_account.js';
 import { problemsSection, readFindings, readinessSection } from './readiness.js';
-import { editRights } from './rights.js';
+import { editRights, roleChoice } from './rights.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
 import { taxRulesSection } from './tax_rules.js';
 import { defaultTermsSection } from './terms.js';
@@ -136,7 +136,7 @@ const editStaff = (member, title) =>
     title,
     member,
     () => currentAccount(member),
-    member => ({ role: choice(t('Role'), [...roles(), ['', t('No longer staff')]], roleOf(member)) }),
+    member => ({ role: roleChoice(member, [...roles(), ['', t('No longer staff')]], roleOf(member)) }),
     async ({ role }, { profile }) => setRole(member.name, role, await condition(profile)),
   );
 

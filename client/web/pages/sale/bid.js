@@ -5,12 +5,22 @@ import { Display } from '../all/display.js';
 import { $, button, el, fill, input, set } from '../all/dom.js';
 import { acceptsBids, isPaused, isSealed, priceLabel } from '../all/lots.js';
 import { keepBid, keptBid, typedBid } from '../all/resume.js';
-import { amount, api, board, currency, id, lotOf, priceOf } from '../all/sale.js';
+import { amount, api, board, currency, id, isCurrent, lotOf, priceOf } from '../all/sale.js';
 import { logIn } from '../all/login.js';
 import { account, explain, gavel, notice, verdictOf } from '../all/site.js';
 import { bareAmount, number, readAmount, signOf, t } from '../all/words.js';
 import { additionsTo, totalOf } from './charges.js';
-import { fateAt, mine, offeredPrice, readMine, recordBid, register, showTerms, standingAt } from './mine.js';
+import {
+  fateAt,
+  isOwnPaddle,
+  mine,
+  offeredPrice,
+  readMine,
+  recordBid,
+  register,
+  showTerms,
+  standingAt,
+} from './mine.js';
 
 /** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
@@ -26,6 +36,8 @@ const refreshTime = 1000;
 const field = input('amount');
 /** The one-tap button, or the confirmation that replaces it. */
 const display = new Display();
+/** On a phone, the buy-now button appears where the confirmation's buttons were. */
+const buyNowDisplay = new Display();
 /** The lots for which a request is in flight. @type {Set<string>} */
 const sending = new Set();
 
@@ -75,6 +87,7 @@ function situation() {
   return {
     terms,
     view,
+    fate,
     holds,
     highest,
     isEnglish,
@@ -95,11 +108,17 @@ function situation() {
  */
 const buyNowPrice = (minor, { terms }) => (terms.buy_now > 0 && minor >= terms.buy_now ? terms.buy_now : 0);
 
+/** Whether one bid can buy the lot now. A floor bid at that price only waits for the hammer. @param {Situation} now */
+const canBuyNow = ({ terms, view }) =>
+  view.state === 'open' && terms.buy_now > 0 && !(view.bids > 0 && view.price.minor >= terms.buy_now);
+
 /** Explains why the amount cannot be bid, or returns nothing. @param {number} minor @param {Situation} now */
 function problemWith(minor, now) {
-  if (!(minor > 0)) return t('Enter an amount such as {0}.', amount(Math.max(now.asking, now.highest)));
   if (minor >= now.minimum) return '';
-  if (now.minimum !== now.asking) return t('Enter more than your maximum bid of {0}.', amount(now.minimum - 1));
+  const raises = now.minimum !== now.asking;
+  if (raises && (minor > 0 || !field.value))
+    return t('Enter more than your maximum bid of {0}.', amount(now.minimum - 1));
+  if (!(minor > 0)) return t('Enter an amount such as {0}.', amount(Math.max(now.asking, now.highest)));
   return t('{0} is below the minimum bid of {1}.', amount(minor), amount(now.minimum));
 }
 
@@ -151,6 +170,8 @@ async function send(what, fields) {
   };
   const wasConfirmed = !$('confirm').hidden;
   const highest = mine.lots.get(at)?.highest ?? 0;
+  const before = situation();
+  const expectsPurchase = canBuyNow(before) && buyNowPrice(fields.amount?.minor ?? 0, before) > 0;
   sending.add(at);
   if ($('notice').textContent?.includes(t('You are registered. Registering does not place a bid.'))) fill($('notice'));
   say('');
@@ -159,6 +180,7 @@ async function send(what, fields) {
     /** @type {Partial<Api['BidReply']>} */
     const { verdict, lot: view } = await gavel.command(`${api}/lots/${at}/${what}`, /** @type {{}} */ (fields));
     if (fields.amount && view) recordBid(view, fields.amount.minor, verdict);
+    const purchase = view?.state === 'sold' && isOwnPaddle(view.leader, at) && view;
     await refresh(at);
     const higher = await higherSealedBid(at, fields.amount?.minor ?? 0);
     if (at === lot) reset();
@@ -166,7 +188,10 @@ async function send(what, fields) {
     if (verdict === 'outbid') tell(t('Your bid was placed, but an earlier maximum bid has outbid you.'));
     else if (higher)
       tell(t('Your bid of {0} with another paddle still counts. Ask the auction house to void it.', amount(higher)));
+    else if (expectsPurchase && !purchase)
+      tell(t('Your bid was placed, but it did not buy the lot. It counts as your maximum bid.'));
     else if (at === lot && wasConfirmed) bidForm.ondone();
+    if (purchase) notice('lead', t('Bought'), t('You bought lot {0} for {1}.', at, amount(purchase.price.minor)));
   } catch (error) {
     if (verdictOf(error) === 'limit_exceeded') await refresh(at);
     if (at === lot && isTooLow(error)) refused = /** @type {any} */ (error).body.lot;
@@ -207,7 +232,7 @@ const ifSeen = (event, act) =>
 
 /** @param {UIEvent} event */
 async function submit(event) {
-  const [at, now] = [lot, situation()];
+  const now = situation();
   const minor = readAmount(field.value, currency);
   if (sending.has(lot)) return;
   if (account.hasEnded) return logIn();
@@ -220,11 +245,29 @@ async function submit(event) {
   // The asking price moves on while a visitor registers, so the first tap only registers.
   if (now.isOneTap && !buyNowPrice(minor, now))
     return mine.paddle ? ifSeen(event, () => place(minor, false)) : register();
+  await review(minor);
+}
+
+/** Opens the confirmation, after the registration if the visitor has no paddle. @param {number} minor */
+async function review(minor) {
+  const at = lot;
   if (!(await register(() => keepBid({ sale: id, lot: at, minor }))) || at !== lot) return;
   keepBid();
   reviewed = minor;
   mine.onchange();
   $('question').focus({ preventScroll: true });
+}
+
+/**
+ * The cluster refuses a bid below the minimum even if it reaches the buy-now price. The buyer pays only that price.
+ * @param {UIEvent} event
+ */
+function reviewPurchase(event) {
+  const { terms, minimum } = situation();
+  if (sending.has(lot) || !buyNowDisplay.wasSeenBefore(event)) return;
+  if (account.hasEnded) return logIn();
+  say('');
+  return review(Math.max(terms.buy_now, minimum));
 }
 
 /** Skips to the confirmation of the minimum bid. The lot that the auctioneer is selling needs no confirmation. */
@@ -285,6 +328,18 @@ function hintFor(minor, now) {
     .join(' ');
 }
 
+/** Describes the visitor's bid while it leads or waits. @param {Situation} now */
+function ownBidSentence({ view, fate, highest, isEnglish }) {
+  if (!isEnglish) return highest > 0 && t('Your bid is {0}.', amount(highest));
+  if (fate !== 'leads' || !isCurrent()) return highest > 0 && t('Your maximum bid is {0}.', amount(highest));
+  // The page may not have read a maximum bid yet that came from another device or from staff.
+  const lead =
+    highest > 0 && highest >= view.price.minor
+      ? t('You are leading, with a maximum bid of {0}.', amount(highest))
+      : t('You are leading.');
+  return view.reserve === 'not_met' ? `${lead} ${t('The reserve is not met.')}` : lead;
+}
+
 /** @param {Situation} now */
 function drawEntry(now) {
   const { terms, view, holds, isEnglish, isOneTap, minimum } = now;
@@ -312,13 +367,14 @@ function drawEntry(now) {
   fill($('increment'), isEnglish && step && t('Bid increment {0}', amount(step)));
   const wasEnough = typed && minor >= minimumWhenTyped;
   const isWrong = Boolean(problem) && (submitted || wasEnough) && !account.hasEnded;
-  const asksForMore =
-    holds &&
-    !field.value &&
-    now.highest > 0 &&
-    (isEnglish ? problemWith(1, now) : t('Your bid is {0}.', amount(now.highest)));
+  // The first digits of a higher maximum are too low as well, so a leader sees a problem only after submitting.
+  const ownBid = holds && problem && !isWrong && (isEnglish || !field.value) && ownBidSentence(now);
   const asksForLogin = account.hasEnded && t('Log in to see whether you are leading or outbid.');
-  fill($('hint'), asksForLogin || asksForMore || problem || hintFor(minor, now)).classList.toggle('error', isWrong);
+  fill($('hint'), asksForLogin || ownBid || problem || hintFor(minor, now)).classList.toggle('error', isWrong);
+  $('hint').classList.toggle(
+    'leads',
+    Boolean(ownBid) && now.fate === 'leads' && isCurrent() && view.reserve !== 'not_met',
+  );
   set(field, { 'aria-invalid': String(isWrong) });
   $('choices').hidden = !isWrong || holds;
   fill($('choices'), isWrong && button('button', t('Use {0}', amount(minimum)), () => useAmount(minimum)));
@@ -333,6 +389,7 @@ function drawEntry(now) {
   else if (account.hasEnded) fill($('review'), t('Log in'));
   else fill($('review'), action, ...(problem ? [] : [' ', el('span.fig', amount(minor))]));
   set($('review'), { class: holds && problem ? 'big' : 'main big' });
+  fill($('buy-now'), t('Buy now'), ' ', el('span.fig', amount(terms.buy_now))).hidden = !canBuyNow(now);
   display.show(lot, mine.paddle, $('review').textContent);
 }
 
@@ -381,6 +438,7 @@ function warningFor(minor, now) {
       amount(minor),
       amount(price),
     );
+  if (price === minor) return t('You buy this lot immediately for {0}.', amount(price));
   if (price)
     return t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(minor), amount(price));
   const isHigh =
@@ -494,6 +552,7 @@ export function drawBid(shown) {
   const confirms = isOffered || (now.takesBids && reviewed > 0);
   $('confirm').hidden = !confirms;
   $('entry').hidden = confirms || !now.takesBids;
+  buyNowDisplay.show(lot, $('entry').hidden);
   $('bid').hidden = !confirms && !now.takesBids && !$('wrong').textContent;
   if (now.offered !== undefined) drawOffer(now.offered);
   else if (confirms) drawConfirmation(now);
@@ -526,5 +585,6 @@ field.addEventListener('keydown', event => {
   if (!event.repeat) void submit(event);
 });
 $('review').onclick = submit;
+$('buy-now').onclick = reviewPurchase;
 $('bid').onsubmit = event => event.preventDefault();
 $('bid').onkeydown = (/** @type {KeyboardEvent} */ event) => !(event.repeat && event.key === 'Enter');

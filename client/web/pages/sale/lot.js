@@ -18,7 +18,7 @@ import { picturesOf } from '../all/photos.js';
 import { amount, api, atTheDesk, board, currency, id, lotOf, priceOf, reserveOf } from '../all/sale.js';
 import { complain, gavel } from '../all/site.js';
 import { isWatched, toggleWatched } from '../all/watchlist.js';
-import { bareAmount, deadline, language, moment, number, opensAt, t } from '../all/words.js';
+import { bareAmount, deadline, fromServer, language, moment, number, opensAt, t } from '../all/words.js';
 import { drawBid, leaveBid } from './bid.js';
 import { chargesOf } from './charges.js';
 import { drawGallery } from './gallery.js';
@@ -142,7 +142,11 @@ function drawTerms({ terms, view, now }) {
     terms.kind === 'english' && view.end > 0 && !hasEnded(view) && softClose(),
     ...chargesOf(terms.number),
     board.sale.presentation?.collection,
-    ...new Set(notes.map(note => `${moment(note.time, now)}, ${note.what}: ${note.reason}`)),
+    ...new Set(
+      notes.map(
+        note => `${moment(note.time, now)}, ${fromServer('event', note.what)}: ${fromServer('reason', note.reason)}`,
+      ),
+    ),
   ].filter(Boolean);
   fill($('facts'), ...facts.map(fact => el('li', fact)));
   $('conditions').hidden = !facts.length;

@@ -3,7 +3,7 @@ import { $, button, el, fill, input, set } from '../all/dom.js';
 import { api, board, id } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
 import { account, complain, explain, gavel, verdictOf } from '../all/site.js';
-import { number, t } from '../all/words.js';
+import { fromServer, number, t } from '../all/words.js';
 import { mine } from './mine.js';
 
 /** @import { Post } from '../all/api.js' */
@@ -44,18 +44,12 @@ async function say(text) {
   mine.onchange();
 }
 
-/** The node writes its names for speakers in English. @param {string} name */
-const translated = name =>
-  name
-    .replace(/^Paddle (\d+)$/, (_, paddle) => t('Paddle {0}', paddle))
-    .replace(/^Guest (\w+)$/, (_, tag) => t('Guest {0}', tag));
-
 /** @param {import('../all/words.js').Api['Line']} line */
 function lineOf({ kind, who, text }) {
-  if (kind !== 'said') return el('li.call', text);
+  if (kind !== 'said') return el('li.call', fromServer('moderation', text));
   return el(
     'li',
-    el('b', el('bdi', translated(who))),
+    el('b', el('bdi', fromServer('speaker', who))),
     ' ',
     el('bdi', text),
     ' ',

@@ -6,8 +6,8 @@ import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
 import { button, checkbox, el, fill, labelled, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
 import { hasLoginLinks } from '../all/login_link.js';
-import { readPerson, resendButton, tellLinkSent } from '../all/person.js';
-import { account, complain, confirmed, explain, gavel, markField } from '../all/site.js';
+import { readPerson, resendButton } from '../all/person.js';
+import { account, complain, confirmed, explain, gavel, markField, tellLinkSent } from '../all/site.js';
 import { language, t } from '../all/words.js';
 
 /** @import { Body } from '../all/api.js' */

@@ -4,7 +4,7 @@ import { $, button, el, fill, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
 import { ifThere, readNewEmail, readPerson } from '../all/person.js';
 import { account, complain, confirmed, gavel, whole } from '../all/site.js';
-import { t } from '../all/words.js';
+import { fromServer, t } from '../all/words.js';
 import { rowOf } from './row.js';
 
 /** @import { Query } from '../all/api.js' */
@@ -100,7 +100,7 @@ export function drawRights(person, onchange) {
       ? rowOf(
           el('span.st.out', t('Deletion requested')),
           person.waits_for
-            ? t('Deletion waits for: {0}', person.waits_for)
+            ? t('Deletion waits for: {0}', fromServer('obstacle', person.waits_for))
             : t('Your account will be deleted shortly.'),
           button('button', t('Keep account'), () => request(true)),
         )

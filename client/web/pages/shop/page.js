@@ -4,7 +4,7 @@ import { setTitle, startPage } from '../all/frame.js';
 import { loggedIn } from '../all/login.js';
 import { goToCheckout, hadNoCheckout, showProvider, testNotice } from '../all/payment.js';
 import { account, complain, confirmed, gavel, notice } from '../all/site.js';
-import { date, money, t } from '../all/words.js';
+import { date, fromServer, money, t } from '../all/words.js';
 import { deliveriesOf, deliveryLines, recipientForm } from './delivery.js';
 import { cardOf, listed, listingsOf, photosOf, rowOf } from './items.js';
 import { drawOwnItems } from './selling.js';
@@ -330,7 +330,7 @@ function purchaseOf(purchase, reason, checkout, delivery) {
         button('button', t('Continue to payment'), () => goToCheckout(checkout)),
         button('button', t('Cancel payment'), attempt(cancel)),
       ),
-    reason && el('span.wrong.small', `${failureOf(reason)}. ${t('Reason: {0}', reason)}`),
+    reason && el('span.wrong.small', `${failureOf(reason)}. ${t('Reason: {0}', fromServer('decline', reason))}`),
   );
 }
 
