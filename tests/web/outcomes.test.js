@@ -23,7 +23,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   /** @param {string} name @param {string} path */
   async function openAs(name, path, locale = 'en-GB') {
     const page = await open('about:blank', { viewport: { width: 360, height: 740 }, locale });
-    await page.request.post(`${url}/api/account/sign-in`, { data: { name, password } });
+    await page.request.post(`${url}/api/account/sign-in`, { data: { name, password }, failOnStatusCode: true });
     await page.goto(url + path);
     return page;
   }

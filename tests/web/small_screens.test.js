@@ -35,7 +35,7 @@ const outsideScreen = page => page.evaluate(() => {
       else if (textOverflow === 'ellipsis') right = Math.min(right, box.right);
       else if (overflowX !== 'visible') [from, to] = [Math.max(from, box.left), Math.min(to, box.right)];
     }
-    if (left < from - 1 || right > to + 1) found.push(isText ? node.data : element.outerHTML.slice(0, 80));
+    if (left < from - 1 || right > to + 1) found.push(isText ? node.data : `${element.localName} ${element.ariaLabel ?? element.textContent}`);
   }
   return found;
 });
@@ -93,7 +93,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   /** @param {string} name @param {string} locale */
   async function openAs(name, locale) {
     const page = await open('about:blank', { viewport, locale, hasTouch: true });
-    await page.request.post(`${url}/api/account/sign-in`, { data: { name, password } });
+    await page.request.post(`${url}/api/account/sign-in`, { data: { name, password }, failOnStatusCode: true });
     return page;
   }
 
