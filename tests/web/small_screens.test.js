@@ -62,7 +62,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     'ledger extra add may fee 15 --paddle 2', 'lot add june/4 --title Cabin --start 400 --live yes', 'sale start june --for 1h', 'sale raise june 500 1 --yes',
     'bid june/4 --max 900 --bidder person:2 --yes', 'ledger bank import bank.csv --yes', 'ledger bank dismiss 3 --yes', 'ledger tax use de',
   ]) await house.gavel(line);
-  const { url } = await house.web();
+  const { url } = await house.web('--house', 'staff');
   const nextMail = await mailboxFor(house, url);
   const [admin, cleo] = [await house.client(url, 'office'), await house.client(url, 'cleo', 'june')];
   await cleo.command('/api/sales/june/lots/1/bids', { amount: eur(115000), maximum: true, meant: true });
