@@ -54,7 +54,7 @@ enum class Role : std::uint8_t {
   bidder,
   seller,
   house,      ///< An admin.
-  cashier,    ///< As `house`, or a clerk who may use the cashier's desk. See node/access/ledger_rules.cpp.
+  cashier,    ///< As `house`, or a clerk who may use the cashier's desk. See node/access/clerk_limits.cpp.
   clerk,      ///< As `house`, or a clerk.
   staff,      ///< As `managers`, or a clerk.
   managers,   ///< As `owners`, or an admin.

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/base/ids.hpp"
 #include "common/base/money.hpp"
 #include "common/base/time.hpp"
