@@ -1,11 +1,14 @@
 #include "common/bus/poll_set.hpp"
 
 #include <poll.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <cerrno>
+#include <cstdint>
 #include <ctime>
 
 #include "common/base/check.hpp"
@@ -33,12 +36,16 @@ int wait_in_two_steps(int epoll, const timespec& timeout, std::span<epoll_event>
 }
 
 int wait_for_events(int epoll, const timespec& timeout, std::span<epoll_event> room) {
+#ifdef SYS_epoll_pwait2
   static std::atomic<bool> in_one_step{true};
   if (in_one_step.load(std::memory_order_relaxed)) {
-    const int count = ::epoll_pwait2(epoll, room.data(), static_cast<int>(room.size()), &timeout, nullptr);
-    if (count >= 0 || (errno != ENOSYS && errno != EPERM)) return count;
+    // glibc has a wrapper only from 2.35 on. The kernel expects two 64-bit numbers on every architecture.
+    const std::array<std::int64_t, 2> time{timeout.tv_sec, timeout.tv_nsec};
+    const long count = ::syscall(SYS_epoll_pwait2, epoll, room.data(), room.size(), time.data(), nullptr, 0UL);
+    if (count >= 0 || (errno != ENOSYS && errno != EPERM)) return static_cast<int>(count);
     in_one_step = false;
   }
+#endif
   return wait_in_two_steps(epoll, timeout, room);
 }
 

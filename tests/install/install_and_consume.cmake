@@ -29,6 +29,12 @@ foreach(page IN LISTS documents)
   endforeach()
 endforeach()
 
+file(GLOB_RECURSE bus ${SCRATCH}/prefix/libgavel_bus.a)
+file(STRINGS ${bus} symbols REGEX "epoll_pwait2")
+if(symbols)
+  message(FATAL_ERROR "The library calls epoll_pwait2, which glibc 2.34 lacks")
+endif()
+
 run(${CMAKE_COMMAND} -S ${SOURCE}/tests/install/consumer -B ${SCRATCH}/consumer ${options}
     -DPROTOCOL=${SCRATCH}/prefix/share/doc/Gavel/order/PROTOCOL.md)
 run(${CMAKE_COMMAND} --build ${SCRATCH}/consumer)
