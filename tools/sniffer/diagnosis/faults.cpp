@@ -125,7 +125,11 @@ void add_group_faults(const ClusterState& state, std::vector<ClusterFault>& faul
     // A group that keeps its leader has a quorum, even if the sniffer's list of its voters is out of date.
     if (group.quorum == Quorum::lost && group.leader.empty()) lost.insert(group.name);
     if (group.quorum == Quorum::out_of_sight && group.leader.empty()) out_of_sight.insert(group.name);
-    if (group.quorum == Quorum::present && group.election_overdue) leaderless.insert(group.name);
+    // No metadata group lists the voters of a library's group, so its quorum can be unknown.
+    const bool may_have_quorum =
+        group.quorum == Quorum::present ||
+        (group.quorum == Quorum::unknown && !std::ranges::all_of(group.replicas, &ReplicaState::silent));
+    if (may_have_quorum && group.election_overdue) leaderless.insert(group.name);
     const bool explained =
         lost.contains(group.name) || out_of_sight.contains(group.name) || leaderless.contains(group.name);
     if (group.stalled && !explained) stalled.insert(group.name);

@@ -112,6 +112,19 @@ TEST_CASE_METHOD(Diagnosed, "connected voters that elect no leader are a fault")
   CHECK(sentence() == "lot-1 has no leader");
 }
 
+TEST_CASE("a group without a leader is a fault although the sniffer does not know its voters") {
+  MockCluster<Diagnosis> cluster;
+  cluster.names.learn_voters(kLot, {});
+  cluster.groups = {kLot};
+  cluster.down = {2, 3, 4, 5};
+  cluster.adjust = [](std::uint64_t, GroupId, wire::Beat& beat) { beat.following = {}; };
+  cluster.run(4500ms);
+  CHECK(cluster.listener.sentence() == "lot-1 has no leader");
+  cluster.hidden = {1};
+  cluster.run(4500ms);
+  CHECK(cluster.listener.sentence() == "n1 is frozen, down or unreachable from here");
+}
+
 TEST_CASE_METHOD(Diagnosed, "three elections are a fault for half a minute, but leadership transfers are none") {
   groups = {kLot};
   const bool transfers = GENERATE(false, true);
