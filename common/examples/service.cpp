@@ -1,5 +1,6 @@
-// A replicated service with a key, worker threads and timeouts. The main thread runs the host, and four workers handle
-// requests. They read them from standard input, where your service would use its RPC server. See README.md.
+// A replicated service with a key, worker threads, timeouts and backups. The main thread runs the host, and four
+// workers handle requests. They read them from standard input, where your service would use its RPC server. See
+// README.md.
 #include <poll.h>
 #include <unistd.h>
 
@@ -26,12 +27,13 @@ constexpr Duration kTimeout = 5s;
 
 /// Runs `start` on the host's thread, and blocks until it has a result. A stop or a failure of the host is a result
 /// too.
-Result<Bytes> call(group::Host& host, const std::function<void(const group::Then&)>& start) {
-  auto promise = std::make_shared<std::promise<Result<Bytes>>>();
+template <class Reply>
+Result<Reply> call(group::Host& host, const std::function<void(const std::function<void(Result<Reply>)>&)>& start) {
+  auto promise = std::make_shared<std::promise<Result<Reply>>>();
   auto result = promise->get_future();
   const auto posted = host.post([promise = std::move(promise), start](const Result<void>& serving) {
     if (!serving) return promise->set_value(tl::unexpected<Error>(serving.error()));
-    start([promise](Result<Bytes> reply) { promise->set_value(std::move(reply)); });
+    start([promise](Result<Reply> reply) { promise->set_value(std::move(reply)); });
   });
   try {
     return posted ? result.get() : tl::unexpected<Error>(posted.error());
@@ -52,10 +54,18 @@ Bytes describe(const group::Host& host) {
   return trouble.empty() ? text : text + "; " + trouble;
 }
 
-Bytes handle(group::Host& host, BytesView request) {
-  const auto reply = call(host, [&host, request](const group::Then& then) {
-    BytesView rest = request;
-    const BytesView verb = take_until(rest, ' ');
+/// The worker writes the file, so the host keeps serving. In a real service, let only operators choose the file.
+Result<Bytes> back_up(group::Host& host, const std::string& file) {
+  const auto backup = call<group::Backup>(host, [&host](const auto& then) { host.backup_within(kTimeout, then); });
+  if (!backup) return tl::unexpected<Error>(backup.error());
+  return group::write_backup(*backup, file).map([] { return Bytes("ok"); });
+}
+
+Result<Bytes> execute(group::Host& host, BytesView request) {
+  BytesView rest = request;
+  const BytesView verb = take_until(rest, ' ');
+  if (verb == "backup") return back_up(host, std::string(rest));
+  return call<Bytes>(host, [&](const group::Then& then) {
     if (verb == "get") return host.query_within(kTimeout, Bytes(rest), then);
     if (verb == "status") return then(describe(host));
     if (verb != "members") return host.command_within(kTimeout, Bytes(request), then);
@@ -63,6 +73,10 @@ Bytes handle(group::Host& host, BytesView request) {
     while (!rest.empty()) members.emplace_back(take_until(rest, ' '));
     then(host.set_members(members).map([] { return Bytes("ok"); }));
   });
+}
+
+Bytes handle(group::Host& host, BytesView request) {
+  const auto reply = execute(host, request);
   if (reply) return *reply;
   // A client may repeat only a request that has not run.
   const bool not_run = group::failure_of(reply.error()) == group::CallFailure::not_run;
@@ -150,17 +164,43 @@ Result<void> serve(const std::string& key_file, group::Settings settings) {
   return ended;
 }
 
+/// Returns nothing if the arguments fit no usage.
+std::optional<Result<void>> run_command(std::vector<std::string> words) {
+  group::Settings settings;
+  if (words.size() >= 2 && words[0] == "--name") {
+    settings.name = words[1];
+    words.erase(words.begin(), words.begin() + 2);
+  }
+  if (words.size() == 2 && words[0] == "keygen") return keys::write_new_key(words[1]);
+  if (words.size() < 3) return std::nullopt;
+  if (words[0] == "backup") {
+    if (words.size() != 3) return std::nullopt;
+    settings.data = words[1];
+    return group::backup_stopped_member(settings, std::make_unique<example::BucketStore>())
+        .and_then([&](const group::Backup& backup) { return group::write_backup(backup, words[2]); });
+  }
+  if (words[0] == "restore") {
+    if (words.size() != 3) return std::nullopt;
+    settings.data = words[2];
+    return group::restore_backup(words[1], settings, std::make_unique<example::BucketStore>());
+  }
+  settings.data = words[1];
+  settings.self = words[2];
+  settings.members.assign(words.begin() + 3, words.end());
+  return serve(words[0], std::move(settings));
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
-  const bool keygen = argc == 3 && BytesView(argv[1]) == "keygen";
-  if (!keygen && argc < 4) {
+  const auto done = run_command({argv + 1, argv + argc});
+  if (!done) {
     std::cerr << "usage: service keygen KEY-FILE\n"
-                 "       service KEY-FILE DIRECTORY OWN-ADDRESS [ADDRESS-OF-EACH-MEMBER...]\n";
+                 "       service [--name GROUP] KEY-FILE DIRECTORY OWN-ADDRESS [ADDRESS-OF-EACH-MEMBER...]\n"
+                 "       service backup STOPPED-DIRECTORY FILE\n"
+                 "       service --name NEW-GROUP restore FILE EMPTY-DIRECTORY\n";
     return 2;
   }
-  const auto done = keygen ? keys::write_new_key(argv[2])
-                           : serve(argv[1], {.data = argv[2], .members = {argv + 4, argv + argc}, .self = argv[3]});
-  if (!done) std::cerr << "service: " << done.error().message << '\n';
-  return done ? 0 : 1;
+  if (!*done) std::cerr << "service: " << done->error().message << '\n';
+  return *done ? 0 : 1;
 }

@@ -17,6 +17,9 @@ constexpr std::size_t kMostBytesInFlight = std::size_t{4} << 20U;
 constexpr std::size_t kMostSessions = 16;
 constexpr RefusalCode kOutcomeUnknown = "outcome_unknown"_code;
 
+/// Such a call is always safe to repeat.
+bool only_reads(wire::RequestKind kind) { return kind == wire::RequestKind::query || kind == wire::RequestKind::mark; }
+
 }  // namespace
 
 CallFailure failure_of(const Error& error) {
@@ -128,10 +131,10 @@ void Calls::retire(ById::node_type node) {
     --given_up_;
     return;
   }
-  const bool is_query = done.kind == wire::RequestKind::query;
-  const bool read_too_early = is_query && !waiting_.empty() && waiting_.begin()->first < node.key();
+  const bool is_read = only_reads(done.kind);
+  const bool read_too_early = is_read && !waiting_.empty() && waiting_.begin()->first < node.key();
   if (done.status == wire::AnswerStatus::ok && !read_too_early) return end(node.key(), done, std::move(done.reply));
-  if (done.covered && !is_query && done.status != wire::AnswerStatus::busy)
+  if (done.covered && !is_read && done.status != wire::AnswerStatus::busy)
     return end(node.key(), done,
                fail(kOutcomeUnknown,
                     "outcome unknown: this member was disconnected from the group for so long that its session "
@@ -168,7 +171,7 @@ void Calls::give_up(std::uint64_t id, const std::string& why) {
     waiting_bytes_ -= lost.body.size();
   else
     ++given_up_;
-  if (unsent || lost.kind == wire::RequestKind::query)
+  if (unsent || only_reads(lost.kind))
     return end(id, lost, fail("unavailable"_code, why + ": nothing was done, so you can repeat it"));
   end(id, lost, fail(kOutcomeUnknown, "outcome unknown: " + why + "; read the state before you repeat the command"));
 }

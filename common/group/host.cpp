@@ -12,6 +12,8 @@
 #include "common/group/attendance.hpp"
 #include "common/group/life.hpp"
 #include "common/group/names.hpp"
+#include "common/group/replica_options.hpp"
+#include "common/group/restored_directory.hpp"
 #include "common/hosting/records.hpp"
 #include "common/hosting/topics.hpp"
 #include "common/order/transfer.hpp"
@@ -78,6 +80,7 @@ class Host::Impl final : private bus::Sink {
   void wind_up();
   bool deliver();
   Result<void> set_members(const std::vector<std::string>& members);
+  void back_up(const BackupThen& then);
   std::string trouble() const;
 
   bool leads() const { return !failure_ && replica_ && replica_->leads(); }
@@ -123,6 +126,7 @@ class Host::Impl final : private bus::Sink {
     if (replica_) replica_->step(bus::now(), std::move(event), effects_);
   }
   void submit_calls();
+  void compact_log();
   void take_part();
   void carry_out();
   void write();
@@ -139,6 +143,7 @@ class Host::Impl final : private bus::Sink {
   order::Effects effects_;
   std::vector<store::Operation> unwritten_;
   store::Ticket last_ticket_ = 0;
+  std::uint64_t snapshot_bytes_ = 0;  ///< The size of the replica's last snapshot.
   std::unique_ptr<bus::Resolver> resolver_;
   TimePoint resolve_again_at_ = kNever;
   std::string bind_error_;  ///< Why this member could not follow its name, as last logged.
@@ -210,12 +215,12 @@ Result<void> Host::Impl::start() {
 
 void Host::Impl::begin(order::Recovered recovered, bool held) {
   order::Setup setup;
-  setup.options = settings_.options;
-  setup.options.reply_window = std::max(setup.options.reply_window, kSessionWindow);
+  setup.options = replica_options(settings_.options);
   setup.group = attendance_.group();
   setup.self = self_;
   setup.seed = bus::random_seed();
   setup.held = held;
+  if (recovered.snapshot) snapshot_bytes_ = recovered.snapshot->state.size();
   replica_ = std::make_unique<order::Replica>(setup, std::move(recovered), std::move(machine_), bus::now());
 }
 
@@ -300,6 +305,19 @@ Result<void> Host::Impl::set_members(const std::vector<std::string>& members) {
   return {};
 }
 
+/// Runs once the backup's own log entry is applied. The state then has every command that was committed before it.
+void Host::Impl::back_up(const BackupThen& then) {
+  if (failure_) return then(tl::unexpected<Error>(not_serving("this member has failed (" + failure_->message + ")")));
+  Result<Backup> backup = fail("cannot take a backup, because the state machine's snapshot() has thrown an exception");
+  try {
+    backup = backup_of(*replica_, settings_.name, attendance_.group());
+  } catch (...) {
+    then(std::move(backup));  // Another thread may be waiting for it.
+    throw;
+  }
+  then(std::move(backup));
+}
+
 std::string Host::Impl::trouble() const {
   if (failure_) return failure_->message;
   if (!oversize_.empty()) return oversize_;
@@ -312,12 +330,19 @@ std::string Host::Impl::obstacle() const {
   if (auto trouble = attendance_.trouble(); !trouble.empty()) return trouble;
   const Uid leader = replica_->leader(bus::steady_now());
   if (!leader) return "no leader: the group needs a quorum of its members, and all of them for the first start";
+  if (replica_->retakes_state()) return "this member's state differs from the majority's, so it is fetching theirs";
+  if (replica_->disputed())
+    return "this member's state differs from another member's, and too few agree to tell which is right; start any "
+           "member that is down, and check that the state machine is deterministic";
   const auto everybody = attendance_.seats().everybody();
   if (!everybody) return "no response yet from " + attendance_.seats().silent();
   if (replica_->config() != *everybody) {
-    const std::string other = attendance_.seats().missing();
-    return other.empty() ? "a member is catching up and cannot vote yet"
-                         : other + " has another list of members; give all members the same list";
+    if (const std::string other = attendance_.seats().missing(); !other.empty())
+      return other + " has another list of members; give all members the same list";
+    if (!attendance_.seats().find(leader))
+      return "the leader is not on the new list, and cannot remove itself; stop " + status().leader +
+             " to complete the change, and do not kill it";
+    return "a member is catching up and cannot vote yet";
   }
   if (leader == self_.uid || replica_->is_connected_to(leader)) return {};
   return "the leader does not receive this member's messages; check this member's address and firewall";
@@ -362,6 +387,7 @@ bool Host::Impl::advance() {
   guarded([this] {
     calls_.on_time(bus::steady_now());
     submit_calls();
+    compact_log();
     carry_out();
   });
   return deliver() || ran;
@@ -448,6 +474,11 @@ void Host::Impl::submit_calls() {
   if (auto calls = calls_.take(); !calls.empty()) step(order::Submit{std::move(calls)});
 }
 
+void Host::Impl::compact_log() {
+  if (replica_ && snapshot_due(settings_.options, *replica_, self_.uid, snapshot_bytes_))
+    step(order::TakeSnapshot{replica_->commit()});
+}
+
 void Host::Impl::take_part() {
   if (attendance_.next_look() <= bus::steady_now()) {
     attendance_.look_around(replica_.get());
@@ -519,7 +550,8 @@ void Host::Impl::write() {
   for (const auto& persist : effects_.persists) {
     last_ticket_ = persist.ticket.value;
     if (persist.kind == order::PersistKind::snapshot) {
-      check_snapshot_size(persist.bytes.size());
+      snapshot_bytes_ = persist.bytes.size();
+      check_snapshot_size(snapshot_bytes_);
       // A record of the store cannot hold it. The disk keeps the previous snapshot and all later entries instead.
       if (!oversize_.empty() && persist.keep_tail) continue;
     }
@@ -536,6 +568,8 @@ Result<std::unique_ptr<Host>> Host::open(Settings settings, std::unique_ptr<orde
   if (settings.members.empty()) settings.members = {settings.self};
   if (auto name = wire::checked_cluster_name(settings.name); !name) return tl::unexpected<Error>(name.error());
   if (auto checked = check_keys(settings.keys); !checked) return tl::unexpected<Error>(checked.error());
+  if (has_unfinished_restore(settings.data))
+    return fail(settings.data + ": a restore into this directory has not finished; wait for it, or run it again");
   auto seats = resolve_members(settings.members, settings.self, settings.data, settings.wait_for_names);
   if (!seats) return tl::unexpected<Error>(seats.error());
   auto identity = store::NodeIdentity::open(settings.data, settings.name);
@@ -569,6 +603,13 @@ void Host::command_within(Duration timeout, Bytes command, Then then) {
 }
 void Host::query_within(Duration timeout, Bytes question, Then then) {
   impl_->calls_.call(wire::RequestKind::query, std::move(question), std::move(then), deadline_after(timeout));
+}
+void Host::backup_within(Duration timeout, BackupThen then) {
+  GAVEL_CHECK(then, "a backup has a callback");
+  auto on_marked = [impl = impl_.get(), then = std::move(then)](const Result<Bytes>& marked) {
+    marked ? impl->back_up(then) : then(tl::unexpected<Error>(marked.error()));
+  };
+  impl_->calls_.call(wire::RequestKind::mark, {}, std::move(on_marked), deadline_after(timeout));
 }
 Result<void> Host::post(PostedTask task) {
   GAVEL_CHECK(task, "a posted task is not empty");

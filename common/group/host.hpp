@@ -23,6 +23,7 @@
 
 #include "common/base/result.hpp"
 #include "common/bus/lock.hpp"
+#include "common/group/backup.hpp"
 #include "common/group/calls.hpp"
 #include "common/group/inbox.hpp"
 #include "common/group/status.hpp"
@@ -85,6 +86,9 @@ class Host {
   /// The same two with a timeout. failure_of() tells whether a command that failed may have run.
   void command_within(Duration timeout, Bytes command, Then then);
   void query_within(Duration timeout, Bytes question, Then then);
+  /// Gives a backup with every command that any member acknowledged before this call. It needs a quorum, and adds a log
+  /// entry that reaches neither apply() nor query(). Pass the result to write_backup() on another thread.
+  void backup_within(Duration timeout, BackupThen then);
   /// Queues a task for the host's thread, from any thread. The task runs exactly once, unless this returns an error
   /// because 4,096 tasks are queued or the host has stopped.
   Result<void> post(PostedTask task);

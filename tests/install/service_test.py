@@ -11,6 +11,7 @@ import itertools
 import os
 import pathlib
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -106,8 +107,13 @@ class ServiceTest(unittest.TestCase):
     def addresses(self, names: str) -> list[str]:
         return [f"{name}.test:{self.port}" for name in names]
 
-    def start(self, name: str, names: str) -> None:
-        self.members[name] = Process(self.folder, name, ["key", name, *self.addresses(name + names)])
+    def offline(self, *arguments: str, code: int = 0) -> str:
+        done = subprocess.run([PROGRAM, *arguments], cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stderr
+
+    def start(self, name: str, names: str, *options: str) -> None:
+        self.members[name] = Process(self.folder, name, [*options, "key", name, *self.addresses(name + names)])
         self.addCleanup(self.members[name].end)
 
     def until(self, what: str, condition: Callable[[], object]) -> None:
@@ -180,6 +186,64 @@ class ServiceTest(unittest.TestCase):
         for name, (key, record) in itertools.product("abcde", records.items()):
             applied = self.matching(name, f"get {key}", r"^([\d,]+),$").split(",")
             self.assertEqual(discrepancies(record, applied), [], f"{key} on {name}")
+
+    def test_after_two_of_three_disks_are_lost_a_backup_and_the_survivor_each_restore_the_group(self) -> None:
+        records: dict[str, dict[str, str]] = {f"{name}{thread}": {} for name in "abc" for thread in range(THREADS - 1)}
+        finished = threading.Event()
+        pool = self.enterContext(concurrent.futures.ThreadPoolExecutor(len(records)))
+        self.addCleanup(finished.set)
+
+        def write(key: str) -> None:
+            while not finished.wait(0.002):
+                token = str(len(records[key]))
+                records[key][token] = self.members[key[0]].ask(f"append {key} {token},")
+
+        def acknowledged() -> dict[str, set[str]]:
+            return {key: {token for token, response in record.copy().items() if response == "ok"} for key, record in records.items()}
+
+        def serve() -> None:
+            before = acknowledged()
+            self.until("all writers are served", lambda: all(len(tokens - before[key]) >= 10 for key, tokens in acknowledged().items()))
+
+        def recover(file: str, group: str, names: str, required: dict[str, set[str]]) -> None:
+            self.offline("--name", group, "restore", file, names[1])
+            for name in names:
+                self.start(name, names, "--name", group)
+            for name in names:
+                self.matching(name, "status", r"^term \d+(?:; \S+ (?:leader|follower) up lag \d+){3}$")
+            for name, (key, record) in itertools.product(names, records.items()):
+                applied = self.matching(name, f"get {key}", r"^([\d,]+),$").split(",")
+                # The file may lack any other command that has run.
+                owed = {token: "UNKNOWN" if response == "ok" and token not in required[key] else response for token, response in record.items()}
+                self.assertEqual(discrepancies(owed, applied), [], f"{key} on {name} from {file}")
+            self.members[names[1]].end()
+            self.matching(names[0], "set lamp 25", "^ok$")
+            self.matching(names[2], "get lamp", "^25$")
+
+        for machine, name in enumerate("abcdef", 1):
+            self.place(name, machine)
+        for name in "abc":
+            self.start(name, "abc")
+        writers = [pool.submit(write, key) for key in records]
+        serve()
+        in_backup = acknowledged()
+        self.matching("b", "backup running.backup", "^ok$")
+        serve()
+        for name in "ab":
+            self.members[name].end()
+            shutil.rmtree(self.folder / name)
+        finished.set()
+        self.assertIn("in use by a running member", self.offline("backup", "c", "survivor.backup", code=1))
+        self.assertEqual(self.members["c"].end(signal.SIGTERM), 0)
+        for writer in writers:
+            writer.result()
+        in_survivor = {key: tokens if key[0] == "c" else set() for key, tokens in acknowledged().items()}
+        self.offline("backup", "c", "survivor.backup")
+
+        self.assertIn("give all members a new name", self.offline("restore", "running.backup", "e", code=1))
+        recover("running.backup", "second", "def", in_backup)
+        (self.folder / "c").rename(self.folder / "survivor")
+        recover("survivor.backup", "third", "abc", in_survivor)
 
     def test_the_record_shows_a_lost_repeated_reordered_or_refused_command(self) -> None:
         record = {"0": "ok", "1": "UNKNOWN", "2": "FAILED", "3": "ok"}

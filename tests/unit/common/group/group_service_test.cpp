@@ -366,6 +366,51 @@ TEST_CASE("the status shows members whose states differ") {
   CHECK(members.until([&] { return seen_by(members, 0, 1).diverged && seen_by(members, 1, 1).diverged; }));
 }
 
+TEST_CASE("if the states of all members differ, each one reports that") {
+  Members members(3, 0);
+  members.tell({0, 1, 2});
+  members.adjust = [](Settings& settings) { settings.options.digest_interval = 1; };
+  members.make_machine = [] {
+    struct Nondeterministic : order::ListMachine {
+      Digest digest() const override { return list().empty() ? Digest{1} : Digest{own}; }
+      std::uint64_t own = bus::random_seed();
+    };
+    return std::make_unique<Nondeterministic>();
+  };
+  for (const std::size_t i : {0U, 1U, 2U}) members.start(i);
+  settle(members, {0, 1, 2});
+  members.ask(0, "a");
+  for (const std::size_t i : {0U, 1U, 2U})
+    REQUIRE(members.until([&] { return members.at(i).trouble().find("state differs") != std::string::npos; }));
+  std::string refusal;
+  members.at(0).backup_within(1h,
+                              [&](const Result<Backup>& backup) { refusal = backup ? "" : backup.error().message; });
+  REQUIRE(members.until([&] { return members.at(0).unanswered() == 0; }));
+  CHECK_THAT(refusal, Catch::Contains("may be corrupt"));
+}
+
+TEST_CASE("members whose new list omits the leader say to stop it, and that completes the change") {
+  Members members(4, 0);
+  members.tell({0, 1, 2});
+  members.adjust = [](Settings& settings) { settings.options.hold_down = 1h; };
+  for (const std::size_t i : {0U, 1U, 2U}) members.start(i);
+  settle(members, {0, 1, 2});
+  const std::size_t leader = members.leader(), one = (leader + 1) % 3, other = (leader + 2) % 3;
+  members.tell({one, other, 3});
+  members.start(3);
+  for (const std::size_t i : {one, other})
+    REQUIRE(members.at(i).set_members({members.address(one), members.address(other), members.address(3)}));
+  for (const std::size_t i : {one, other})
+    REQUIRE(members.until([&] {
+      // On a busy machine, an election can complete the change first.
+      const auto trouble = members.at(i).trouble();
+      return trouble.empty() || trouble.find("stop " + members.address(leader)) != std::string::npos;
+    }));
+  members.stop(leader);
+  settle(members, {one, other, 3});
+  CHECK(members.ask(3, "a") == "1");
+}
+
 TEST_CASE("set_members grows a group and removes its leader without a restart") {
   Members members(3, 1);
   members.ask(0, "a");
@@ -414,6 +459,38 @@ TEST_CASE("a member with a small reply window still has 64 replies in its snapsh
   const auto snapshot = hosting::recovered_from(log.recover().value().begin()->second).value().snapshot.value();
   const auto state = wire::decode<order::AppliedState>(*snapshot.state.joined()).value();
   CHECK(state.sessions.sessions.at(0).replies.size() == 64);
+}
+
+TEST_CASE("a member with a large state keeps more log entries, unless the program sets their number") {
+  struct Large : order::ListMachine {
+    Rope snapshot() const override {
+      Rope rope = ListMachine::snapshot();
+      rope.append(ballast);
+      return rope;
+    }
+    Rope ballast = Bytes(17'000 * 512, ' ');
+  };
+  const auto [option, expected] =
+      GENERATE(table<std::uint64_t, std::uint64_t>({{order::Options{}.compact_entries, 17'000}, {50, 50}}));
+  Members members(1, 0);
+  members.make_machine = [] { return std::make_unique<Large>(); };
+  bool compacted = false;
+  members.adjust = [&, entries = option](Settings& settings) {
+    // Each query becomes a log entry, and need not wait for the previous one's sync.
+    settings.options = {.batches_in_flight = 200,
+                        .batches_before_gathering = 200,
+                        .slots_before_gathering = 200,
+                        .compact_entries = entries};
+    settings.log = [&](const std::string& note) { compacted = compacted || note.starts_with("takes a snapshot"); };
+  };
+  members.start(0);
+  for (Host& host = members.at(0); !compacted && host.status().applied.value < expected + 500;) {
+    const bool has_room = host.unanswered() < 200;
+    if (has_room) host.query({}, {});
+    REQUIRE(host.poll(has_room ? 0s : 1s));
+  }
+  CHECK(compacted);
+  CHECK(members.at(0).status().applied.value >= expected);
 }
 
 TEST_CASE("a snapshot above 4 GiB is reported, and the member keeps its log instead") {
