@@ -16,7 +16,13 @@ option(GAVEL_PROGRAMS "Build the programs, and not the library alone" ${PROJECT_
 option(GAVEL_TESTS "Build the tests of library and programs" ${PROJECT_IS_TOP_LEVEL})
 option(GAVEL_INSTALL "Install what is built" ${PROJECT_IS_TOP_LEVEL})
 option(GAVEL_FUZZ "Build the fuzz targets, and only what they need (clang)" OFF)
-option(GAVEL_UNITY "Compile the files of a target many at a time: a whole build in a third of the time" OFF)
+# Another project has fetched the library, and builds only the layers that it links.
+set(gavel_embedded OFF)
+if(NOT (PROJECT_IS_TOP_LEVEL OR GAVEL_PROGRAMS OR GAVEL_INSTALL))
+  set(gavel_embedded ON)
+endif()
+option(GAVEL_UNITY "Compile the files of a target many at a time: a whole build in a third of the time" ${gavel_embedded})
+option(GAVEL_CORE_ONLY "Omit the auction house's messages unless gavel::wire is linked. Ignored with programs or installation" OFF)
 option(GAVEL_QUICK "Mark the programs as unoptimized, and link them with lld if it is installed" OFF)
 option(GAVEL_OPTIMIZE_CORE "In the quick build, optimize the ordering protocol, the wire library and the host" OFF)
 option(GAVEL_MUTANTS "Compile the injected bugs that tests turn on. Such a build cannot be installed" OFF)
@@ -57,6 +63,10 @@ if(PROJECT_IS_TOP_LEVEL AND NOT GAVEL_FUZZ)
   # In C++, only clang's -Wconversion includes sign conversions. Both compilers get GCC's meaning.
   add_compile_options(-Wpedantic -Wshadow -Wconversion $<$<CXX_COMPILER_ID:Clang>:-Wno-sign-conversion>
                       -Wnon-virtual-dtor $<$<BOOL:${GAVEL_WERROR}>:-Werror>)
+endif()
+
+if(NOT PROJECT_IS_TOP_LEVEL)  # At -O3, GCC 12 prints false warnings about std::string.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
 endif()
 
 if(GAVEL_FUZZ)
@@ -136,10 +146,16 @@ function(gavel_add_directories)
   endforeach()
 endfunction()
 
+if(NOT GAVEL_PROGRAMS)
+  include(tools/cmake/library_packages.cmake)
+endif()
+
 enable_testing()
 if(GAVEL_FUZZ)
   add_subdirectory(common EXCLUDE_FROM_ALL)
   add_subdirectory(tests)
+elseif(gavel_embedded)
+  add_subdirectory(common EXCLUDE_FROM_ALL)
 else()
   add_subdirectory(common)
   if(GAVEL_PROGRAMS)

@@ -15,3 +15,12 @@ add_library(plugin SHARED plugin.cpp)
 target_link_libraries(plugin PRIVATE gavel::base)
 add_executable(fetched main.cpp)
 target_link_libraries(fetched PRIVATE plugin)
+
+# fetch_layers.cmake builds these two.
+add_executable(service EXCLUDE_FROM_ALL ${GAVEL}/common/examples/service.cpp)
+target_link_libraries(service PRIVATE gavel::group gavel::keys)
+add_executable(house EXCLUDE_FROM_ALL house.cpp)
+target_link_libraries(house PRIVATE gavel::order)
+if(GAVEL_CORE_ONLY)
+  target_link_libraries(house PRIVATE gavel::wire)
+endif()
