@@ -355,11 +355,12 @@ format: deps ## reformat all sources
 	@clang-format -i $(sources)
 
 install: install-lib ## install the programs and the library (PREFIX=/usr/local)
-	@$(install) documents
+	@$(install) programs documents
 	@$(call targets,release,$(shipped))
 	@cmake --install build/release --prefix $(PREFIX) --component programs
 
-install-lib: deps-programs ## install only the library under PREFIX
+install-lib: ## install only the library under PREFIX
+	@$(install) library
 	@$(call compile,library)
 	@cmake --install build/library --prefix $(PREFIX) --component library
 
