@@ -287,6 +287,11 @@ class Bench(BenchTest):
         self.assertEqual(rows[0]["what"], "commands a second, 200 in flight")
         self.assertTrue(all(row["today"] > 0 for row in rows), rows)
 
+    def test_library_accepts_an_ordering_policy(self) -> None:
+        rows = self.ask("library", "--runs", 1, "--for", "50ms", "--policy", "raft")
+        self.assertTrue(all(row["today"] > 0 for row in rows), rows)
+        self.assertIn("sequencer", self.run_bench("library", "--policy", "paxos", code=2).stderr)
+
     def test_reads_refuse_a_sync_delay_that_cannot_apply(self) -> None:
         self.assertIn("at most 2s", self.run_bench("reads", "--sync-delay", "3s", code=2).stderr)
         self.assertIn("omit --durability", self.run_bench("reads", "--sync-delay", "1ms", "--durability", "memory", code=2).stderr)

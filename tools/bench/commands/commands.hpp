@@ -30,6 +30,7 @@ struct Context {
 void add_output_option(args::Command& app, Context& context);
 /// `--placement spread` or `any`; as it stands by default.
 args::Option* add_placement_option(args::Command& app, bool& spread);
+void add_policy_option(args::Command& command, wire::Policy& policy);
 /// --nodes, --durability and what else there is to choose about a cluster of one's own.
 void add_cluster_options(args::Command& command, Context& context, std::size_t nodes);
 /// A length of time as it was typed for that option; more than nothing. Throws Failure{usage}.

@@ -21,13 +21,15 @@ constexpr const char* kLibraryAbout =
     "Measure commands through the C++ library, on three members\n\n"
     "Examples:\n"
     "  gavel-bench library                   1,024 commands in flight, and one at a time\n"
-    "  gavel-bench library --dir /dev/shm    the same on a memory disk";
+    "  gavel-bench library --dir /dev/shm    the same on a memory disk\n"
+    "  gavel-bench library --policy raft     the same with another ordering policy";
 
 struct LibraryTyped {
   std::size_t runs = 3;
   std::size_t in_flight = 1024;
   std::size_t size = 128;
   std::string length = "1s";
+  wire::Policy policy = wire::Policy::sequencer;
   std::string place;
   std::string program = "/proc/self/exe";
   std::string against;
@@ -69,7 +71,8 @@ LibraryFigures measure_group(const LibraryTyped& typed, const std::string& progr
   const auto addresses = three_free_addresses();
   std::list<NodeProcess> members;
   for (const std::size_t i : {(sender + 1) % 3, (sender + 2) % 3, sender}) {
-    std::vector<std::string> words{program, kLibraryMember, folder.path / std::to_string(i), addresses[i]};
+    std::vector<std::string> words{program, kLibraryMember, std::string(wire::words_for(typed.policy)),
+                                   folder.path / std::to_string(i), addresses[i]};
     words.insert(words.end(), addresses.begin(), addresses.end());
     if (i == sender)
       words.insert(words.end(), {std::to_string(in_flight), std::to_string(typed.size), std::to_string(length.count()),
@@ -144,6 +147,7 @@ void add_library_command(args::Command& app, Context& context) {
   command->add_option("--for", typed->length, "Run each measurement for this long")
       ->capture_default_str()
       ->type_name("DURATION");
+  add_policy_option(*command, typed->policy);
   command
       ->add_option("--dir", typed->place,
                    "Store the data in this directory (default: the system's temporary directory)")

@@ -68,6 +68,17 @@ void add_output_option(args::Command& app, Context& context) {
       ->type_name("FORMAT");
 }
 
+void add_policy_option(args::Command& command, wire::Policy& policy) {
+  command
+      .add_option_function<std::string>(
+          "--policy",
+          [&policy](const std::string& name) { policy = wire::policy_named(name).value_or(wire::Policy::sequencer); },
+          "Set the ordering policy: sequencer, rotating or raft")
+      ->check(check_policy)
+      ->default_str("sequencer")
+      ->type_name("NAME");
+}
+
 void add_cluster_options(args::Command& command, Context& context, std::size_t nodes) {
   auto& own = context.target.own;
   constexpr const char* kGroup = "Temporary cluster (used unless you pass --node, --cluster or a beacon option)";
@@ -83,16 +94,7 @@ void add_cluster_options(args::Command& command, Context& context, std::size_t n
       ->capture_default_str()
       ->type_name("HOW")
       ->group(kGroup);
-  command
-      .add_option_function<std::string>(
-          "--policy",
-          [&context](const std::string& name) {
-            context.target.policy = wire::policy_named(name).value_or(wire::Policy::sequencer);
-          },
-          "Set the ordering policy: sequencer, rotating or raft")
-      ->check(check_policy)
-      ->default_str("sequencer")
-      ->type_name("NAME");
+  add_policy_option(command, context.target.policy);
   add_placement_option(command, own.spread)->group(kGroup);
   command.add_option("--node-program", own.program, "Run this gavel-node (default: the one next to gavel-bench)")
       ->type_name("FILE")

@@ -78,16 +78,19 @@ class CommandLoop {
 };
 
 Result<void> serve_as_member(const std::vector<std::string>& words) {
-  if (words.size() != 5 && words.size() != 10) return fail("wrong number of arguments; run gavel-bench library");
+  if (words.size() != 6 && words.size() != 11) return fail("wrong number of arguments; run gavel-bench library");
+  const auto policy = wire::policy_named(words[0]);
+  if (!policy) return fail("unknown ordering policy '" + words[0] + "'; run gavel-bench library");
   const sched_param usual{};
   ::sched_setscheduler(0, SCHED_OTHER, &usual);  // A user's program does not inherit the policy of gavel-bench.
-  group::Settings settings{.data = words[0], .members = {words[2], words[3], words[4]}, .self = words[1]};
+  group::Settings settings{
+      .data = words[1], .members = {words[3], words[4], words[5]}, .self = words[2], .order = *policy};
   settings.options.hold_down = 24h;  // The first member remains the leader.
   const auto host = group::Host::open(settings, std::make_unique<CommandCounter>());
   if (!host) return tl::unexpected<Error>(host.error());
-  if (words.size() == 5) return (*host)->run();
-  return CommandLoop(**host, std::stoul(words[5]), std::stoul(words[6]))
-      .measure(Duration(std::stoll(words[7])), {::getpid(), std::stoi(words[8]), std::stoi(words[9])});
+  if (words.size() == 6) return (*host)->run();
+  return CommandLoop(**host, std::stoul(words[6]), std::stoul(words[7]))
+      .measure(Duration(std::stoll(words[8])), {::getpid(), std::stoi(words[9]), std::stoi(words[10])});
 }
 
 }  // namespace
