@@ -31,6 +31,22 @@ void settle(Members& members, const std::vector<std::size_t>& all) {
       [&] { return std::ranges::all_of(all, [&](std::size_t i) { return members.at(i).trouble().empty(); }); }));
 }
 
+/// Lengthens a stopped member's log, which is much faster than committing each entry.
+void append_empty_entries(const std::string& directory, std::uint64_t count) {
+  store::DurableStore log(directory + "/log");
+  const auto [group, kept] = *log.recover().value().begin();
+  wire::FullEntry empty{.entry = hosting::recovered_from(kept).value().entries.back().entry, .payloads = {}};
+  empty.entry.kind = wire::EntryKind::noop;
+  empty.entry.batches.clear();
+  const Rope bytes = wire::encode(empty);
+  std::vector<store::Operation> appends;
+  for (std::uint64_t i = 1; i <= count; ++i)
+    appends.push_back(
+        {.kind = store::Operation::Kind::append, .group = group, .slot = kept.last() + i, .bytes = bytes});
+  REQUIRE(log.write(appends));
+  REQUIRE(log.sync());
+}
+
 /// Replaces the file that hosts_file.cpp reads.
 void set_hosts(const std::string& lines) {
   static const store::Directory kFolder;
@@ -463,34 +479,35 @@ TEST_CASE("a member with a small reply window still has 64 replies in its snapsh
 
 TEST_CASE("a member with a large state keeps more log entries, unless the program sets their number") {
   struct Large : order::ListMachine {
+    explicit Large(std::size_t bytes) : ballast(Bytes(bytes, ' ')) {}
     Rope snapshot() const override {
       Rope rope = ListMachine::snapshot();
       rope.append(ballast);
       return rope;
     }
-    Rope ballast = Bytes(17'000 * 512, ' ');
+    Rope ballast;
   };
-  const auto [option, expected] =
-      GENERATE(table<std::uint64_t, std::uint64_t>({{order::Options{}.compact_entries, 17'000}, {50, 50}}));
+  constexpr std::uint64_t kDefault = order::Options{}.compact_entries;
+  const auto [bytes, option, entries, compacts] =
+      GENERATE_COPY(table<std::size_t, std::uint64_t, std::uint64_t, bool>({{0, kDefault, 16'300, false},
+                                                                            {0, kDefault, 16'400, true},
+                                                                            {17'000 * 512, kDefault, 16'900, false},
+                                                                            {17'000 * 512, kDefault, 17'100, true},
+                                                                            {17'000 * 512, 50, 60, true}}));
   Members members(1, 0);
-  members.make_machine = [] { return std::make_unique<Large>(); };
+  members.make_machine = [size = bytes] { return std::make_unique<Large>(size); };
   bool compacted = false;
-  members.adjust = [&, entries = option](Settings& settings) {
-    // Each query becomes a log entry, and need not wait for the previous one's sync.
-    settings.options = {.batches_in_flight = 200,
-                        .batches_before_gathering = 200,
-                        .slots_before_gathering = 200,
-                        .compact_entries = entries};
+  members.adjust = [&compacted, limit = option](Settings& settings) {
+    settings.options.compact_entries = limit;
     settings.log = [&](const std::string& note) { compacted = compacted || note.starts_with("takes a snapshot"); };
   };
   members.start(0);
-  for (Host& host = members.at(0); !compacted && host.status().applied.value < expected + 500;) {
-    const bool has_room = host.unanswered() < 200;
-    if (has_room) host.query({}, {});
-    REQUIRE(host.poll(has_room ? 0s : 1s));
-  }
-  CHECK(compacted);
-  CHECK(members.at(0).status().applied.value >= expected);
+  members.list(0);
+  members.kill(0);
+  append_empty_entries(members.data(0), entries);
+  members.start(0);
+  members.list(0);
+  CHECK(compacted == compacts);
 }
 
 TEST_CASE("a snapshot above 4 GiB is reported, and the member keeps its log instead") {
