@@ -214,7 +214,8 @@ class ServiceTest(unittest.TestCase):
             for name, (key, record) in itertools.product(names, records.items()):
                 applied = self.matching(name, f"get {key}", r"^([\d,]+),$").split(",")
                 # The file may lack any other command that has run.
-                owed = {token: "UNKNOWN" if response == "ok" and token not in required[key] else response for token, response in record.items()}
+                owed = {token: "UNKNOWN" if response == "ok" and token not in required[key] else response
+                        for token, response in record.items()}
                 self.assertEqual(discrepancies(owed, applied), [], f"{key} on {name} from {file}")
             self.members[names[1]].end()
             self.matching(names[0], "set lamp 25", "^ok$")
