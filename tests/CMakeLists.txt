@@ -32,6 +32,8 @@ set(threaded_cluster_tests
     sign_in_test metrics_http_test file_store_test archived_sales_test
     # The adapters, and the command line's workers
     cards_test stripe_test mail_test mail_backlog_test documents_test photographs_test
+    # Clients that follow host names
+    host_names_test
     # gavel serve and the screens
     serve_test alerts_test bid_screen_test sniffer_screen_test sales_test.Terminals)
 list(JOIN threaded_cluster_tests "|" threaded_cluster_tests)

@@ -603,6 +603,16 @@ void Client::on_datagram(TimePoint now, BytesView datagram) {
   connect_if_wanted(now);
 }
 
+void Client::set_gateways(TimePoint now, const std::vector<std::string>& endpoints) {
+  now_ = now;
+  const bool was_known = gateways_.knows(endpoint_);
+  gateways_.set_given(endpoints);
+  if (link_ == Link::connecting && was_known && !gateways_.knows(endpoint_))
+    leave(now, NoteKind::gateway_lost, address_of(endpoint_) + ": the host name no longer has this address");
+  if (link_ == Link::connecting && waits_longer_) check_connecting(now);
+  connect_if_wanted(now);
+}
+
 void Client::on(TimePoint now, const wire::Welcome& welcome) {
   if (options_.only_cluster && welcome.cluster != options_.only_cluster) {
     // This is not a final refusal, because the cluster may be discovered at another address.

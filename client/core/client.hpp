@@ -88,6 +88,8 @@ class Client {
   void on_gateway_lost(TimePoint now);
   /// A datagram from the beacon's address; anything but a beacon of this cluster is ignored.
   void on_datagram(TimePoint now, BytesView datagram);
+  /// Replaces Options::gateways, because a host name has other addresses now. An established connection stays.
+  void set_gateways(TimePoint now, const std::vector<std::string>& endpoints);
   void tick(TimePoint now);
   /// When tick() has something to do, at the latest; kNever while nothing is wanted.
   TimePoint next_deadline() const;

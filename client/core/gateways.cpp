@@ -29,6 +29,15 @@ void Gateways::add(const std::string& endpoint, bool given) {
   known_.push_back(std::move(candidate));
 }
 
+void Gateways::set_given(const std::vector<std::string>& endpoints) {
+  std::erase_if(known_, [&](const Candidate& c) { return c.given != (std::ranges::count(endpoints, c.endpoint) > 0); });
+  for (const std::string& endpoint : endpoints) add(endpoint, true);
+}
+
+bool Gateways::knows(const std::string& endpoint) const {
+  return std::ranges::count(known_, endpoint, &Candidate::endpoint) > 0;
+}
+
 std::optional<std::string> Gateways::choose(TimePoint now) {
   std::vector<const Candidate*> best;
   for (const Candidate& c : known_) {

@@ -21,6 +21,10 @@ class Gateways {
   /// Told of by the user (`given`), a beacon or a gateway. What is known already is known once; beyond the limit one
   /// that was not given makes room.
   void add(const std::string& endpoint, bool given);
+  /// Replaces the given gateways. One that is newly given starts without failures, because another node has its
+  /// address.
+  void set_given(const std::vector<std::string>& endpoints);
+  bool knows(const std::string& endpoint) const;
 
   /// The one to try now, if there is one that need not be avoided.
   std::optional<std::string> choose(TimePoint now);

@@ -11,7 +11,6 @@
 #include "client/remote/beacon_search.hpp"
 #include "client/remote/pass.hpp"
 #include "common/bus/clock.hpp"
-#include "common/bus/endpoint.hpp"
 #include "common/bus/watchdog.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/payouts.hpp"
@@ -69,17 +68,8 @@ client::Options options_without_gateways(const Settings& settings) {
   return options;
 }
 
-ClusterResult<client::Options> options_for(const Settings& settings) {
-  client::Options options = options_without_gateways(settings);
-  for (const std::string& node : settings.nodes) {
-    const auto address = bus::resolve(node);
-    if (!address && settings.chosen_id && !options.only_given) continue;  // A saved host name may be out of date.
-    if (!address) return fail(ErrorKind::misused, node + ": " + address.error().message, {Remedy::correct_node});
-    if (address->port == 0) return fail(ErrorKind::misused, node + ": the port is missing", {Remedy::add_port});
-    options.gateways.push_back(bus::to_endpoint(*address));
-  }
-  return options;
-}
+/// Most commands have finished by then, and need no thread that follows host names.
+constexpr Duration kFollowNamesAfter = 1s;
 
 client::Options options_for(const Settings& settings, const std::string& only_endpoint) {
   client::Options options = options_without_gateways(settings);
@@ -100,19 +90,23 @@ bool is_certainly_undone(client::OutcomeKind kind) {
 Duration measured_round_trip() { return last_round_trip.load(); }
 
 ClusterResult<std::unique_ptr<Connection>> Connection::to_any(const Settings& settings) {
-  return options_for(settings).map([&](client::Options options) {
-    return std::unique_ptr<Connection>(new Connection(settings, std::move(options)));
-  });
+  auto addresses = NodeAddresses::resolve(settings);
+  if (!addresses) return fail(addresses.error());
+  client::Options options = options_without_gateways(settings);
+  options.gateways = addresses->endpoints();
+  return std::unique_ptr<Connection>(new Connection(settings, std::move(options), std::move(*addresses)));
 }
 
 Connection::Connection(const Settings& settings, const std::string& only_endpoint)
-    : Connection(settings, options_for(settings, only_endpoint)) {}
+    : Connection(settings, options_for(settings, only_endpoint), {}) {}
 
-Connection::Connection(const Settings& settings, client::Options options)
+Connection::Connection(const Settings& settings, client::Options options, NodeAddresses addresses)
     : settings_(settings),
       id_(options.id),
       to_one_node_(options.only_given),
-      client_(std::move(options), Random(bus::random_seed())) {
+      client_(std::move(options), Random(bus::random_seed())),
+      addresses_(std::move(addresses)),
+      follow_names_at_(bus::steady_now() + kFollowNamesAfter) {
   auto pass = pass_for(settings);
   has_key_ = pass.has_value();
   socket_.set_pass(std::move(pass));
@@ -292,11 +286,18 @@ void Connection::turn(TimePoint until) {
     until = kLongAgo;  // That may have completed a call.
   }
   const TimePoint now = bus::steady_now();
+  follow_names(now);
   socket_.poll(std::min({until, client_.next_deadline(), now + kLongestSleep}), *this);
   client_.tick(bus::steady_now());
   carry_out();
   check_outage(now);
   bus::Watchdog::feed();  // A program that waits for the cluster is not hung.
+}
+
+void Connection::follow_names(TimePoint now) {
+  if (now < follow_names_at_) return;
+  follow_names_at_ = kNever;
+  if (addresses_.follow()) socket_.watch_fd(addresses_.fd());
 }
 
 void Connection::check_outage(TimePoint now) {
@@ -346,6 +347,10 @@ void Connection::on_lost() { client_.on_gateway_lost(bus::steady_now()); }
 
 void Connection::on_fd(int fd) {
   if (fd == watched_fd_) fd_ready_ = true;
+  if (fd == addresses_.fd()) {
+    addresses_.update();
+    client_.set_gateways(bus::steady_now(), addresses_.endpoints());
+  }
   if (!beacon_ || fd != beacon_->fd()) return;
   beacon_->receive(
       [this](BytesView datagram, const std::string& /*from*/) { client_.on_datagram(bus::steady_now(), datagram); });

@@ -12,6 +12,7 @@
 #include "client/print/cluster_error.hpp"
 #include "client/print/settings.hpp"
 #include "client/remote/interrupts.hpp"
+#include "client/remote/node_addresses.hpp"
 #include "common/bus/client_socket.hpp"
 
 namespace gavel::cli {
@@ -109,7 +110,7 @@ class Connection final : private bus::ClientSink {
   void on_lost() override;
   void on_fd(int fd) override;
 
-  Connection(const Settings& settings, client::Options options);
+  Connection(const Settings& settings, client::Options options, NodeAddresses addresses);
   client::Outcome wait(client::CallId call);
   client::Outcome wait_for_visitor(const wire::Visitor& visitor, wire::Call call);
   void carry_out();
@@ -118,11 +119,14 @@ class Connection final : private bus::ClientSink {
   void complete(client::Completed& completed);
   void probe(const Bytes& datagram);
   void check_outage(TimePoint now);
+  void follow_names(TimePoint now);
 
   Settings settings_;
   ClientId id_;
   bool to_one_node_;
   client::Client client_;
+  NodeAddresses addresses_;
+  TimePoint follow_names_at_;
   bus::ClientSocket socket_;
   std::unique_ptr<BeaconSearch> beacon_;
   int watched_fd_ = -1;

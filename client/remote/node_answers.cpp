@@ -117,7 +117,8 @@ bool is_joining(const NodeAnswer& one) {
 std::vector<NodeAnswer> ask_elsewhere(Cluster& cluster, std::vector<NodeAnswer>& nodes) {
   std::set<std::string> endpoints;
   for (const std::string& typed : cluster.settings().nodes)
-    if (const auto address = bus::resolve(typed)) endpoints.insert(bus::to_endpoint(*address));
+    if (const auto addresses = addresses_of_node(typed))
+      for (const bus::Address& address : *addresses) endpoints.insert(bus::to_endpoint(address));
   for (const NodeAnswer& one : nodes)
     if (one.report)
       for (const std::string& endpoint : one.report->joining)

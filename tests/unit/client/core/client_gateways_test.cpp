@@ -26,6 +26,38 @@ TEST_CASE("client: without a known gateway it probes, and goes to whoever answer
   CHECK(s.connects == std::vector<std::string>{kB});
 }
 
+TEST_CASE("client: it stops connecting to an address that a name has lost, and never returns there") {
+  Script s({kA});
+  s.client.query(s.now, kGroup, "show", 60s);
+  s.client.set_gateways(s.now, {kB});
+  s.pass(20s);
+  REQUIRE(s.connects.size() > 2);
+  CHECK(std::ranges::count(s.connects, kA) == 1);
+  CHECK(s.client.known_gateways() == std::vector{kB});
+}
+
+TEST_CASE("client: a working connection and the cluster's own addresses outlast a change of names") {
+  const std::string moved = "tcp://127.0.0.1:3001";
+  Script s({kA});
+  s.client.query(s.now, kGroup, "show", 5s);
+  s.welcome({kA, kB});
+  s.client.set_gateways(s.now, {moved});
+  CHECK(s.client.welcomed());
+  CHECK(s.client.known_gateways() == std::vector{moved, kB});
+}
+
+TEST_CASE("client: an address that has failed is tried immediately once a name has it") {
+  Script s({kA});
+  s.client.query(s.now, kGroup, "show", 5s);
+  s.welcome({kB});
+  s.lose();
+  s.lose();
+  REQUIRE(s.connects == std::vector{kA, kB});
+  s.client.set_gateways(s.now, {kB});
+  s.take();
+  CHECK(s.connects == std::vector{kA, kB, kB});
+}
+
 TEST_CASE("client: beacons of another cluster and garbage are ignored") {
   Script s({});
   s.client.query(s.now, kGroup, "show", 5s);
