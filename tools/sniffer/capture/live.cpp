@@ -4,8 +4,10 @@
 #include <iostream>
 #include <variant>
 
+#include "client/print/advice.hpp"
 #include "client/print/failure.hpp"
 #include "client/print/output.hpp"
+#include "client/remote/node_addresses.hpp"
 #include "client/remote/pass.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
@@ -24,15 +26,15 @@ constexpr Duration kBehindAfter = 150ms;
 /// A turn that reads fewer messages has emptied the queues.
 constexpr int kFullTurn = 1000;
 
-/// Where a node publishes, by the "host:port" by which people name it.
-std::string pub_endpoint_of(const std::string& node) {
-  const auto address = bus::resolve(node);
-  if (!address) cli::fail_with(cli::Exit::usage, "--node " + node + ": " + address.error().message);
-  if (address->port == 0)
-    cli::fail_with(cli::Exit::usage, "--node " + node + ": the port is missing, e.g. --node 127.0.0.1:7401");
-  const auto endpoints = bus::endpoints_at(*address);
-  if (!endpoints) cli::fail_with(cli::Exit::usage, "--node " + node + ": " + endpoints.error().message);
-  return endpoints->pub;
+/// Where the nodes at all addresses of "host:port" publish. Empty if the name does not resolve.
+std::set<std::string> pub_endpoints_of(const std::string& node) {
+  std::set<std::string> published;
+  for (const bus::Address& address : cli::addresses_of_node(node).value_or(std::vector<bus::Address>())) {
+    const auto endpoints = bus::endpoints_at(address);
+    if (!endpoints) cli::fail_with(cli::Exit::usage, "--node " + node + ": " + endpoints.error().message);
+    published.insert(endpoints->pub);
+  }
+  return published;
 }
 
 bus::SubscriberOptions listening(const cli::Settings& settings, int queue) {
@@ -46,8 +48,10 @@ bus::SubscriberOptions listening(const cli::Settings& settings, int queue) {
 
 Live::Live(const cli::Settings& settings, int queue) : settings_(settings), subscriber_(listening(settings, queue)) {
   // A saved address may now belong to another cluster. The directory's client checks the ID, and then lists the nodes.
-  if (!settings.chosen_id)
-    for (const std::string& node : settings.nodes) given_.insert(pub_endpoint_of(node));
+  if (!settings.chosen_id) {
+    cli::need(cli::NodeAddresses::resolve(settings));  // Reports a wrong --node.
+    for (const std::string& node : settings.nodes) given_.merge(pub_endpoints_of(node));
+  }
   if (beacon_.problem().empty()) {
     subscriber_.watch_fd(beacon_.fd());
   } else if (settings.nodes.empty()) {
