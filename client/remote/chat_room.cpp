@@ -29,7 +29,6 @@ ChatRoom::ChatRoom(Cluster& cluster, RoomPlace place, chat::Speaker who, Hooks h
 ChatRoom::~ChatRoom() {
   if (staying_) cluster_.connection().forget(*staying_);
   if (learning_) cluster_.connection().forget(*learning_);
-  if (watch_) cluster_.connection().unwatch(*watch_);
 }
 
 // ---- coming, looking, going -----------------------------------------------------------------------------------------
@@ -82,7 +81,7 @@ ClusterResult<void> ChatRoom::leave(Duration patience) {
 // ---- lines ----------------------------------------------------------------------------------------------------------
 
 void ChatRoom::watch(Slot slot, const Bytes& topic) {
-  if (watch_) cluster_.connection().unwatch(*watch_);
+  watch_.reset();
   // The read may precede a line in the same log entry. on_line() skips the known ones.
   watch_ = cluster_.connection().watch(
       place_.group, slot, 0, topic,

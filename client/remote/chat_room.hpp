@@ -82,7 +82,7 @@ class ChatRoom {
   Names names_;
   std::set<std::string> people_;
 
-  std::optional<std::uint64_t> watch_;
+  Subscription watch_;
   Uid leader_;
   std::uint64_t last_told_ = 0;
   std::uint64_t last_own_ = 0;

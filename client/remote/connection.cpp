@@ -115,7 +115,7 @@ Connection::Connection(const Settings& settings, client::Options options, NodeAd
 
 void Connection::set_log_in(const std::string& account, const Bytes& id) {
   client_.set_log_in(account, id);
-  carry_out();
+  flush();
 }
 
 Connection::~Connection() {
@@ -228,46 +228,31 @@ client::CallId Connection::begin_status(Duration timeout, Done done) {
 
 client::CallId Connection::begin(client::CallId call, Done done) {
   begun_.emplace(call, std::move(done));
-  carry_out();
+  flush();
   return call;
 }
 
 void Connection::forget(client::CallId call) {
   if (begun_.erase(call) == 0) return;
   client_.cancel(bus::steady_now(), call);
-  carry_out();
+  flush();
 }
 
-std::uint64_t Connection::watch(GroupId group, Slot slot, std::uint32_t index, Bytes topic, Listener listener) {
-  const auto id = ++last_watch_;
-  listeners_[{group, topic}] = std::make_shared<const Heard>(Heard{id, std::move(listener)});
-  client_.watch(bus::steady_now(), group, slot, index, std::move(topic));
-  carry_out();
-  return id;
-}
-
-void Connection::unwatch(std::uint64_t watch) {
-  for (auto at = listeners_.begin(); at != listeners_.end(); ++at) {
-    if (at->second->id != watch) continue;
-    client_.unwatch(at->first.group, at->first.name);
-    listeners_.erase(at);
-    return carry_out();
-  }
-}
-
-std::shared_ptr<const Connection::Heard> Connection::listening(GroupId group, const Bytes& topic) const {
-  const auto at = listeners_.find({group, topic});
-  return at == listeners_.end() ? nullptr : at->second;
+Subscription Connection::watch(GroupId group, Slot slot, std::uint32_t index, Bytes topic, Listener listener) {
+  auto subscription =
+      subscriptions_.add(bus::steady_now(), {group, std::move(topic)}, {slot, index}, std::move(listener));
+  flush();
+  return subscription;
 }
 
 client::Outcome Connection::wait(client::CallId call) {
   awaited_ = call;
   outcome_.reset();
-  carry_out();
+  dispatch();
   while (!outcome_) {
     if (interrupted()) {
       client_.cancel(bus::steady_now(), call);
-      carry_out();
+      flush();
       client::Outcome given_up;
       given_up.kind = client::OutcomeKind::cancelled;
       given_up.message = "interrupted; a request that was already sent may still be executed";
@@ -281,15 +266,16 @@ client::Outcome Connection::wait(client::CallId call) {
 void Connection::turn(TimePoint until) {
   // A signal that comes just before the wait would be slept through: never sleep for long.
   constexpr Duration kLongestSleep = 250ms;
-  if (!client_.effects().empty()) {
-    carry_out();
+  subscriptions_.sweep();
+  if (!client_.effects().empty() || !ready_.empty()) {
+    dispatch();
     until = kLongAgo;  // That may have completed a call.
   }
   const TimePoint now = bus::steady_now();
   follow_names(now);
   socket_.poll(std::min({until, client_.next_deadline(), now + kLongestSleep}), *this);
   client_.tick(bus::steady_now());
-  carry_out();
+  dispatch();
   check_outage(now);
   bus::Watchdog::feed();  // A program that waits for the cluster is not hung.
 }
@@ -357,9 +343,6 @@ void Connection::on_fd(int fd) {
 }
 
 void Connection::carry_out() {
-  if (carrying_out_) return;  // whoever is called on the way leaves it to the loop that called
-  carrying_out_ = true;
-  const auto done = std::shared_ptr<void>(nullptr, [this](void*) { carrying_out_ = false; });
   while (!client_.effects().empty()) {
     busy_ = true;
     client::Effects effects;
@@ -380,25 +363,48 @@ void Connection::carry_out(client::Effect& effect) {
     static_cast<void>(socket_.send(frame->frame));
   } else if (const auto* datagram = std::get_if<client::Probe>(&effect)) {
     probe(datagram->datagram);
-  } else if (auto* completed = std::get_if<client::Completed>(&effect)) {
-    complete(*completed);
-  } else if (const auto* event = std::get_if<client::Event>(&effect)) {
-    const auto heard = listening(event->group, event->topic);
-    if (heard && heard->listener.on_event) heard->listener.on_event(*event);
-  } else if (const auto* resync = std::get_if<client::Resync>(&effect)) {
-    const auto heard = listening(resync->group, resync->topic);
-    if (heard && heard->listener.on_resync) heard->listener.on_resync(*resync);
-  } else if (const auto* note = std::get_if<client::Note>(&effect)) {
-    if (note->text.starts_with(client::kWaitsForDisks)) {
-      const Duration timeout = timeout_through_log(settings_);
-      last_slow_disk_report = bus::steady_now();
-      // If nothing else is pending, the note is about the awaited request, which allowing_for_slow_disks() repeats.
-      if (timeout_through_log(settings_) > timeout && begun_.empty() && !visitor_ &&
-          note->text.starts_with(client::kRepeatableWaitsForDisks))
-        client_.cancel(bus::steady_now(), awaited_);
-    }
-    if (settings_.verbose) std::cerr << "gavel: " << client::print(note->kind) << ' ' << note->text << '\n';
+  } else if (auto* event = std::get_if<client::Event>(&effect)) {
+    subscriptions_.route(std::move(*event));
+  } else if (auto* resync = std::get_if<client::Resync>(&effect)) {
+    subscriptions_.route(std::move(*resync));
+  } else {
+    ready_.push_back({std::move(effect)});
   }
+}
+
+void Connection::flush() {
+  if (!dispatching_) carry_out();
+}
+
+void Connection::dispatch() {
+  if (dispatching_) return;
+  dispatching_ = true;
+  const auto done = std::shared_ptr<void>(nullptr, [this](void*) { dispatching_ = false; });
+  for (carry_out(); !ready_.empty(); carry_out()) {
+    busy_ = true;
+    while (!ready_.empty()) {
+      Ready next = std::move(ready_.front());
+      ready_.pop_front();
+      if (auto* completed = std::get_if<client::Completed>(&next.effect))
+        complete(*completed);
+      else if (const auto* note = std::get_if<client::Note>(&next.effect))
+        on_note(*note);
+      else
+        Subscriptions::deliver(next.effect, next.recipients);
+    }
+  }
+}
+
+void Connection::on_note(const client::Note& note) {
+  if (note.text.starts_with(client::kWaitsForDisks)) {
+    const Duration timeout = timeout_through_log(settings_);
+    last_slow_disk_report = bus::steady_now();
+    // If nothing else is pending, the note is about the awaited request, which allowing_for_slow_disks() repeats.
+    if (timeout_through_log(settings_) > timeout && begun_.empty() && !visitor_ &&
+        note.text.starts_with(client::kRepeatableWaitsForDisks))
+      client_.cancel(bus::steady_now(), awaited_);
+  }
+  if (settings_.verbose) std::cerr << "gavel: " << client::print(note.kind) << ' ' << note.text << '\n';
 }
 
 void Connection::complete(client::Completed& completed) {

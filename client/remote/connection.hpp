@@ -2,6 +2,7 @@
 // beacons only once the core knows no gateway.
 #pragma once
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -13,6 +14,7 @@
 #include "client/print/settings.hpp"
 #include "client/remote/interrupts.hpp"
 #include "client/remote/node_addresses.hpp"
+#include "client/remote/subscriptions.hpp"
 #include "common/bus/client_socket.hpp"
 
 namespace gavel::cli {
@@ -60,8 +62,8 @@ class Connection final : private bus::ClientSink {
   client::Outcome restore(const wire::RestorePiece& piece);
   client::Outcome set_log_level(const std::string& level);
 
-  /// Does not wait: `done` is called from within a later function that waits, unless the call is forgotten before. It
-  /// may begin further calls, and must not wait for anything itself.
+  /// These do not wait. Only a later turn or a function that waits calls `done`, even if the request is refused
+  /// immediately. It may begin further calls, and must not wait itself. Call forget() before you destroy what it uses.
   using Done = std::function<void(const client::Outcome&)>;
   client::CallId begin_command(GroupId group, Bytes body, Duration timeout, Done done);
   client::CallId begin_query(GroupId group, Bytes body, Duration timeout, Done done);
@@ -73,17 +75,11 @@ class Connection final : private bus::ClientSink {
   /// Nobody is called any more; what was under way may still be executed.
   void forget(client::CallId call);
 
-  /// Who hears of what is pushed to a topic, in order; called as `done` above.
-  struct Listener {
-    std::function<void(const client::Event&)> on_event;
-    std::function<void(const client::Resync&)> on_resync;
-  };
-  /// From that place on (client::Client::watch). Whoever listened to the topic before does so no longer.
-  std::uint64_t watch(GroupId group, Slot slot, std::uint32_t index, Bytes topic, Listener listener);
-  /// Without effect on whoever has taken the topic over since.
-  void unwatch(std::uint64_t watch);
-  bool is_watched(GroupId group, const Bytes& topic) const { return listeners_.contains({group, topic}); }
-  std::size_t watched() const { return listeners_.size(); }
+  /// Passes the topic's events after that place (client::Client::watch) to the listener, under the same rules as
+  /// `done`.
+  [[nodiscard]] Subscription watch(GroupId group, Slot slot, std::uint32_t index, Bytes topic, Listener listener);
+  /// The number of watched topics.
+  std::size_t watched() const { return subscriptions_.size(); }
 
   /// Why no events arrive, with advice. Empty while they do. A change is also reported on stderr, unless a
   /// full-screen display is active, which shows this text itself.
@@ -113,8 +109,14 @@ class Connection final : private bus::ClientSink {
   Connection(const Settings& settings, client::Options options, NodeAddresses addresses);
   client::Outcome wait(client::CallId call);
   client::Outcome wait_for_visitor(const wire::Visitor& visitor, wire::Call call);
+  /// Does the client's socket work and queues everything else, so it runs no callback.
   void carry_out();
   void carry_out(client::Effect& effect);
+  /// The same, but a callback's requests wait for those of the other callbacks, so that they share a frame.
+  void flush();
+  /// Runs the queued callbacks. No other function does.
+  void dispatch();
+  void on_note(const client::Note& note);
   client::CallId begin(client::CallId call, Done done);
   void complete(client::Completed& completed);
   void probe(const Bytes& datagram);
@@ -133,7 +135,7 @@ class Connection final : private bus::ClientSink {
   bool fd_ready_ = false;
   client::CallId awaited_;
   std::optional<client::Outcome> outcome_;
-  bool carrying_out_ = false;
+  bool dispatching_ = false;
   bool busy_ = false;     ///< something came or went in this turn
   bool doubted_ = false;  ///< the gateway, what it answered last of its own state; people were told
   bool has_commanded_ = false;
@@ -141,14 +143,15 @@ class Connection final : private bus::ClientSink {
   std::string outage_;
   TimePoint check_outage_at_ = kLongAgo;
 
-  struct Heard {
-    std::uint64_t id = 0;
-    Listener listener;
+  struct Ready {
+    client::Effect effect;
+    Subscriptions::Recipients recipients = {};  ///< For an Event or a Resync.
   };
-  /// Null if nobody listens; stays while it is called, whatever becomes of the watch.
-  std::shared_ptr<const Heard> listening(GroupId group, const Bytes& topic) const;
-  std::map<client::Watches::Topic, std::shared_ptr<const Heard>> listeners_;
-  std::uint64_t last_watch_ = 0;
+  /// Every turn empties it, so it has at most one turn's events and an outcome for each call.
+  std::deque<Ready> ready_;
+  Subscriptions subscriptions_{client_, [this](client::Effect effect, Subscriptions::Recipients recipients) {
+                                 ready_.push_back({std::move(effect), std::move(recipients)});
+                               }};
   std::map<client::CallId, Done> begun_;
   std::optional<wire::Visitor> visitor_;
   std::map<GroupId, std::pair<SessionId, RequestNumber>> visitor_sessions_;  ///< With the last number used.

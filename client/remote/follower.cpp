@@ -21,11 +21,6 @@ bool is_bid_or_close(const auction::Event& event) {
 Follower::Follower(Cluster& cluster, std::function<void(const Telling&)> tell, bool with_room_and_likes)
     : cluster_(cluster), tell_(std::move(tell)), with_room_and_likes_(with_room_and_likes) {}
 
-Follower::~Follower() {
-  for (auto& [group, followed] : followed_) drop(followed);
-  if (directory_watch_) cluster_.connection().unwatch(*directory_watch_);
-}
-
 ClusterResult<void> Follower::follow(const directory::Auction& auction, bool with_past, bool with_room_and_likes) {
   if (followed_.count(auction.group) != 0) return {};
   if (cluster_.connection().watched() >= kMostTopics) {
@@ -74,7 +69,6 @@ void Follower::watch(Followed& followed, Slot slot) {
 ClusterResult<void> Follower::open_room_and_likes(Followed& followed) {
   const bool has_room = cluster_.connection().watched() + RoomAndLikes::kTopics <= kMostWithRooms;
   if (!followed.with_room_and_likes || !has_room) return {};
-  followed.room_and_likes.reset();
   followed.room_and_likes =
       std::make_shared<RoomAndLikes>(cluster_, followed.auction, [this, &followed](const Telling& telling) {
         if (!followed.closed) tell_(telling);
@@ -94,7 +88,7 @@ ClusterResult<void> Follower::in_room_and_likes(Followed& followed,
 }
 
 void Follower::drop(Followed& followed) {
-  if (const auto watch = std::exchange(followed.watch, std::nullopt)) cluster_.connection().unwatch(*watch);
+  followed.watch.reset();
   followed.room_and_likes.reset();
 }
 
@@ -134,17 +128,9 @@ void Follower::watch_directory(Slot slot, std::uint32_t index) {
 void Follower::unfollow(const std::string& auction) {
   for (auto at = followed_.begin(); at != followed_.end(); ++at) {
     if (at->second.auction.id != auction) continue;
-    drop(at->second);
     followed_.erase(at);
     return;
   }
-}
-
-ClusterResult<void> Follower::listen_again(const std::string& auction) {
-  for (auto& [group, followed] : followed_)
-    if (followed.auction.id == auction && !followed.closed)
-      if (auto opened = open_room_and_likes(followed); !opened) return opened;
-  return {};
 }
 
 ClusterResult<void> Follower::read_past(Followed& followed) {
@@ -197,7 +183,7 @@ ClusterResult<void> Follower::go_on_restored(GroupId from) {
   auto entry = followed_.extract(from);
   entry.key() = now->group;
   Followed& followed = followed_.insert(std::move(entry)).position->second;
-  if (const auto watch = std::exchange(followed.watch, std::nullopt)) cluster_.connection().unwatch(*watch);
+  followed.watch.reset();
   followed.auction = *now;
   followed.given_up = followed.restored = followed.missed = false;
   followed.last_bid = kept;
@@ -270,7 +256,6 @@ ClusterResult<bool> Follower::go_on_elsewhere(GroupId group) {
   if (!auction) return fail(auction.error());
   if (auction->group == group) return false;
   const bool with_room_and_likes = followed_.at(group).with_room_and_likes;
-  drop(followed_.at(group));
   followed_.erase(group);
   tell_({{{"event", "restored"}, {"auction", auction->id}}, harmless(auction->id) + " was restored from a backup"});
   if (const auto followed = follow(*auction, false, with_room_and_likes); !followed) return fail(followed.error());

@@ -20,7 +20,6 @@ class Follower {
  public:
   /// `with_room_and_likes`: also tells what is said and liked, where that is wanted.
   Follower(Cluster& cluster, std::function<void(const Telling&)> tell, bool with_room_and_likes);
-  ~Follower();
   Follower(const Follower&) = delete;
   Follower& operator=(const Follower&) = delete;
 
@@ -32,8 +31,6 @@ class Follower {
   /// Only for what it says of names and of the likes: nothing is told.
   ClusterResult<void> follow_directory_silently();
   void unfollow(const std::string& auction);
-  /// Whoever has left the room of an auction that is followed goes on hearing what is said there.
-  ClusterResult<void> listen_again(const std::string& auction);
 
   /// Goes on with auctions that were restored from a backup, alone or with the cluster, and reads anew what a gap in
   /// the pushed events may have hidden. Not to be called from within `tell`.
@@ -54,7 +51,7 @@ class Follower {
     bool given_up = false;   ///< its group: the auction goes on in another one
     bool restored = false;   ///< with the cluster; what is pushed waits until it is told so
     bool recovered = false;  ///< It was recovered from a replica, and not restored from a backup.
-    std::optional<std::uint64_t> watch;
+    Subscription watch;
     bool with_room_and_likes = true;
     /// Hold a copy while you call it. It waits for responses, and the auction can close and reset it meanwhile.
     std::shared_ptr<RoomAndLikes> room_and_likes;
@@ -67,7 +64,7 @@ class Follower {
   ClusterResult<void> catch_up_rooms_and_likes();
   ClusterResult<void> catch_up_restored();
   ClusterResult<void> catch_up_missed(GroupId group);
-  void drop(Followed& followed);
+  static void drop(Followed& followed);
   void on_directory_event(const client::Event& event);
   ClusterResult<void> go_on_restored(GroupId from);
   void end_lost(Followed& followed);
@@ -83,7 +80,7 @@ class Follower {
   bool with_room_and_likes_;
   bool tells_directory_ = true;
   bool likes_opened_ = false;
-  std::optional<std::uint64_t> directory_watch_;
+  Subscription directory_watch_;
   std::map<GroupId, Followed> followed_;
 };
 

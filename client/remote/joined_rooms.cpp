@@ -7,10 +7,6 @@ namespace gavel::cli {
 JoinedRooms::JoinedRooms(Cluster& cluster, ChatRoom::Hooks hooks, std::string how_to_enter, bool names_rooms)
     : cluster_(cluster), hooks_(std::move(hooks)), how_to_enter_(std::move(how_to_enter)), names_rooms_(names_rooms) {}
 
-JoinedRooms::~JoinedRooms() {
-  if (invitations_) cluster_.connection().unwatch(*invitations_);
-}
-
 ClusterResult<chat::Speaker> JoinedRooms::who() {
   if (who_) return *who_;
   auto speaker = own_speaker(cluster_);
@@ -20,8 +16,8 @@ ClusterResult<chat::Speaker> JoinedRooms::who() {
 
 void JoinedRooms::become_another() {
   for (const auto& [name, room] : std::exchange(rooms_, {})) static_cast<void>(room->leave(1s));  // or its lease ends
-  if (invitations_) cluster_.connection().unwatch(*invitations_);
-  invitations_missed_ = std::exchange(invitations_, std::nullopt).has_value();
+  invitations_missed_ = static_cast<bool>(invitations_);
+  invitations_.reset();
   invited_to_.clear();
   who_.reset();
 }

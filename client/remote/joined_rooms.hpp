@@ -15,7 +15,6 @@ class JoinedRooms {
  public:
   /// `how_to_enter`: what one types before a room's name.
   JoinedRooms(Cluster& cluster, ChatRoom::Hooks hooks, std::string how_to_enter, bool names_rooms);
-  ~JoinedRooms();
   JoinedRooms(const JoinedRooms&) = delete;
   JoinedRooms& operator=(const JoinedRooms&) = delete;
 
@@ -51,7 +50,7 @@ class JoinedRooms {
   std::optional<chat::Speaker> who_;
   std::map<std::string, std::unique_ptr<ChatRoom>> rooms_;
   std::optional<ClusterError> last_over_;
-  std::optional<std::uint64_t> invitations_;
+  Subscription invitations_;
   bool invitations_missed_ = false;
   std::set<std::string> invited_to_;
 };

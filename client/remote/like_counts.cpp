@@ -67,16 +67,12 @@ ClusterResult<std::vector<likes::Count>> all_counts(Cluster& cluster) {
 
 // ---- CountWatch -----------------------------------------------------------------------------------------------------
 
-CountWatch::~CountWatch() {
-  if (watch_) cluster_.connection().unwatch(*watch_);
-}
-
 ClusterResult<void> CountWatch::begin() {
   const auto open = likes_group(cluster_);
   if (!open) return fail(open.error());
   const auto group = *open;
   const bool restored = restored_;
-  if (restored && watch_) cluster_.connection().unwatch(*std::exchange(watch_, std::nullopt));
+  if (restored) watch_.reset();
   if (!group) return {};
   const auto told = count_of(cluster_, *group, thing_);
   if (!told) return fail(told.error());

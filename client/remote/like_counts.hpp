@@ -27,7 +27,6 @@ class CountWatch {
   using Tell = std::function<void(const likes::Count& count, bool restored)>;
   CountWatch(Cluster& cluster, std::string thing, Tell tell)
       : cluster_(cluster), thing_(std::move(thing)), tell_(std::move(tell)) {}
-  ~CountWatch();
   CountWatch(const CountWatch&) = delete;
   CountWatch& operator=(const CountWatch&) = delete;
 
@@ -36,7 +35,9 @@ class CountWatch {
   ClusterResult<void> begin();
   /// To be called now and then: reads anew after a gap.
   ClusterResult<void> catch_up();
-  bool is_watching() const { return watch_.has_value(); }
+  bool is_watching() const { return static_cast<bool>(watch_); }
+  /// Whether something else on this connection follows the same count.
+  bool is_shared() const { return watch_.is_shared(); }
 
  private:
   void on_count(const likes::Count& count, bool restored = false);
@@ -44,7 +45,7 @@ class CountWatch {
   Cluster& cluster_;
   std::string thing_;
   Tell tell_;
-  std::optional<std::uint64_t> watch_;
+  Subscription watch_;
   std::optional<std::uint64_t> last_;
   bool missed_ = false;
   bool restored_ = false;

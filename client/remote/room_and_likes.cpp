@@ -22,12 +22,8 @@ RoomAndLikes::RoomAndLikes(Cluster& cluster, directory::Auction auction, std::fu
       auction_(std::move(auction)),
       tell_(std::move(tell)),
       likes_(cluster, auction_.id, [this](const likes::Count& count, bool /*restored*/) {
-        if (count.total > 0) tell_(describe(count));
+        if (count.total > 0 && !likes_.is_shared()) tell_(describe(count));
       }) {}
-
-RoomAndLikes::~RoomAndLikes() {
-  if (watch_) cluster_.connection().unwatch(*watch_);
-}
 
 ClusterResult<void> RoomAndLikes::open() {
   const auto read = read_room(false);
@@ -44,21 +40,20 @@ ClusterResult<void> RoomAndLikes::read_room(bool tell_it) {
   const auto told = look_into_room(cluster_, place, {}, tell_it ? kLinesToLookAt : 0);
   if (!told) return fail(told.error());
   missed_ = false;
+  if (!watch_)
+    watch_ = cluster_.connection().watch(
+        auction_.group, told->outcome.slot, 0, told->value.topic,
+        {[this](const client::Event& event) {
+           const wire::Decoded<chat::Event> decoded(event.body);
+           const auto* said = decoded.get_if<chat::Said>();
+           if (said != nullptr) on_line(said->line);
+         },
+         // (Of a restoration the auction's own watch tells.)
+         [this](const client::Resync& resync) { missed_ = resync.slot != wire::kNoMoreEvents && !resync.restored; }});
   if (tell_it)
     for (const auto& line : told->value.lines) on_line(line);
   last_ = std::max(last_, told->value.last);
   seen_ = std::max(seen_, told->outcome.slot);
-  // Whoever is in the room hears it already.
-  if (watch_ || cluster_.connection().is_watched(auction_.group, told->value.topic)) return {};
-  watch_ = cluster_.connection().watch(
-      auction_.group, told->outcome.slot, 0, told->value.topic,
-      {[this](const client::Event& event) {
-         const wire::Decoded<chat::Event> decoded(event.body);
-         const auto* said = decoded.get_if<chat::Said>();
-         if (said != nullptr) on_line(said->line);
-       },
-       // (Of a restoration the auction's own watch tells.)
-       [this](const client::Resync& resync) { missed_ = resync.slot != wire::kNoMoreEvents && !resync.restored; }});
   return {};
 }
 
@@ -66,11 +61,12 @@ void RoomAndLikes::on_line(const chat::Line& line) {
   if (line.number <= last_) return;
   last_ = line.number;
   seen_ = std::max(seen_, line.slot);
-  if (line.slot > former_ && is_told_here(line.kind)) tell_(describe(auction_.id, line, {nullptr, {}, true}));
+  if (line.slot > former_ && is_told_here(line.kind) && !watch_.is_shared())
+    tell_(describe(auction_.id, line, {nullptr, {}, true}));
 }
 
 ClusterResult<void> RoomAndLikes::go_on_restored(directory::Auction auction) {
-  if (const auto watch = std::exchange(watch_, std::nullopt)) cluster_.connection().unwatch(*watch);
+  watch_.reset();
   auction_ = std::move(auction);
   former_ = seen_;
   last_ = 0;

@@ -1,5 +1,6 @@
 // What goes on around an auction that somebody watches, without entering its room: what is said there, what the
 // auctioneer calls, and how the auction is liked. Bids and the close are not told here: the auction's own events are.
+// It is silent while a chat or `auction likes -f` prints the same events.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +18,6 @@ class RoomAndLikes {
   static constexpr std::size_t kTopics = 2;
 
   RoomAndLikes(Cluster& cluster, directory::Auction auction, std::function<void(const Telling&)> tell);
-  ~RoomAndLikes();
   RoomAndLikes(const RoomAndLikes&) = delete;
   RoomAndLikes& operator=(const RoomAndLikes&) = delete;
 
@@ -38,7 +38,7 @@ class RoomAndLikes {
   directory::Auction auction_;
   std::function<void(const Telling&)> tell_;
   CountWatch likes_;
-  std::optional<std::uint64_t> watch_;
+  Subscription watch_;
   std::uint64_t last_ = 0;
   Slot seen_;    ///< lines up to there have been told, or were said before one listened
   Slot former_;  ///< of those before a restoration

@@ -19,10 +19,6 @@ auto* entry_among(Lots& lots, const std::string& number) {
 
 }  // namespace
 
-SaleBoard::~SaleBoard() {
-  if (watch_) cluster_.connection().unwatch(*watch_);
-}
-
 const sale::LotEntry* SaleBoard::find(const std::string& number) const { return entry_among(lots_, number); }
 
 WallTime SaleBoard::now() const {
@@ -34,7 +30,6 @@ ClusterResult<void> SaleBoard::catch_up() {
   meanwhile_.emplace();
   auto view = remote_.view();
   if (view && std::exchange(watched_, remote_.listed().group) != remote_.listed().group) {
-    if (watch_) cluster_.connection().unwatch(*watch_);
     watch_ = cluster_.connection().watch(watched_, remote_.outcome().slot, client::kWholeSlot, {},
                                          {[this](const client::Event& event) { on_event(event); },
                                           [this](const client::Resync& /*resync*/) { stale_ = true; }});

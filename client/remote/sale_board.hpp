@@ -13,7 +13,6 @@ namespace gavel::cli {
 class SaleBoard {
  public:
   SaleBoard(Cluster& cluster, RemoteSale& remote) : cluster_(cluster), remote_(remote) {}
-  ~SaleBoard();
   SaleBoard(const SaleBoard&) = delete;
   SaleBoard& operator=(const SaleBoard&) = delete;
 
@@ -43,7 +42,7 @@ class SaleBoard {
   std::vector<sale::LotEntry> lots_;
   WallTime read_time_;
   TimePoint read_at_;
-  std::optional<std::uint64_t> watch_;
+  Subscription watch_;
   GroupId watched_;
   /// The updates that arrive while the lots are being read, which may be newer than the pages.
   std::optional<std::vector<sale::LotView>> meanwhile_;

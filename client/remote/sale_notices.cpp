@@ -21,7 +21,7 @@ SaleNotices::~SaleNotices() {
 
 void SaleNotices::let_go(Followed& followed) {
   if (const auto call = std::exchange(followed.asking, std::nullopt)) cluster_.connection().forget(*call);
-  if (const auto watch = std::exchange(followed.watch, std::nullopt)) cluster_.connection().unwatch(*watch);
+  followed.watch.reset();
   followed.due = false;
 }
 
@@ -35,11 +35,9 @@ std::vector<SaleNotices::Page> SaleNotices::take() {
   }
   for (auto& [id, followed] : followed_) {
     if (followed.asking || !std::exchange(followed.due, false)) continue;
-    followed.asking.emplace();  // An immediate refusal runs the callback before begin_local() returns.
-    const auto call = connection.begin_local(
+    followed.asking = connection.begin_local(
         followed.group, wire::encode_as<sale::Question>(sale::AskNotices{bidder_, followed.after}), kNoticeRound,
         [this, key = id](const client::Outcome& outcome) { on_notices(key, outcome); });
-    if (followed.asking) followed.asking = call;
   }
   return std::exchange(come_, {});
 }

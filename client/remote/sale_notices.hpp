@@ -41,7 +41,7 @@ class SaleNotices {
     std::uint64_t after = 0;
     bool due = true;
     std::optional<client::CallId> asking = {};
-    std::optional<std::uint64_t> watch = {};
+    Subscription watch = {};
     bool is_told = false;
   };
   void on_sales(const client::Outcome& outcome);

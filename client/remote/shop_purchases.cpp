@@ -90,7 +90,6 @@ ClusterResult<shop::Purchase> follow_purchase(Cluster& cluster, const shop::Call
   const auto watch = connection.watch(open->group, begun.outcome.slot, client::kWholeSlot, products::topic_of(now.key),
                                       {[&changed](const client::Event& /*event*/) { changed = true; },
                                        [&changed](const client::Resync& /*resync*/) { changed = true; }});
-  const std::shared_ptr<void> unwatch(nullptr, [&](void*) { connection.unwatch(watch); });
   TimePoint impatient = bus::steady_now() + kSlowAfter;
   TimePoint look = bus::steady_now() + kPollEvery;
   while (is_under_way(now.state) && bus::steady_now() < until) {

@@ -25,6 +25,10 @@ std::map<GroupId, auction::Summary> read_auction_summaries(Cluster& cluster,
   for (auto next = auctions.begin(); next != auctions.end();) {
     std::vector<client::CallId> calls;
     std::size_t responses = 0;
+    // Another callback can throw out of a turn, and a shell keeps the connection afterwards.
+    const std::shared_ptr<void> forget_calls(nullptr, [&connection, &calls](void* /*unused*/) {
+      for (const client::CallId call : calls) connection.forget(call);
+    });
     for (; next != auctions.end() && calls.size() < kMostInFlight; ++next) {
       const auto on_response = [&summaries, &responses, group = next->group](const client::Outcome& outcome) {
         ++responses;
@@ -34,7 +38,6 @@ std::map<GroupId, auction::Summary> read_auction_summaries(Cluster& cluster,
     }
     const TimePoint deadline = bus::steady_now() + patience + client::kRoundTripsToRequest * measured_round_trip();
     while (responses < calls.size() && !interrupted() && bus::steady_now() < deadline) connection.turn(deadline);
-    for (const client::CallId call : calls) connection.forget(call);
     if (interrupted()) fail_with(Exit::interrupted, "");
   }
   return summaries;

@@ -75,7 +75,7 @@ void follow_count(Context& context, const std::string& typed) {
   // The likes may be opened only now: the directory tells. Then one reads as of a slot, and misses nothing.
   bool look = true;
   const auto from = need(cluster.nodes_told()).outcome.slot;
-  const auto opening =
+  auto opening =
       cluster.connection().watch(kDirectoryGroup, from, client::kWholeSlot, {},
                                  {[&look](const client::Event& event) {
                                     const wire::Decoded<directory::Event> decoded(event.body);
@@ -88,7 +88,7 @@ void follow_count(Context& context, const std::string& typed) {
     if (done) done = watch.catch_up();
     if (!done && done.error().kind == ErrorKind::interrupted) break;
     look = look || !done;
-    if (watch.is_watching()) cluster.connection().unwatch(opening);
+    if (watch.is_watching()) opening.reset();
     cluster.connection().turn(kNever);
   }
   fail_with(Exit::interrupted, "");
