@@ -69,18 +69,12 @@ SelectionWatch::SelectionWatch(Cluster& cluster, OwnNames user, const std::strin
       id_(id),
       likes_(cluster, id, [this](const likes::Count& count, bool /*restored*/) { details_.likes = count.total; }) {}
 
-SelectionWatch::~SelectionWatch() {
-  cluster_.connection().unwatch(bids_.watch);
-  cluster_.connection().unwatch(chat_.watch);
-}
-
 void SelectionWatch::arm(Trigger& trigger, GroupId group, Slot after, const Bytes& topic) {
   if (std::exchange(trigger.group, group) == group) return;
   const auto on_event = [&trigger](const client::Event& event) {
     trigger.stale = trigger.stale || !announces_bid(event);
   };
   const auto on_gap = [&trigger](const client::Resync& /*gap*/) { trigger.stale = true; };
-  cluster_.connection().unwatch(trigger.watch);
   // A bid can follow the query within one log entry. An event that is already known only causes another read.
   trigger.watch = cluster_.connection().watch(group, after, 0, topic, {on_event, on_gap});
 }

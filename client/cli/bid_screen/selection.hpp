@@ -12,7 +12,6 @@ namespace gavel::cli::bid_screen {
 class SelectionWatch {
  public:
   SelectionWatch(Cluster& cluster, OwnNames user, const std::string& id);
-  ~SelectionWatch();
   SelectionWatch(const SelectionWatch&) = delete;
   SelectionWatch& operator=(const SelectionWatch&) = delete;
 
@@ -30,7 +29,7 @@ class SelectionWatch {
   struct Trigger {
     bool stale = true;
     GroupId group = {};
-    std::uint64_t watch = 0;
+    Subscription watch = {};
   };
   void arm(Trigger& trigger, GroupId group, Slot after, const Bytes& topic);
 

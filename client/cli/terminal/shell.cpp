@@ -207,10 +207,8 @@ void Shell::add_own_commands(args::Command& app) {
   unchat->callback(context_.deferred([this, id] {
     const auto names = context_.rooms->names();
     const std::string room = auction_meant(*id, {names.begin(), names.end()}).value_or(*id);
-    if (need(context_.rooms->leave(room, context_.settings.timeout))) {
-      need(context_.follower->listen_again(room));
+    if (need(context_.rooms->leave(room, context_.settings.timeout)))
       return context_.output().text("you have left " + room);
-    }
     fail_with(Exit::not_found, "you are not in '" + harmless(room.substr(0, directory::kMaxText)) + "'; " +
                                    (names.empty() ? "you are in no room" : "you are in " + joined(names)));
   }));

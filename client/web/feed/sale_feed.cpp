@@ -36,7 +36,6 @@ SaleFeed::SaleFeed(Loop& loop, Reader reader)
                   [this](const auto& lot, const auto& done) { read_open_history(lot, done); }}) {}
 
 SaleFeed::~SaleFeed() {
-  for (const auto& [topic, watch] : watches_) link_.connection().unwatch(watch);
   for (const auto& [arrived, visit] : waiting_)
     visit->answer(refusal(503, "unavailable", "the sale was archived or restored during the request; try again"));
 }

@@ -66,7 +66,7 @@ class SaleFeed final : public Feed {
 
   Link& link_;
   const Reader reader_;
-  std::map<Bytes, std::uint64_t> watches_;
+  std::map<Bytes, cli::Subscription> watches_;
   std::vector<std::pair<TimePoint, Visit>> waiting_;  ///< with their times of arrival
   TimePoint wanted_at_;
   TimePoint reading_since_;
