@@ -35,6 +35,9 @@ namespace gavel::cluster {
   X(outage_counts, "an auction ends when it was told, though nobody could bid")                              \
   X(keeps_first_count, "of events that replace each other a gateway keeps the first, and not the last")      \
   X(takes_namesakes, "a node takes whoever calls its cluster by the same name for one of its own")           \
+  X(holds_waiting_clients, "a node that is cut off tells only new requests")                                 \
+  X(declines_pending_bids, "a node that is cut off tells a waiting bid that nothing was done")               \
+  X(expires_pending_bids, "a node that is cut off makes a client send its waiting bid under a new number")   \
   X(charges_under_new_keys, "a charge that is asked for again has another key")                              \
   X(records_unpaid, "a purchase is recorded with the customers before it is paid")                           \
   X(silence_declines, "a payment service that cannot answer now is taken to have declined")                  \
