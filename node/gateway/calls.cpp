@@ -50,7 +50,7 @@ order::SubmitId Calls::begin(TimePoint at, Waiter waiter, const wire::Call& call
   const order::SubmitId id = ids_.next(kMost, place);
   const bool commands = call.kind == wire::CallKind::command;
   if (commands) next_[place] = std::exchange(chain_of(call), static_cast<Link>(place + 1));
-  places_[place] = {id, at, call.group, call.session, call.number, commands, std::move(waiter), {}};
+  places_[place] = {id, at, call.group, call.session, call.number, call.kind, std::move(waiter), {}};
   return id;
 }
 
@@ -58,7 +58,7 @@ std::optional<Calls::UnderWay> Calls::finish(order::SubmitId id) {
   auto* found = find(id);
   if (found == nullptr) return {};
   const auto place = id.value % kMost;
-  if (found->commands) {
+  if (found->is_command()) {
     Link* link = &chain_of(*found);
     while (*link != place + 1) link = &next_[*link - 1U];
     *link = next_[place];
@@ -104,6 +104,19 @@ std::map<std::pair<Bytes, GroupId>, std::uint64_t> Calls::delayed(TimePoint befo
     const auto add = [&](const Waiter& waiter) {
       auto& latest = out[{waiter.routing_id, call.group}];
       latest = std::max(latest, waiter.call);
+    };
+    add(call.waiter);
+    std::ranges::for_each(call.others, add);
+  }
+  return out;
+}
+
+std::map<GroupId, std::vector<Waiter*>> Calls::waiting_for_quorum(TimePoint before) {
+  std::map<GroupId, std::vector<Waiter*>> out;
+  for (auto& call : places_) {
+    if (!call.id || call.since >= before || call.kind == wire::CallKind::local) continue;
+    const auto add = [&](Waiter& waiter) {
+      if (!waiter.is_answered) out[call.group].push_back(&waiter);
     };
     add(call.waiter);
     std::ranges::for_each(call.others, add);

@@ -34,7 +34,8 @@ inline bool is_read(const wire::Call& call) {
 struct Waiter {
   Bytes routing_id;
   std::uint64_t call = 0;
-  std::uint64_t visit = 0;  ///< Client::visit
+  std::uint64_t visit = 0;   ///< Client::visit
+  bool is_answered = false;  ///< It got `lost` while the call stayed pending, and gets no second response.
   bool operator==(const Waiter&) const = default;
 };
 
@@ -60,9 +61,10 @@ class Calls {
     GroupId group;
     SessionId session;  ///< commands only, as the number
     RequestNumber number;
-    bool commands = false;
+    wire::CallKind kind = wire::CallKind::query;
     Waiter waiter;
     std::vector<Waiter> others;  ///< that repeated the command
+    bool is_command() const { return kind == wire::CallKind::command; }
     bool waited_for(const std::function<bool(const Bytes&)>& is_here) const;
   };
   /// Null if it is not under way (any more).
@@ -83,6 +85,9 @@ class Calls {
   std::map<GroupId, TimePoint> waited_for(const IsHere& is_here) const;
   /// For each client and group, the ID of the client's latest call whose submission began before `before`.
   std::map<std::pair<Bytes, GroupId>, std::uint64_t> delayed(TimePoint before) const;
+  /// For each group, the unanswered waiters of the calls that began before `before` and need a quorum. The pointers are
+  /// valid until a call is begun, attached or finished.
+  std::map<GroupId, std::vector<Waiter*>> waiting_for_quorum(TimePoint before);
 
  private:
   /// Of a call in `places_`, from 1 on; 0: none.

@@ -14,6 +14,7 @@
 #include "node/gateway/older_clients.hpp"
 #include "node/host/cut_off.hpp"
 #include "node/host/node_setup.hpp"
+#include "node/services/mistakes.hpp"
 
 namespace gavel::gateway {
 namespace {
@@ -28,11 +29,11 @@ constexpr Duration kLearns = 4s;
 constexpr Duration kUnavailablePause = 100ms;
 /// How long a client waits after a failed hash. Memory rarely becomes free sooner.
 constexpr Duration kHashFailurePause = 1s;
-/// How long a request waits before the gateway reports slow disks, and how often that is repeated. Both together must
+/// How long a request waits before the gateway reports a delay, and how often that is repeated. Both together must
 /// be shorter than a client's first attempt.
-constexpr Duration kSlowReportInterval = 200ms;
+constexpr Duration kDelayReportInterval = 200ms;
 /// Only clients that get the codes of errors are also sent these reports.
-constexpr Level kSlowReportSince = level_of(Feature::refusal_codes);
+constexpr Level kDelayReportSince = level_of(Feature::refusal_codes);
 
 constexpr const char* kWebServerOnly = "only a web server may send requests on behalf of visitors";
 constexpr const char* kNoStateYet = "this node has not received the group's state yet";
@@ -374,14 +375,40 @@ std::string Gateway::slow_disk_suffix(Now now, GroupId group) const {
   return slow.empty() ? slow : "; " + slow;
 }
 
+void Gateway::report_delays(Now now, host::NodeEffects& effects) {
+  if (now.at < next_delay_report_) return;
+  next_delay_report_ = now.at + kDelayReportInterval;
+  if (!cluster::broken(cluster::Mistake::holds_waiting_clients)) release_waiting_clients(now);
+  if (mesh_.any_disk_is_slow(now.at)) report_slow_disks(now, effects);
+}
+
+// The client repeats its request, and submit() declines the repeat as unavailable, which makes it try another node.
+// `busy` would claim that nothing was done, but the request stays pending and can commit when the network heals.
+// An older client gets nothing: it leaves only a gateway that does not respond.
+void Gateway::release_waiting_clients(Now now) {
+  for (const auto& [group, waiters] : calls_.waiting_for_quorum(now.at - kDelayReportInterval)) {
+    wire::Answer response;
+    response.status = wire::AnswerStatus::lost;
+    response.message = unavailability_.cause(now, group);
+    if (response.message.empty()) continue;
+    if (cluster::broken(cluster::Mistake::declines_pending_bids)) response.status = wire::AnswerStatus::busy;
+    if (cluster::broken(cluster::Mistake::expires_pending_bids)) response.status = wire::AnswerStatus::expired;
+    for (Waiter* waiter : waiters) {
+      const auto* client = clients_.find(waiter->routing_id);
+      if (!client || client->visit != waiter->visit || client->level < kDelayReportSince) continue;
+      waiter->is_answered = true;
+      response.id = waiter->call;
+      answer_at(client->level, waiter->routing_id, wire::Answer(response));
+    }
+  }
+}
+
 // An Answer would end the attempt, and WatchStalled would make a watcher report an outage. Operated has neither effect.
 void Gateway::report_slow_disks(Now now, host::NodeEffects& effects) {
-  if (!mesh_.any_disk_is_slow(now.at) || now.at < next_slow_report_) return;
-  next_slow_report_ = now.at + kSlowReportInterval;
-  for (const auto& [waiting, call] : calls_.delayed(now.at - kSlowReportInterval)) {
+  for (const auto& [waiting, call] : calls_.delayed(now.at - kDelayReportInterval)) {
     const auto& [routing_id, group] = waiting;
     const auto* client = clients_.find(routing_id);
-    if (!client || client->level < kSlowReportSince || !unavailability_.cause(now, group).empty()) continue;
+    if (!client || client->level < kDelayReportSince || !unavailability_.cause(now, group).empty()) continue;
     if (auto slow = unavailability_.slow_disks(now, group); !slow.empty())
       send(routing_id, wire::Operated{call, false, std::move(slow)}, effects, client->level);
   }
@@ -430,6 +457,11 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   const auto* replica = elsewhere ? nullptr : replicas_.find(call.group)->replica.get();
   if (call.kind == wire::CallKind::open)
     call.body = replica && replica->level() < wire::Credential::kSince ? Bytes() : client.owner;
+  // This also declines the repeat of a pending command, whose client counts the earlier attempt as uncertain.
+  // An older client would stay with this gateway if it were declined, even on the minority side of a partition.
+  if (client.level >= wire::kUnavailableSince && call.kind != wire::CallKind::local &&
+      !unavailability_.cause(now, call.group).empty())
+    return decline(now, routing_id, client, call.group, busy(call));
   Waiter waiter{Bytes(routing_id), call.id, client.visit};
   // Visitors share a connection, and whose session it is only the replica elsewhere knows.
   const auto attached = client.visitor && elsewhere ? Calls::Attached::no : calls_.attach(waiter, call, elsewhere);
@@ -439,10 +471,6 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
     ++client.calls;
     return;
   }
-  // An older client would stay with this gateway if it were declined, even on the minority side of a partition.
-  if (client.level >= wire::kUnavailableSince && call.kind != wire::CallKind::local &&
-      !unavailability_.cause(now, call.group).empty())
-    return decline(now, routing_id, client, call.group, busy(call));
   const auto most = node_named(routing_id) || client.for_visitors ? Calls::kMostPassed : Calls::kMostOfOne;
   const bool no_room = attached == Calls::Attached::refused || client.calls >= most || calls_.full_for(call);
   if (no_room || !(replica ? replica->accepts_requests() : passing_.has_room()))
@@ -648,7 +676,7 @@ void Gateway::finish(Now now, order::SubmitId id, wire::Answer&& message) {
   staff_log_.on_response(id, message);
   const auto finished = calls_.finish(id);
   if (!finished) return;
-  if (finished->commands && !node_named(finished->waiter.routing_id)) {  // those count where the client is
+  if (finished->is_command() && !node_named(finished->waiter.routing_id)) {  // those count where the client is
     ++counters_.metrics.commands[static_cast<std::size_t>(message.status)];
     if (message.status == wire::AnswerStatus::ok) counters_.metrics.command.observe(now.at - finished->since);
   }
@@ -660,6 +688,7 @@ void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   auto* client = find(waiter.routing_id);
   if (!client || client->visit != waiter.visit) return;
   if (client->calls > 0) --client->calls;
+  if (waiter.is_answered) return;
   message.id = waiter.call;
   if (client->level < wire::kUnavailableSince && wire::is_unavailable(message)) message.body.clear();
   if (client->level < kLevel && !node_named(waiter.routing_id)) Desk::fit_to_level(message.body, client->level);
@@ -762,7 +791,7 @@ void Gateway::on_unreachable(BytesView routing_id) {
 void Gateway::run(Now now, host::NodeEffects& effects) {
   if (placement_.settled(now.at)) led_ = now.at;
   end_watches(effects);
-  report_slow_disks(now, effects);
+  report_delays(now, effects);
   passing_.run(now.at);
   accounts_watch_.run(now, site_reports_.all_down(now.at), effects);
   ledger_.tick();

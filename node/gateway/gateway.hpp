@@ -163,6 +163,10 @@ class Gateway {
   void send(BytesView routing_id, const wire::ToClient& message, host::NodeEffects& effects, Level level = kFirstLevel);
   /// Tells a watcher if no events of the group can arrive now.
   void report_stall(Now now, BytesView routing_id, GroupId group, host::NodeEffects& effects);
+  /// Tells the clients whose requests are waiting what delays them.
+  void report_delays(Now now, host::NodeEffects& effects);
+  /// Responds with `lost` where this node has found that it cannot serve the group, so that the clients go elsewhere.
+  void release_waiting_clients(Now now);
   /// Names the slow disks to the clients whose requests are waiting, so that they can explain a timeout.
   void report_slow_disks(Now now, host::NodeEffects& effects);
   /// The same for the end of a `busy` message. Empty if no disk is slow.
@@ -207,7 +211,7 @@ class Gateway {
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader
-  TimePoint next_slow_report_ = kLongAgo;
+  TimePoint next_delay_report_ = kLongAgo;
   /// A call counts as waited for as long as one who made it is here.
   Calls::IsHere is_here_ = [this](const Bytes& routing_id) { return find(routing_id) != nullptr; };
   Watches watches_;

@@ -1,5 +1,6 @@
-"""Programs of release 1.0.0 keep working after the cluster has opened built-in groups that they do not know."""
+"""Older programs keep working beside built-in groups that they do not know, and leave a node that is cut off."""
 
+import faults
 from harness import ClusterTest
 from patient_cluster import PATIENCE
 from processes import wait_until
@@ -37,3 +38,23 @@ class OlderClients(ClusterTest):
         self.client.ask("ledger", "close", "--remove", "--yes")
         code, _, errors = old.run("cluster", "backup", "--to", self.directory / "open.gavel")
         self.assertEqual(code, 0, errors)
+
+
+class CutOffNode(ClusterTest):
+    NODES = 3
+    LANE = "idle"
+
+    def test_bids_leave(self) -> None:
+        """a 1.0.0 client leaves a node that knows that it is cut off, and each of its bids counts once"""
+        auction = self.auction()
+        cut_off, *others = self.cluster.nodes
+        current, old = self.cluster.client([cut_off]), self.cluster.client([cut_off])
+        old.program = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
+        faults.partition(self.cluster, ([cut_off], others))
+        wait_until("the node knows that it is cut off", lambda: "no quorum" in current.run("-v", "auction", "show", auction)[2], PATIENCE)
+        amounts = ["11.00", "12.00", "13.00"]
+        for number, amount in enumerate(amounts):
+            code, output, errors = old.run("--timeout", 20, "--as", f"bidder{number}", "bid", auction, amount)
+            self.assertEqual(code, 0, output + errors)
+        faults.heal(self.cluster)
+        self.assertEqual([bid["amount"] for bid in self.client.ask("auction", "history", auction)], amounts)

@@ -76,6 +76,9 @@ inline RunOptions search_for(const std::string& bug, Mode usual) {
       {"frees_stock_early", in_drill("late_charge")},
       {"charges_under_new_keys", in_drill("lost_charge")},
       {"wipes_unseated", in_drill("moved_replica")},
+      {"holds_waiting_clients", in_drill("cut_off_gateway")},
+      {"declines_pending_bids", in_drill("cut_off_gateway")},
+      {"expires_pending_bids", in_drill("cut_off_gateway")},
       {"repeats_requests", in_drill("lost_booking")},
   };
   if (auto run = in_script(bug); std::filesystem::exists(run.script)) return run;

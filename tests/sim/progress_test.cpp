@@ -32,6 +32,17 @@ TEST_CASE("P9: a member catches up over a thin link with at most three times the
 }
 TEST_CASE("a fault at the end of a lot costs no timely bidder the bid") { check_each_policy(Mode::closing, 100); }
 
+TEST_CASE("a client leaves a node that is cut off, its bid applies once, and its report is true") {
+  Statistics statistics;
+  RunOptions run;
+  run.drill = "cut_off_gateway";
+  for (run.seed = 1; run.seed <= 10; ++run.seed) {
+    const auto outcome = run_seed(run, statistics);
+    INFO(replay_command(run) << ": " << outcome.what);
+    CHECK(outcome.passed);
+  }
+}
+
 TEST_CASE("P9: a leader that cannot commit its view soon wins back a voter with a higher promise") {
   Plan plan;
   plan.policy = GENERATE(wire::Policy::sequencer, wire::Policy::rotating);

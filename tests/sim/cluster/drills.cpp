@@ -12,6 +12,7 @@
 #include "node/directory/directory_service.hpp"
 #include "tests/sim/cluster/cluster_calls.hpp"
 #include "tests/sim/cluster/cluster_operator.hpp"
+#include "tests/sim/cluster/cut_off_drill.hpp"
 #include "tests/sim/cluster/ledger_checks.hpp"
 #include "tests/sim/cluster/market_machine.hpp"
 
@@ -230,6 +231,24 @@ void crash_sale_after_booking(const DrillContext& drill) {
   world.on_step = usual;
 }
 
+/// The drill's deadlines are those of the default time limits, on a network that loses nothing.
+void prepare_cut_off_gateway(Plan& plan, ClusterPlan& cluster) {
+  const Plan drawn = plan;
+  plan = {};
+  without_auctions(plan, cluster);
+  plan.mode = drawn.mode;
+  plan.founders = drawn.founders;
+  plan.policy = drawn.policy;
+  cluster.replace_after = 1h;
+}
+
+void cut_off_gateway_of_bidder(const DrillContext& drill) {
+  add_item_named(drill, "lamp");
+  change_metadata(drill, directory::StartAuction{"lamp", 1h, {}, "sid", drill.world.plan.policy});
+  step_until(drill.world, "the auction starts", [&] { return !metadata_of(drill.world).auctions.empty(); });
+  drill_cut_off_gateway(drill.world, metadata_of(drill.world).auctions.begin()->second.group);
+}
+
 constexpr std::array kDrills = {
     Drill{"late_founder", "a node is replaced in groups that it has not yet created, and then returns", Mode::house,
           prepare_late_founder, replace_absent_founder},
@@ -250,6 +269,8 @@ constexpr std::array kDrills = {
           charge_during_expiry},
     Drill{"lost_booking", "a sale's leader crashes just as the ledger books a cash payment", Mode::sale,
           without_auctions, crash_sale_after_booking},
+    Drill{"cut_off_gateway", "a node is cut off from the others while a bid waits there", Mode::house,
+          prepare_cut_off_gateway, cut_off_gateway_of_bidder},
 };
 
 }  // namespace

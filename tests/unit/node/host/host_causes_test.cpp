@@ -123,6 +123,34 @@ TEST_CASE("cause: an auction without a quorum is named, also where its state nev
   CHECK_THAT(cause_at(world, outsider_to(auction.members), auction.group, wire::CallKind::local), cause);
 }
 
+TEST_CASE("cause: a node that is cut off tells a waiting bid once, unless its client is older, and keeps the bid") {
+  const Level level = GENERATE(Level{2}, Level{3}, Level{4}, kLevel);
+  SmallWorld world;
+  host::found_three(world);
+  const GroupId group = host::start_auction(world, 1, 600s).group;
+  world.run(2s);
+  const wire::FromClient hello = wire::Hello{{70}, "ann"};
+  world.client_sends_bytes(1, "ann", wire::seal(wire::Envelope{"gavel", {}, {99}, {level}}, hello));
+  const wire::Call bid = host::command(group, world.open_session(1, "ann", group), 1, host::bid_of(5000));
+  const auto statuses = [&] {
+    std::vector<wire::AnswerStatus> all;
+    while (const auto answer = world.next<wire::Answer>("ann", 4s)) all.push_back(answer->status);
+    return all;
+  };
+  using Statuses = std::vector<wire::AnswerStatus>;
+  const bool is_told = level >= 4;
+
+  world.at(1).cut_off = true;
+  world.client_sends(1, "ann", bid);
+  CHECK(statuses() == (is_told ? Statuses{wire::AnswerStatus::lost} : Statuses{}));
+  if (level >= wire::kUnavailableSince) CHECK(wire::is_unavailable(try_once(world, 1, "ann", bid).value()));
+
+  world.at(1).cut_off = false;
+  CHECK(statuses() == (is_told ? Statuses{} : Statuses{wire::AnswerStatus::ok}));
+  CHECK(world.node(2).auction(group)->book().bids().size() == 1);
+  CHECK(host::verdict_of(world.call(1, "ann", bid)).verdict == auction::Verdict::accepted);
+}
+
 TEST_CASE("cause: the metadata group and the built-in groups say that they have no quorum") {
   Market market(3);
   auto& world = market.world;
