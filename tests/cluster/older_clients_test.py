@@ -57,4 +57,4 @@ class CutOffNode(ClusterTest):
             code, output, errors = old.run("--timeout", 20, "--as", f"bidder{number}", "bid", auction, amount)
             self.assertEqual(code, 0, output + errors)
         faults.heal(self.cluster)
-        self.assertEqual([bid["amount"] for bid in self.client.ask("auction", "history", auction)], amounts)
+        self.assertEqual([bid["amount"] for bid in self.client.ask("auction", "history", auction)], [f"{amount} EUR" for amount in amounts])
