@@ -85,6 +85,21 @@ X(needs_no_receipt)
 X(outage_costs_time)
 #undef X
 
+TEST_CASE("the record of bids exposes a false report that nothing happened, and a bid that applies twice") {
+  const auto [mistake, finding] = GENERATE(
+      table<cluster::Mistake, std::string>({{cluster::Mistake::declines_pending_bids, "reported that nothing happened"},
+                                            {cluster::Mistake::expires_pending_bids, "applied one twice"}}));
+  RunOptions run = in_drill("cut_off_gateway");
+  Statistics statistics;
+  bool is_found = false;
+  cluster::active_mistake() = mistake;
+  for (run.seed = 1; run.seed <= kSearchSeeds && !is_found; ++run.seed)
+    is_found = run_seed(run, statistics).what.find(finding) != std::string::npos;
+  cluster::active_mistake() = cluster::Mistake::none;
+  INFO(finding);
+  CHECK(is_found);
+}
+
 TEST_CASE("no checker fires where no mistake is made") {
   passes(in_mode(Mode::mixed), 20);
   passes(in_mode(Mode::heal), 5);

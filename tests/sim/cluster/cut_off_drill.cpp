@@ -40,10 +40,12 @@ class CutOffDrill {
   static constexpr Duration kLeavesWithin = 4s;
 
   /// Only a bid's first attempt can make its client certain that nothing happened, so most bids begin shortly before
-  /// the node notices. Half of the clients are cut off together with their node.
+  /// the node notices. In half of the runs, no other node can serve the bid either.
   void bid_before_gateway_notices() {
-    cut_off_gateway(random_.chance(0.5));
-    run_for(random_.between(Duration(random_.chance(0.8) ? 2400ms : 0ms), Duration(2800ms)));
+    cut_off_gateway();
+    if (random_.chance(0.5))
+      for (const Index index : world_.running()) cut_off(index);
+    run_for(random_.between(Duration(random_.chance(0.8) ? 2600ms : 0ms), Duration(2800ms)));
     bid(random_.between(Duration(1s), Duration(5s)));
     wait_for_outcome();
   }
@@ -60,7 +62,7 @@ class CutOffDrill {
     step_until([this] { return moves_ == 2 || !pending_; });
     run_for(450ms);  // The node reports its slow disk meanwhile.
     if (!pending_) throw Violation(Invariant::contract, "the drill's bid did not wait at a third node");
-    const Index gateway = cut_off_gateway(false);
+    const Index gateway = cut_off_gateway();
     const TimePoint limit = world_.timeline.now() + kLeavesWithin;
     step_until([&] { return !pending_ || client_.gateway != gateway || world_.timeline.now() > limit; });
     if (pending_ && client_.gateway == gateway)
@@ -91,15 +93,16 @@ class CutOffDrill {
   }
 
   /// Returns the node.
-  Index cut_off_gateway(bool with_client) {
+  Index cut_off_gateway() {
     if (!client_.gateway) throw Violation(Invariant::contract, "the drill's client has no node");
-    const Index gateway = *client_.gateway;
-    std::vector<bool> sides(with_client ? kClusterNodes + kClusterClients : kClusterNodes);
-    sides[gateway] = true;
-    if (with_client) sides[kClusterNodes + client_.index] = true;
-    world_.network.split(sides);
-    world_.narrator.say(world_.nodes[gateway].uid, with_client ? "is cut off with its client" : "is cut off");
-    return gateway;
+    cut_off(*client_.gateway);
+    return *client_.gateway;
+  }
+
+  /// Clients still reach the node.
+  void cut_off(Index node) {
+    world_.network.isolate(node);
+    world_.narrator.say(world_.nodes[node].uid, "is cut off");
   }
 
   /// In production, the program around the node measures its disk.
