@@ -328,6 +328,14 @@ std::string Node::ailment(Now now) const {
   return leaderless(now);
 }
 
+std::string Node::unready_reason(Now now) const {
+  if (parts_->replicas.storage_failed()) return "the disk failed";
+  if (parts_->drain_until != kNever || parts_->gateway.leaving()) return "draining";
+  if (!parts_->member() || !parts_->restart_check.takes_part()) return leaderless(now);
+  if (!parts_->placement.settled(now.at)) return "directory has no leader";
+  return parts_->startup.obstacle();
+}
+
 std::string Node::leaderless(Now now) const {
   if (!parts_->member()) return "not a member of the cluster yet";
   if (!parts_->restart_check.takes_part()) return "waiting for other nodes to confirm that its data is current";

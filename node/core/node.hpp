@@ -154,6 +154,9 @@ class Node {
   Queues queues() const;
   /// Why this node should not be sent new clients; empty if it may.
   std::string ailment(Now now) const;
+  /// Why this node is not ready, or empty if it is. Unlike ailment(), it ignores single groups once the node has
+  /// started.
+  std::string unready_reason(Now now) const;
   /// Why somebody may wait for a group that it votes in; empty: all are led.
   std::string leaderless(Now now) const;
   /// Every bounded queue within its bound (invariant 10); empty, or the name of one that is not.

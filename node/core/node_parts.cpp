@@ -274,7 +274,9 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   restart_check.run(now, effects);
   mesh.set_returning(!restart_check.takes_part());
   mesh.announce(now, member(), gateway.clients(), effects);
-  mesh.run(now, is_registered && placement.settled(now.at), effects);
+  const bool is_settled = is_registered && placement.settled(now.at);
+  mesh.run(now, is_settled, effects);
+  startup.run(now.at, is_settled && member() && restart_check.takes_part() ? placement.directory() : nullptr);
   gateway.run(now, effects);
   backup_export.run(now);
   group_recovery.run(now, effects);

@@ -27,6 +27,7 @@
 #include "node/host/registration.hpp"
 #include "node/host/rest_watch.hpp"
 #include "node/host/restart_check.hpp"
+#include "node/host/startup.hpp"
 #include "node/host/upgrades.hpp"
 
 namespace gavel::host {
@@ -106,6 +107,7 @@ struct Node::Parts {
   Placement placement;
   Proposals proposals;
   Registration registration;
+  Startup startup{setup, replicas};
   LeaderTasks leader_tasks;
   JobForwarding job_forwarding{setup, replicas, proposals, counters};
   Outboxes outboxes;

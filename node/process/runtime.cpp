@@ -527,7 +527,7 @@ void Runtime::on_metrics_wanted() {
       .log_lines_dropped = log_.dropped_lines(),
   };
   const Now now = bus::now();
-  metrics_->answer({host::metrics(*node_, now, around), node_->ailment(now)});
+  metrics_->answer({host::metrics(*node_, now, around), node_->ailment(now), node_->unready_reason(now)});
 }
 
 void Runtime::on_signal() {

@@ -136,6 +136,7 @@ class Metrics(ClusterTest):
             return status == 503 and text
         self.assertEqual(wait_until("the node says that it is not well", ails, 5), "directory has no leader\n")
         self.assertEqual(self.scrape(node).of("gavel_up"), 0)
+        self.assertEqual(self.request(node, "/health?ready")[::2], (503, "directory has no leader\n"))
 
     def test_siege(self):
         """HTTP clients that are wrong, silent, slow or too many harm nobody, and a node ends without waiting for them"""

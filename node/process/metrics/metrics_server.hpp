@@ -16,7 +16,8 @@ namespace gavel::node {
 /// What the reactor answers with.
 struct Readings {
   std::string metrics;
-  std::string ailment;  ///< empty: the node is well
+  std::string ailment;         ///< empty: the node is well
+  std::string unready_reason;  ///< Empty if the node is ready.
 };
 
 class MetricsServer {

@@ -25,6 +25,15 @@ std::string http_response(const Scrape& scrape, std::string_view status, std::st
   return out;
 }
 
+/// The parameter's value is ignored, because some clients rewrite `?ready` as `?ready=`.
+bool has_query_parameter(std::string_view target, std::string_view name) {
+  for (auto at = target.find('?'); at != std::string_view::npos; at = target.find('&')) {
+    target.remove_prefix(at + 1);
+    if (target.substr(0, target.find_first_of("=&")) == name) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 std::optional<Scrape> take_scrape(std::string& input) {
@@ -45,6 +54,7 @@ std::optional<Scrape> take_scrape(std::string& input) {
   const auto& request = parser.get();
   const auto path = request.target().substr(0, request.target().find('?'));
   Scrape scrape{.health = path == "/health",
+                .ready = has_query_parameter({request.target().data(), request.target().size()}, "ready"),
                 .head = request.method() == http::verb::head,
                 .keep_alive = request.keep_alive() && parser.is_done(),  // A body is never read.
                 .http_1_0 = request.version() == 10};
@@ -63,8 +73,9 @@ std::string response_to(const Scrape& scrape, const Readings* readings) {
   if (!scrape.error_status.empty()) return http_response(scrape, scrape.error_status, scrape.error_text);
   if (!readings) return http_response(scrape, kUnavailable, "the node is busy and did not respond in time\n");
   if (!scrape.health) return http_response(scrape, "200 OK", readings->metrics, "version=0.0.4; ");
-  if (readings->ailment.empty()) return http_response(scrape, "200 OK", "ok\n");
-  return http_response(scrape, kUnavailable, readings->ailment + "\n");
+  const std::string& problem = scrape.ready ? readings->unready_reason : readings->ailment;
+  if (problem.empty()) return http_response(scrape, "200 OK", "ok\n");
+  return http_response(scrape, kUnavailable, problem + "\n");
 }
 
 }  // namespace gavel::node

@@ -11,6 +11,7 @@ inline constexpr std::uint32_t kMostScrapeBytes = 8192;
 
 struct Scrape {
   bool health = false;
+  bool ready = false;  ///< The query has the parameter `ready`.
   bool head = false;
   bool keep_alive = false;
   bool http_1_0 = false;
