@@ -255,6 +255,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   if (const auto* directory = placement.directory()) {
     if (directory->cluster() && directory->cluster() != kept_cluster) belong_to(now, directory->cluster(), effects);
     mesh.on_listed(now, directory->nodes(), replicas.find(kDirectoryGroup)->replica->held(), effects);
+    mesh.set_unused(directory->auctions().empty() && directory->state().sales.empty());
     if (changed) rest_watch.on_directory(now, *directory, effects);
     keep_pool(now, effects);
     node_deaths.run(now, directory->nodes(), effects);

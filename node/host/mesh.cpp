@@ -62,9 +62,19 @@ void Mesh::keep_out(Now now, const wire::Beacon& beacon, NodeEffects& effects) {
 /// elsewhere.
 /// A node cannot tell which of the two clusters has the newer data.
 std::string Mesh::words_for(const Stranger& stranger) const {
+  const std::string ignored = "node " + stranger.place +
+                              " is ignored because it belongs to a different cluster that is also named '" +
+                              setup_.cluster + "'. ";
+  if (settled_ && cluster_ && unused_)
+    return ignored +
+           "This cluster has no auctions or sales, so run gavel health on both machines. If this cluster was "
+           "bootstrapped by mistake, restart this node with --leave-cluster " +
+           hex(cluster_.value) +
+           " (it archives its data first). Only if you no longer need the other cluster's data, restart that node "
+           "with --leave-cluster " +
+           hex(stranger.cluster.value) + ". To keep both clusters, give one of them another name (--cluster)";
   const bool other_comes = settled_ || !cluster_;
-  return "node " + stranger.place + " is ignored because it belongs to a different cluster that is also named '" +
-         setup_.cluster + "'. " +
+  return ignored +
          (other_comes
               ? "To move that node into this cluster, restart it with --leave-cluster " + hex(stranger.cluster.value)
               : "This cluster has no leader. To move this node into the other cluster, restart it with "

@@ -49,6 +49,8 @@ class Mesh {
     chosen_at_ = kNever;
   }
   ClusterId cluster() const { return cluster_; }
+  /// Whether this node's cluster has never had an auction or a sale. That changes the advice about another cluster.
+  void set_unused(bool unused) { unused_ = unused; }
   /// Also of one that is kept out.
   bool has_heard_of(Uid uid) const {
     return peers_.contains(uid) || strangers_.contains(uid) || strangers_.size() >= kMostStrangers;
@@ -174,6 +176,7 @@ class Mesh {
   ClusterId told_cluster_;        ///< in the beacon of now
   std::map<Uid, Stranger> strangers_;
   bool settled_ = false;
+  bool unused_ = false;
   bool returning_ = false;
   bool told_returning_ = false;
   std::set<std::string> former_;  ///< endpoints of lives that are over, and were told so

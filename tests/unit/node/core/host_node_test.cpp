@@ -271,6 +271,16 @@ TEST_CASE("two clusters of one name that come to hear each other stay apart, and
   }
   CHECK(world.node(12).directory()->auctions().contains(auction.id));
   CHECK(world.node(2).directory()->auctions().empty());
+
+  // Both sides first advise moving the nodes of the empty cluster.
+  for (const std::uint64_t uid : {2, 12}) {
+    const auto& notes = world.at(uid).notes;
+    const auto advice =
+        std::ranges::find_if(notes, [](const auto& note) { return note.find("--leave-cluster") != std::string::npos; });
+    REQUIRE(advice != notes.end());
+    CHECK_THAT(advice->substr(advice->find("--leave-cluster")),
+               Catch::StartsWith("--leave-cluster " + print(world.node(2).directory()->cluster())));
+  }
 }
 
 TEST_CASE("two auctions at once stay apart") {
