@@ -13,6 +13,7 @@
 #include "client/staff/health_quorum.hpp"
 #include "common/base/print.hpp"
 #include "common/base/quick_build.hpp"
+#include "common/bus/endpoint.hpp"
 #include "common/wire/doubt.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
@@ -94,6 +95,20 @@ std::vector<wire::Alarm> alarms_of(const wire::StatusReport& report) {
 
 std::string without_scheme(const std::string& endpoint) { return endpoint.substr(endpoint.rfind('/') + 1); }
 
+bool is_on_loopback(const std::string& endpoint) {
+  const auto address = bus::parse_endpoint(endpoint);
+  return address && bus::is_loopback(address->host);
+}
+
+/// For a node that responded only at another address than its own. Other machines cannot use a loopback address.
+std::string advice_for_address(const NodeAnswer& one) {
+  if (is_on_loopback(one.reached_at) && !is_on_loopback(one.node.endpoints.client))
+    return "if you connect through a tunnel or a forwarded port, run this command in the cluster's network instead. "
+           "Otherwise, restart the node with --advertise and an address that they can all reach";
+  return "restart it with --advertise " + without_scheme(one.reached_at) +
+         ", or another address that they can all reach";
+}
+
 /// Null unless the group is an auction or a sale.
 const std::vector<Uid>* assigned_nodes(const GroupView& group) {
   return group.sale ? &group.sale->members : group.auction ? &group.auction->members : nullptr;
@@ -139,6 +154,8 @@ class Search {
   std::vector<std::string> groups_blocking_removal(Uid node) const;
   /// Returns the running node with the same name and another ID, or null.
   const NodeAnswer* namesake_of(const directory::NodeRecord& node) const;
+  /// Whether the cluster would accept a node whose program supports only this feature level.
+  bool allows_rollback_to(Level level) const;
   void look_at_healing(const GroupView& group);
   void look_at_member(const GroupView& group, const MemberView& member);
   std::string seats_of(Uid node) const;
@@ -269,8 +286,7 @@ void Search::look_at(const NodeAnswer& one) {
   if (!one.reached_at.empty())
     add(Health::degraded, "silent", finding::kAddressUnreachable, name, "",
         "responds at " + without_scheme(one.reached_at) + ", but not at " + without_scheme(node.endpoints.client) +
-            ", the address that it gives to clients and other nodes; restart it with --advertise " +
-            without_scheme(one.reached_at) + ", or another address that they can all reach");
+            ", the address that it gives to clients and other nodes; " + advice_for_address(one));
   for (const wire::Alarm& alarm : alarms_of(*one.report))
     if (!is_superseded(one, alarm))
       add(alarm.notice ? Health::healthy : Health::degraded, "alarm", alarm.code, name, alarm.group, alarm.text);
@@ -449,6 +465,15 @@ void Search::look_at_links() {
   }
 }
 
+bool Search::allows_rollback_to(Level level) const {
+  // Only the metadata leader is sure to know the level. It raises that as soon as all older nodes are lost.
+  const wire::GroupStatus* metadata = groups_.front().word;
+  return metadata != nullptr && metadata->level <= level &&
+         std::ranges::any_of(sight_.nodes, [level](const NodeAnswer& one) {
+           return one.report && one.report->level == level && one.node.life != directory::Life::lost;
+         });
+}
+
 void Search::look_at_versions() {
   std::map<std::string, std::vector<std::string>> versions;
   std::map<Level, std::vector<std::string>> levels;
@@ -462,9 +487,14 @@ void Search::look_at_versions() {
   std::vector<std::string> parts;
   for (const auto& [version, names] : versions) parts.push_back(version + " on " + joined(names));
   std::string what = "the nodes run different versions: " + joined(parts, "; ");
-  what += levels.size() > 1 ? "; upgrade " + joined(levels.begin()->second) +
-                                  " to enable the new features (until then, you can roll back any node)"
-                            : "; upgrade the nodes that run an older version";
+  const auto& [oldest, outdated] = *levels.begin();
+  if (levels.size() == 1)
+    what += "; upgrade the nodes that run an older version";
+  else if (allows_rollback_to(oldest))
+    what += "; upgrade " + joined(outdated) + " to enable the new features (until then, you can roll back any node)";
+  else
+    what += "; upgrade " + joined(outdated) +
+            ". Do not roll back any node, because the cluster may already refuse the older version";
   add(Health::degraded, "versions", finding::kMixedVersions, "", "", std::move(what));
 }
 

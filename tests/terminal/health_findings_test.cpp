@@ -322,6 +322,36 @@ TEST_CASE("terminal: followers that do not hear each other are named, though the
   CHECK(cluster.findings().front().what.starts_with("receives no heartbeats from n3"));
 }
 
+TEST_CASE("terminal: health offers a rollback only while the feature level allows one") {
+  SmallCluster cluster;
+  for (NodeAnswer& one : cluster.sight.nodes) {
+    one.report->version = one.node.name == "n1" ? "1.6.0" : "1.7.0";
+    one.report->level = one.node.name == "n1" ? 8 : 9;
+  }
+  const auto advice = [&cluster] {
+    const auto findings = cluster.findings();
+    const auto found = std::ranges::find(findings, "mixed_versions", &Finding::code);
+    REQUIRE(found != findings.end());
+    return found->what;
+  };
+  cluster.said(5, kDirectoryGroup).level = 8;
+  CHECK_THAT(advice(), Catch::Contains("upgrade n1") && Catch::Contains("you can roll back any node"));
+
+  SECTION("the level has risen") { cluster.said(5, kDirectoryGroup).level = 9; }
+  SECTION("the level is about to rise") { cluster.node(1).node.life = directory::Life::lost; }
+  SECTION("the level is unknown") { cluster.dies(5); }
+  CHECK_THAT(advice(), Catch::Contains("upgrade n1. Do not roll back") && !Catch::Contains("you can roll back"));
+}
+
+TEST_CASE("terminal: through a forwarded port, health does not advise advertising the loopback address") {
+  SmallCluster cluster;
+  cluster.node(2).reached_at = "tcp://127.0.0.1:7400";
+  REQUIRE(cluster.codes() == Kinds{"address_unreachable"});
+  CHECK_THAT(cluster.findings().front().what, Catch::Contains("forwarded port") && !Catch::Contains("--advertise 127"));
+  cluster.node(2).reached_at = "tcp://192.0.2.2:7400";
+  CHECK_THAT(cluster.findings().front().what, Catch::Contains("--advertise 192.0.2.2:7400"));
+}
+
 TEST_CASE("terminal: mixed versions, draining and a group that could be larger are findings") {
   SmallCluster cluster;
   cluster.node(2).report->version = "0.2.0";
