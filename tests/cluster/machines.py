@@ -71,10 +71,13 @@ class Machines:
 
     def name_hosts(self, number: int, **names: str) -> None:
         """What names mean on that machine, also to a program that runs there already."""
+        self.write_hosts(number, "".join(f"{to} {name}.example\n" for name, to in names.items()))
+
+    def write_hosts(self, number: int, lines: str) -> None:
         place = pathlib.Path("/etc/netns") / self.namespace(number)
         place.mkdir(parents=True, exist_ok=True)
         (place / "nsswitch.conf").write_text("hosts: files\n")
-        (place / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"{to} {name}.example\n" for name, to in names.items()))
+        (place / "hosts").write_text("127.0.0.1 localhost\n" + lines)
 
     def filter(self, number: int, *rules: str) -> None:
         """nftables rules for what comes in at that machine; without any, all of its rules are gone."""

@@ -1,0 +1,8 @@
+# Three nodes, and a pod for the command line. Run the Job in ../bootstrap first.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources: [services.yaml, nodes.yaml, cli.yaml]
+components: [../image]
+replicas:
+  # Lower this by one at a time, and only after `gavel cluster drain`.
+  - {name: gavel, count: 3}
