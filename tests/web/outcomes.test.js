@@ -108,6 +108,20 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await admin.command(`${api}/desk`, { call: 'pass' });
     await shows(desk, '#call', 'Not sold');
     assert.equal(await desk.textContent('#no'), '2', 'a silent lot that the clerk has called is the last one');
+    await desk.reload();
+    await shows(desk, '#call', 'Not sold');
+    assert.equal(await desk.textContent('#no'), '2', 'also after a reload');
+    await desk.close();
+  });
+
+  await claim('in a live sale with one lot that is marked as live, the clerk’s last lot can be any', async () => {
+    await house.gavel('sale create evening --title Evening');
+    for (const lot of ['1 --live yes', '2', '3']) await house.gavel(`lot add evening/${lot} --title Vase --start 100`);
+    await house.gavel('sale start evening --live');
+    for (const call of ['next', 'pass', 'next', 'pass']) await admin.command('/api/sales/evening/desk', { call });
+    const desk = await openAs('office', '/sales/evening/desk');
+    await shows(desk, '#call', 'Not sold');
+    assert.equal(await desk.textContent('#no'), '2');
     await desk.close();
   });
 

@@ -114,18 +114,21 @@ export const reserveOf = (/** @type {Api['LotView']} */ view) =>
 export const bidderOf = (/** @type {number} */ paddle) => (paddle ? t('Paddle {0}', paddle) : t('From the floor'));
 
 /** The lots that were last seen open without a closing time. The clerk can also sell a lot that is not marked as live. */
-const seenOnDesk = /** @type {Set<string>} */ (new Set());
+const deskKey = `desk/${id}`;
+const seenOnDesk = new Set(navigator.cookieEnabled ? sessionStorage.getItem(deskKey)?.split(' ') : []);
 
 /** Returns the lot on the clerk's desk, the one that was there last, and those to come. */
 export function atTheDesk() {
   const all = views();
   const open = all.filter(view => ['open', 'paused'].includes(view.state));
-  for (const view of open)
-    if (view.end) seenOnDesk.delete(view.number);
-    else seenOnDesk.add(view.number);
-  // A lot that has ended no longer shows whether it was timed. A sale with both kinds marks its live lots.
-  const marked = all.filter(view => board.lots[view.number].live);
-  const clerksLots = marked.length ? [...marked, ...all.filter(view => seenOnDesk.has(view.number))] : all;
+  for (const view of open.filter(one => seenOnDesk.has(one.number) === Boolean(one.end))) {
+    seenOnDesk[view.end ? 'delete' : 'add'](view.number);
+    if (navigator.cookieEnabled) sessionStorage.setItem(deskKey, [...seenOnDesk].join(' '));
+  }
+  // A lot that has ended no longer shows whether it was timed. A sale with both kinds marks all its live lots.
+  const isMarked = (/** @type {Api['LotView']} */ view) => board.lots[view.number].live;
+  const isMixed = all.some(isMarked) && all.every(view => view.state !== 'planned' || view.end || isMarked(view));
+  const clerksLots = all.filter(view => !isMixed || isMarked(view) || seenOnDesk.has(view.number));
   return {
     live: open.find(view => !view.end),
     last: clerksLots
