@@ -109,7 +109,12 @@ const phrases = {
   /** A speaker's name in a sale's chat. */
   speaker: [phrase('Paddle {0}'), phrase('Guest {0}')],
   /** What a moderator has done there. */
-  moderation: [phrase('mutes {0} for {1}'), phrase('lets {0} speak again')],
+  moderation: [
+    phrase('mutes {0} for {1}'),
+    phrase('lets {0} speak again'),
+    phrase('makes {0} a moderator'),
+    phrase('removes {0} as a moderator'),
+  ],
 };
 
 /** @typedef {keyof typeof phrases} Kind */

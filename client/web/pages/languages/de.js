@@ -111,6 +111,8 @@ export default {
     'den Verkauf oder die Rücknahme des eingelieferten Shop-Artikels {0}',
   'mutes {0} for {1}': '{0} ist für {1} stummgeschaltet',
   'lets {0} speak again': '{0} darf wieder schreiben',
+  'makes {0} a moderator': '{0} moderiert jetzt',
+  'removes {0} as a moderator': '{0} moderiert nicht mehr',
   'A clerk cannot do this. Ask an admin.': 'Ein Protokollführer darf das nicht. Fragen Sie einen Admin.',
   'Enter a two-letter country code, such as DE or US.':
     'Geben Sie einen Ländercode mit zwei Buchstaben ein, etwa DE oder US.',

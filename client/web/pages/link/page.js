@@ -267,7 +267,7 @@ async function offerInvitation(wanted) {
     };
     offer(
       title,
-      way === 'password'
+      way === 'password' && !sale.closed
         ? t('Welcome, {0}. Choose a password, and you are ready to bid.', guest.name)
         : t('Welcome, {0}.', guest.name),
       [
@@ -282,7 +282,7 @@ async function offerInvitation(wanted) {
         conditions && el('details', el('summary', t('Conditions of sale')), el('p.serif.lines', conditions)),
         progress,
       ],
-      t('Accept the terms and start bidding'),
+      sale.closed ? t('Accept') : t('Accept the terms and start bidding'),
       async values => {
         if (way !== 'owner' && way !== 'chosen')
           fill(progress, t('Creating your account. This can take up to a minute, so keep this page open.'));
