@@ -111,7 +111,6 @@ void list_notices(Context& context, const TypedWords& typed) {
     tell(opened.id(), read);
   } while (read.more);
   if (!typed.has("--follow")) return;
-  context.notices.reset();  // A shell's own subscription would use the same topic.
   SaleNotices notices(context.cluster(), {}, opened.id(), read.upto);
   follow_notices(context, notices, tell);
 }
