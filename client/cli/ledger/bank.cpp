@@ -396,6 +396,8 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
     list_bank_lines(context, proposals);
     explain_bank_dates(proposals, books);
     announce_bank_layout(file);
+    if (std::ranges::any_of(proposals, &bank::Proposal::is_unmatched_debit))
+      std::cerr << "gavel: the debits that fit nothing are listed after the import. To see them now, use --dry-run\n";
     if (std::ranges::any_of(proposals, [](const auto& one) { return one.is_new && one.status == bank::Status::debit; }))
       std::cerr << "gavel: if you decline, this file's debits are not kept either, and hold no payout\n";
     std::size_t count = 0;
