@@ -48,13 +48,13 @@ void mention_omitted(ScreenLines& table, std::size_t omitted, const char* key) {
 std::string with_short_names(std::string text, std::size_t columns) {
   constexpr std::size_t kColumnsForFullNames = 150;
   constexpr std::string_view kPrefix = "node-";
-  constexpr std::size_t kFewestDigits = 4;
+  constexpr std::size_t kShortestNameSuffix = 4;
   if (columns >= kColumnsForFullNames) return text;
   for (std::size_t at = text.find(kPrefix); at != std::string::npos; at = text.find(kPrefix, at + 1)) {
     const std::size_t start = at + kPrefix.size();
     const std::string digits = text.substr(start, text.find(' ', start) - start);
     const bool starts_name = at == 0 || text[at - 1] == ' ' || text[at - 1] == '.';
-    if (starts_name && digits.size() >= kFewestDigits &&
+    if (starts_name && digits.size() >= kShortestNameSuffix &&
         digits.find_first_not_of("0123456789abcdef") == std::string::npos)
       text.erase(at, kPrefix.size());
   }
