@@ -177,7 +177,10 @@ std::optional<Result<void>> run_command(std::vector<std::string> words) {
     if (words.size() != 3) return std::nullopt;
     settings.data = words[1];
     return group::backup_stopped_member(settings, std::make_unique<example::BucketStore>())
-        .and_then([&](const group::Backup& backup) { return group::write_backup(backup, words[2]); });
+        .and_then([&](const group::Backup& backup) {
+          std::cerr << "term " << backup.snapshot.term.round << ", log index " << backup.snapshot.slot.value << '\n';
+          return group::write_backup(backup, words[2]);
+        });
   }
   if (words[0] == "restore") {
     if (words.size() != 3) return std::nullopt;

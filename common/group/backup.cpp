@@ -48,8 +48,10 @@ Result<void> check_loads(const wire::SnapshotRecord& snapshot, order::StateMachi
 /// A mistyped name must not destroy a key or a data file.
 bool may_replace(const std::string& path) {
   std::error_code ignored;
-  if (!std::filesystem::exists(path, ignored)) return true;
-  if (!std::filesystem::is_regular_file(path, ignored)) return false;
+  // Replacing a symbolic link would leave the old backup at its target.
+  const auto status = std::filesystem::symlink_status(path, ignored);
+  if (!std::filesystem::exists(status)) return true;
+  if (!std::filesystem::is_regular_file(status)) return false;
   const auto file = store::File::open_to_read(path);
   if (!file) return false;
   const auto start = file->read(0, wire::archive::kMagic.size());
@@ -143,7 +145,8 @@ Result<void> write_backup(const Backup& backup, const std::string& file) {
   if (snapshot.size() >= order::kMaxSnapshotBytes)
     return failed(ErrorCode::too_large, "the snapshot exceeds the limit of 4 GiB; shrink the state");
   if (file.empty()) return failed(ErrorCode::unspecified, "the name is empty; name a file");
-  if (!may_replace(file)) return failed(ErrorCode::unspecified, "it exists, and is not a backup; choose another name");
+  if (!may_replace(file))
+    return failed(ErrorCode::unspecified, "it exists, and is not a backup, or is a symbolic link; choose another name");
 
   // Concurrent backups to one name must not share a temporary file.
   const std::string partial = file + ".partial-" + std::to_string(bus::random_seed());

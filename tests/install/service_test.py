@@ -239,7 +239,9 @@ class ServiceTest(unittest.TestCase):
         for writer in writers:
             writer.result()
         in_survivor = {key: tokens if key[0] == "c" else set() for key, tokens in acknowledged().items()}
-        self.offline("backup", "c", "survivor.backup")
+        self.assertRegex(self.offline("backup", "c", "survivor.backup"), r"^term \d+, log index \d+")
+        (self.folder / "link.backup").symlink_to("running.backup")
+        self.assertIn("symbolic link", self.offline("backup", "c", "link.backup", code=1))
 
         self.assertIn("give all members a new name", self.offline("restore", "running.backup", "e", code=1))
         recover("running.backup", "second", "def", in_backup)
