@@ -203,8 +203,8 @@ export default {
   'An admin can do everything: see all personal details and bids, move money, and change every account, including yours.':
     'Ein Admin darf alles: alle persönlichen Daten und Gebote sehen, Geld bewegen und jedes Konto ändern, auch Ihres.',
   'A cashier also takes payments.': 'Ein Kassierer nimmt auch Zahlungen an.',
-  'This logs the account out on all devices. Staff cannot log in with a link, so an owner who has no password must request a link and choose one.':
-    'Das Konto wird auf allen Geräten abgemeldet. Mitarbeiter können sich nicht per Link anmelden. Wer kein Passwort hat, muss daher einen Link anfordern und eines wählen.',
+  'This logs the account out on all devices. Staff need a password. An owner who has none must set one with “Forgot your password?”.':
+    'Das Konto wird auf allen Geräten abgemeldet. Mitarbeiter brauchen ein Passwort. Wer keines hat, legt es über „Passwort vergessen?“ fest.',
   'Staff cannot log in with a link, so the account’s latest login by link ends. Its password stays.':
     'Mitarbeiter können sich nicht per Link anmelden, daher endet die letzte Anmeldung des Kontos per Link. Das Passwort bleibt.',
   'The address is saved. The invitation to {0} no longer works.':
@@ -442,6 +442,7 @@ export default {
   'Catalogue': 'Katalog',
   'Catalogue for {0}': 'Katalog für {0}',
   'Category': 'Kategorie',
+  'Action': 'Aktion',
   'Change': 'Ändern',
   'Change any account': 'Beliebiges Konto ändern',
   'Change your password': 'Passwort ändern',

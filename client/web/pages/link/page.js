@@ -271,6 +271,7 @@ async function offerInvitation(wanted) {
         ? t('Welcome, {0}. Choose a password, and you are ready to bid.', guest.name)
         : t('Welcome, {0}.', guest.name),
       [
+        Boolean(sale.closed) && el('p', t('This sale has ended.')),
         field(t('E-mail address'), { value: guest.email, readonly: '', autocomplete: 'username' }),
         ...(await loginFields(way, guest.name)),
         el(

@@ -512,7 +512,7 @@ class BankImport {
             line.before_sale && h('span.cap', null, earlyNote(line.before_sale)),
           ],
         ],
-        [t('Invoice'), invoicesOf],
+        [t('Documents'), invoicesOf],
         [t('Confirm'), line => canConfirm(line) && this.tickBox([line], t('Confirm line {0}', line.line))],
         ['', line => this.actionFor(line)],
       ],

@@ -134,7 +134,9 @@ async function dismiss(lines) {
     ? [t('Dismiss this line?'), t('Dismiss the line')]
     : [t('Dismiss these lines?'), t('Dismiss the lines')];
   if (!(await confirmed(question, content, answer))) return false;
-  return runTask('/api/ledger/bank/lines/dismiss', { lines: lines.map(line => line.id) });
+  await runTask('/api/ledger/bank/lines/dismiss', { lines: lines.map(line => line.id) });
+  notice('lead', t('Dismissed bank lines'), String(lines.length));
+  return true;
 }
 
 /** @param {Line[]} lines */
@@ -163,7 +165,7 @@ function linesTable(lines, invoices, selected) {
     lines,
     [
       [t('Booking date'), line => [dayNamed(line.date), h('span.cap', null, nameOf(line))]],
-      [t('Name'), line => [line.name, h('span.cap', null, line.text)]],
+      [t('Name'), line => [line.name, line.text && h('span.cap', null, line.text)]],
       [t('Amount'), line => money(line.amount, true), 'num fig'],
       [
         t('Suggestion'),

@@ -155,7 +155,7 @@ export async function biddersTab(sale) {
           [
             [t('Paddle'), row => h('span.paddle', null, row.bidder.paddle)],
             [
-              t('Bidder'),
+              t('Name'),
               row => (isDeleted(row) ? t('Deleted person') : personLink(row.person ?? undefined, row.bidder.name)),
             ],
             [

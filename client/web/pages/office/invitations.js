@@ -139,7 +139,7 @@ export async function invitationsTab(sale) {
         some =>
           table(t('Bidders'), some, [
             [t('Paddle'), one => h('span.paddle', null, one.paddle)],
-            [t('Bidder'), one => (one.person ? h('a', { href: `#/people/${one.person}` }, one.name) : one.name)],
+            [t('Name'), one => (one.person ? h('a', { href: `#/people/${one.person}` }, one.name) : one.name)],
             [t('E-mail address'), one => one.email],
             [t('Status'), stateOf],
             ['', inviteOne],

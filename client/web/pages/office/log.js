@@ -157,7 +157,7 @@ export async function logScreen(sale = '') {
     table(t('Staff log'), log.changes, [
       [t('Time'), change => date(change.time)],
       [t('Staff member'), change => linked(change.account) || t('Operator key')],
-      [t('Change'), change => names[change.action] ?? inWords(change.action)],
+      [t('Action'), change => names[change.action] ?? inWords(change.action)],
       [t('Sale'), change => change.sale],
       [t('Lot, document or person'), change => linked(change.subject)],
     ]),

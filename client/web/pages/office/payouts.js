@@ -62,7 +62,7 @@ const stateOf = ({ state }) =>
   })[state];
 
 /** @param {Api['BankAccount']} account */
-const accountCell = ({ holder, number }) => [holder, h('span.cap', null, number)];
+const accountCell = ({ holder, number }) => [holder, number && h('span.cap', null, number)];
 
 /** @param {Due} due */
 const warningsOf = ({ settlement, bank_account, new_account, bounced, account_changed, needs_csv, ...due }) =>

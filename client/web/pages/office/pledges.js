@@ -112,7 +112,7 @@ export async function pledgesTab(sale) {
             [
               [t('Paddle'), one => h('span.paddle', null, one.paddle)],
               [
-                t('Bidder'),
+                t('Name'),
                 one => [
                   paddles.names.get(one.paddle),
                   invoices.has(one.id) && h('span.cap', null, t('On invoice {0}', invoices.get(one.id) ?? '')),

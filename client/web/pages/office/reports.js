@@ -94,7 +94,7 @@ function periodForm(name, period) {
 function reportTable(title, { columns, totals }, rows) {
   const cell = (/** @type {Api['ReportRow']} */ row, /** @type {number} */ i) => {
     const shown = i < row.texts.length ? row.texts[i] : money(row.amounts[i - row.texts.length], true);
-    return totals.includes(row) ? h('b', null, i ? shown : t('Total')) : shown;
+    return totals.includes(row) && (!i || shown) ? h('b', null, i ? shown : t('Total')) : shown;
   };
   /** @type {[string, (row: Api['ReportRow']) => View, string?][]} */
   const shown = columns.map((key, i) => [

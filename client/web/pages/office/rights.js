@@ -87,7 +87,7 @@ function consequencesOf({ name, profile }, role) {
     rights,
     isGenerated(name)
       ? t(
-          'This logs the account out on all devices. Staff cannot log in with a link, so an owner who has no password must request a link and choose one.',
+          'This logs the account out on all devices. Staff need a password. An owner who has none must set one with “Forgot your password?”.',
         )
       : t('Staff cannot log in with a link, so the account’s latest login by link ends. Its password stays.'),
   ];
