@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/wire/passed_messages.hpp"
+#include "node/host/node_setup.hpp"
 #include "node/host/proposals.hpp"
 
 namespace gavel::host {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/print/advice.hpp"
 #include "client/print/rows.hpp"
 #include "common/base/print.hpp"
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 
+#include "client/print/failure.hpp"
 #include "client/print/output.hpp"
 #include "client/remote/cluster.hpp"
 

@@ -12,6 +12,7 @@
 #include "common/base/hex.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/receipt.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {
