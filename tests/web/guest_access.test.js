@@ -211,7 +211,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await nextMail('gil@example.org', /invitation/);
     await admin.post('/api/person/reset', { email: 'gil@example.org' });
     const page = await openMail('gil', 'gil@example.org', /invitation/);
-    await press(page, 'Accept the terms and start bidding');
+    await shows(page, '#form', 'This sale has ended.');
+    await press(page, 'Accept');
     await page.waitForURL('**/sales/first');
     assert.deepEqual(await paddlesIn('gil'), [105, []]);
   });

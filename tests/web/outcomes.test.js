@@ -115,7 +115,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('in a live sale with one lot that is marked as live, the clerk’s last lot can be any', async () => {
-    await house.gavel('sale create evening --title Evening');
+    await house.gavel('sale add evening Evening');
     for (const lot of ['1 --live yes', '2', '3']) await house.gavel(`lot add evening/${lot} --title Vase --start 100`);
     await house.gavel('sale start evening --live');
     for (const call of ['next', 'pass', 'next', 'pass']) await admin.command('/api/sales/evening/desk', { call });
