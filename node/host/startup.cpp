@@ -31,7 +31,7 @@ void Startup::run(TimePoint at, const DirectoryService* metadata) {
   if (obstacle_.empty()) return;
   obstacle_ = metadata == nullptr ? kRegistering : known_obstacle(at, *metadata);
   clear_since_ = obstacle_.empty() ? std::min(clear_since_, at) : kNever;
-  // This is long enough to hear a resting leader or hold an election, and for a silent node to be marked as down.
+  // This allows for an idle leader's heartbeat or an election, and for a silent node to be marked as down.
   const Duration patience = (6 * setup_.options.suspicion) + (2 * setup_.rest_pace);
   if (metadata != nullptr && obstacle_.empty() && at < clear_since_ + patience)
     obstacle_ = possible_obstacle(at, *metadata);

@@ -84,7 +84,7 @@ TEST_CASE("terminal: a second listener takes nothing from the first, and gets no
   CHECK(topic.subscriptions.size() == 0);
 }
 
-TEST_CASE("terminal: a listener that joins behind the others is told of its gap") {
+TEST_CASE("terminal: a listener that joins behind the others is notified of its gap") {
   Topic topic;
   const Subscription first = topic.listen(topic.first, 1);
   topic.push(5);
