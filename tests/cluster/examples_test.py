@@ -124,9 +124,10 @@ class Shop(ManualTest):
         return cluster
 
     def test_day(self) -> None:
-        """the manual's day of a seller and a buyer goes as it is written"""
-        for name in ("sue", "ann"):
-            self.typed(example("tools/docs/reference/shop.md", f"gavel account create {name}"))
+        """the manual's changes to an item work, and a buyer finds the changed item"""
+        self.typed(["gavel account create sue && gavel login sue", "gavel shop add Lamp --category Lamps --price 25 --units 3"])
+        self.typed(example("tools/docs/reference/shop.md", "gavel shop edit"))
+        self.assertRegex(self.shell("gavel shop find silk lamp").stdout, r"Lamp .* 22\.50 EUR +8 ")
 
 
 class Accounts(ManualTest):

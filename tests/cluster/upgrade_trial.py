@@ -1,6 +1,6 @@
 """A house of three machines is upgraded as upgrade.md describes. `make serve-trials` runs these tests.
 
-For the upgrade from 1.6.0, set GAVEL_RELEASED_BIN to a folder with all programs of that release. The repository has only
+For the upgrade from 1.7.0, set GAVEL_RELEASED_BIN to a folder with all programs of that release. The repository has only
 `gavel` and `gavel-node` of 1.2.0, which run with today's other programs.
 """
 
@@ -174,7 +174,7 @@ class UpgradeTest(ServeTest):
     def use_upgraded_site(self, machine: Machine) -> None:
         """Runs after the last machine's upgrade, before any change to the books."""
 
-    def use_released_client(self, machine: Machine, old: pathlib.Path) -> None:
+    def use_released_programs(self, old: pathlib.Path, machine: Machine, site: Machine) -> None:
         """Runs after all checks of the upgraded house."""
 
     def restart(self, *machines: Machine) -> None:
@@ -214,7 +214,7 @@ class UpgradeTest(ServeTest):
         self.check_upgraded(west, books, self.amounts)
         west.ask("health --wait 60s --expect 3")
         north.ask(f"serve {north.folder} --back-up")
-        self.use_released_client(north, old)
+        self.use_released_programs(old, north, site=south)
         print(f"{len(self.amounts)} bids were accepted")
 
         for machine in (north, south, west):
@@ -235,7 +235,7 @@ class FromLevel4(UpgradeTest):
         self.upgrade_and_restore(programs, 4)
 
 
-class FromLevel8(UpgradeTest):
+class FromPreviousRelease(UpgradeTest):
     domain = "127.0.0.1"  # The browser resolves no names.
 
     def open_house(self, first: Machine, *others: Machine) -> None:
@@ -292,8 +292,8 @@ class FromLevel8(UpgradeTest):
         self.assertEqual(balances(), [0, 0])
         machine.ask("cluster verify house/ledger")
 
-    def use_released_client(self, machine: Machine, old: pathlib.Path) -> None:
-        """The ledger first gets a wage, which only level 9 stores and reopens."""
+    def use_released_programs(self, old: pathlib.Path, machine: Machine, site: Machine) -> None:
+        """The new client stores and reopens a wage. Then the old client takes a backup, and the machine returns to the old release."""
         today = time.strftime("%F", time.gmtime())
         (self.directory / "wages.csv").write_text(f"Date,Amount,Currency,Name,Reference\n{today},-1750.00,EUR,Kim Vogel,Wages\n")
         (wage,) = machine.ask("ledger bank import wages.csv --yes --dismiss-unmatched-debits", "office")
@@ -303,10 +303,14 @@ class FromLevel8(UpgradeTest):
             machine.ask(line)
         machine.programs = self.programs
         machine.ask("cluster verify --file released.gavel")
+        books = machine.books()
+        super().install(old, machine, site)  # The pages are closed by now.
+        self.assertEqual(machine.books(), books)
+        machine.ask("cluster verify house/ledger")
 
     def test_three_machines(self) -> None:
-        """from 1.6.0, an open payout run, an imported statement and open pages also survive, and its client still takes backups"""
+        """from 1.7.0, an open payout run, an imported statement and open pages also survive, and its programs still work"""
         folder = os.environ.get("GAVEL_RELEASED_BIN")
         if not folder:
-            self.skipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.6.0")
-        self.upgrade_and_restore(pathlib.Path(folder).resolve(), 8)
+            self.skipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.7.0")
+        self.upgrade_and_restore(pathlib.Path(folder).resolve(), 9)

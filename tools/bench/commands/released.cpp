@@ -23,7 +23,7 @@ struct ReleasedTyped {
 
 constexpr std::size_t kComparedLots = 500;
 
-/// Version 0.1.0 has no sales.
+/// Version 0.1.0 has no sales, so it is compared in a race on one auction.
 bool has_sales(const TargetOptions& options) {
   Target target(options);
   const auto report =

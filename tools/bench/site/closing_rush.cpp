@@ -189,6 +189,8 @@ class ClosingRush {
     get(bidder, "/api/account/watchlist");
   }
 
+  /// Before version 1.4.0, the feed is not selective. A page then reads a lot's history when it opens the lot and after
+  /// each bid on it, at most once in kHistoryInterval.
   void read_history(std::size_t visitor, std::size_t lot) {
     if (feeds_[visitor].is_selective()) return;
     const TimePoint now = bus::steady_now();
