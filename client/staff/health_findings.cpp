@@ -241,11 +241,17 @@ void Search::look_at_absent(const NodeAnswer& one, const std::string& name) {
   const auto report = [&](const char* code, const std::string& text) {
     add(Health::degraded, up ? "silent" : "node", code, name, "", text);
   };
+  const NodeAnswer* successor = successor_of(sight_, node.uid);
   if (one.report)
     report(finding::kHeartbeatsMissing, "responds to clients, but is marked " +
                                             what.substr(std::string_view("is ").size()) +
                                             "; if this persists, check the network between it and the metadata leader");
-  else if (successor_of(sight_, node.uid) != nullptr)
+  else if (successor != nullptr && is_foreign(sight_, *successor))
+    report(finding::kForeignCluster,
+           what +
+               "; its machine now runs a different cluster, as after a restore, and can accept its own bids. If this "
+               "cluster still works, it has the newer bids: stop that machine, move its data aside, and replace it");
+  else if (successor != nullptr)
     report(finding::kNodeReplaced, what + "; a node without its data has taken its place. " + advice_for_old_id(node));
   else if (one.lacks_key)
     report(finding::kKeyMismatch,
@@ -348,7 +354,8 @@ void Search::look_at_healing(const GroupView& group) {
       if (!gone) add(Health::degraded, "healing", finding::kReplicaMoving, "", group.title, step);
       continue;
     }
-    const bool rejoined = gone && (namesake_of(one->node) || successor_of(sight_, one->node.uid));
+    const NodeAnswer* successor = gone ? successor_of(sight_, one->node.uid) : nullptr;
+    const bool rejoined = successor != nullptr ? !is_foreign(sight_, *successor) : gone && namesake_of(one->node);
     add(Health::degraded, "healing", finding::kNoSpareNode, "", group.title,
         rejoined ? "is still assigned to " + one->node.name + ", which now runs with a new ID. " +
                        advice_for_old_id(one->node)

@@ -135,6 +135,13 @@ const NodeAnswer* successor_of(const Sight& sight, Uid uid) {
   return nullptr;
 }
 
+bool is_foreign(const Sight& sight, const NodeAnswer& node) {
+  if (!node.report || is_joining(node)) return false;
+  const auto metadata = std::ranges::find(node.report->groups, kDirectoryGroup, &wire::GroupStatus::group);
+  return std::ranges::none_of(sight.nodes,
+                              [&](const NodeAnswer& ours) { return metadata->config.is_member(ours.node.uid); });
+}
+
 QuorumDiagnosis diagnose_quorum(const Sight& sight, const GroupView& group) {
   if (!group.leader && std::ranges::none_of(group.members, &MemberView::has_data)) return without_replica(sight, group);
   const std::size_t voters = group.config.voters.size();

@@ -11,6 +11,9 @@ namespace gavel::cli {
 /// The running node that took the place of this one after its data was lost. Null if there is none.
 const NodeAnswer* successor_of(const Sight& sight, Uid uid);
 
+/// Whether the node belongs to a metadata group that has none of this cluster's nodes.
+bool is_foreign(const Sight& sight, const NodeAnswer& node);
+
 struct QuorumDiagnosis {
   std::string code;
   std::string what;

@@ -464,6 +464,19 @@ TEST_CASE("terminal: health never advises starting a node that is running") {
   for (const Finding& one : cluster.findings()) CHECK_THAT(one.what, !Catch::Contains(" start "));
 }
 
+TEST_CASE("terminal: a restored copy at a member's address is a foreign cluster, and not its replacement") {
+  SmallCluster cluster;
+  cluster.dies(1);
+  NodeAnswer& other = cluster.sight.joining.emplace_back();
+  other.node = cluster.node(1).node;
+  other.node.uid = other.report.emplace().node = {9};
+  CHECK(cluster.codes() == Kinds{"node_replaced"});
+  other.report->groups = {SmallCluster::word(kDirectoryGroup, 9, {1, 2, 3, 4, 5, 9})};  // It has just joined.
+  CHECK(cluster.codes() == Kinds{"node_replaced"});
+  other.report->groups = {SmallCluster::word(kDirectoryGroup, 9, {9})};
+  CHECK(cluster.codes() == Kinds{"foreign_cluster"});
+}
+
 TEST_CASE("terminal: a minority of clocks is wrong, but a majority that agrees shows that the cluster's time is") {
   SmallCluster cluster;
   for (std::uint64_t uid = 1; uid <= 5; ++uid) cluster.set_clock(uid, uid <= 2 ? 300s : 0s);
