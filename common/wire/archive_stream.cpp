@@ -30,7 +30,10 @@ Result<void> ArchiveWriter::begin(const std::string& cluster, WallTime made, boo
 Result<void> ArchiveWriter::add(const ArchivedGroup& group) {
   const GroupHead head{group.group, group.slot, digest_of(*group.state), group.database};
   if (auto written = write(record(encode(head))); !written) return written;
-  return write(record(*group.state));
+  GAVEL_CHECK(group.state->size() <= UINT32_MAX, "an archive's record fits its length");
+  // The state can have gigabytes, and record() would copy it.
+  if (auto written = write(number(group.state->size(), kLengthBytes)); !written) return written;
+  return write(*group.state);
 }
 
 Result<void> ArchiveWriter::add_piece(BytesView piece) {

@@ -36,6 +36,17 @@ TEST_CASE("an archive is read back as it was written") {
   CHECK(unpack_archive(pack(Archive{"empty", {}, {}}))->groups.empty());
 }
 
+TEST_CASE("writing an archive does not copy a group's state") {
+  const ArchivedGroup group = some().groups.front();
+  bool shared = false;
+  ArchiveWriter writer([&](BytesView bytes) {
+    shared = shared || bytes.data() == group.state->data();
+    return Result<void>();
+  });
+  REQUIRE(writer.add(group));
+  CHECK(shared);
+}
+
 TEST_CASE("an archive that was cut short anywhere is told from a whole one") {
   const Bytes file = pack(some());
   for (std::size_t length = 0; length < file.size(); ++length)
