@@ -86,6 +86,24 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.doesNotMatch(await ann.textContent('#notice'), /bought/i);
   });
 
+  await claim('a floor bid at the buy-now price closes the form until the clerk undoes it', async () => {
+    await house.gavel('sale add floor --steps 10 Floor');
+    await house.gavel('lot add floor/1 --title Vase --start 100 --buy-now 120');
+    await house.gavel('sale start floor --live');
+    await house.client(url, 'ann', 'floor');
+    await admin.command('/api/sales/floor/desk', { call: 'next' });
+    const page = await openAs('ann', '/sales/floor/lots/1');
+    await read(page, '#buy-now:visible', 'Buy now €120');
+    await page.click('#buy-now');
+    await shows(page, '#yes:visible', 'Buy for €120');
+    await admin.command('/api/sales/floor/lots/1/bids', { bidder: '', via: 'floor', amount: eur(120) });
+    await shows(page, '#wrong', 'The amount that you entered was not bid.');
+    assert.deepEqual([await page.isVisible('#yes'), await page.isVisible('#review')], [false, false]);
+    await admin.command('/api/sales/floor/desk', { call: 'undo' });
+    await shows(page, '#buy-now:visible', 'Buy now €120');
+    await page.close();
+  });
+
   await claim('a silent lot that ends neither announces the live auction nor replaces the clerk’s last lot', async () => {
     await house.gavel('lot end gala/2 --reason Over --yes');
     await ann.goto(`${url}/sales/gala/lots/2`);

@@ -183,6 +183,7 @@ const meanings = {
   staff_required: phrase('Your account is not allowed to do this. Ask an admin.'),
   terms_changed: phrase('The terms of the sale have just changed. Read them and register again.'),
   too_long: phrase('The text is too long. Shorten it.'),
+  undo_outdated: phrase('The lot has changed since that step, so you cannot undo it.'),
   unknown_lot: phrase('There is no such lot. Check its number.'),
   unknown_paddle: phrase('This paddle is not registered. Check the number, or register the bidder.'),
 };

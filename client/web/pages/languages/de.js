@@ -158,6 +158,8 @@ export default {
     'Der Bieter ist für diese Auktion nicht registriert. Holen Sie zuerst die Registrierung nach.',
   'Nothing is due, so there is nothing to pay.': 'Es ist nichts offen, daher ist nichts zu zahlen.',
   'There is nothing to undo.': 'Es gibt nichts rückgängig zu machen.',
+  'The lot has changed since that step, so you cannot undo it.':
+    'Das Los wurde seit diesem Schritt geändert. Sie können ihn daher nicht rückgängig machen.',
   'This paddle has bids, so its number cannot be changed.':
     'Dieser Bieter hat schon geboten, daher lässt sich seine Nummer nicht ändern.',
   'This number is taken. Choose another one.': 'Diese Nummer ist vergeben. Wählen Sie eine andere.',

@@ -71,6 +71,15 @@ function say(words) {
   fill($('wrong'), words);
 }
 
+/**
+ * A floor bid that reaches the buy-now price ends the bidding, but the lot stays open until the hammer.
+ * @param {Api['LotView']} view
+ */
+function hasReachedBuyNow(view) {
+  const price = board.lots[view.number].buy_now;
+  return price > 0 && view.state === 'open' && view.bids > 0 && view.price.minor >= price;
+}
+
 /** Returns what the lot accepts from this visitor now. */
 function situation() {
   const [terms, shared, own] = [board.lots[lot], board.views[lot], mine.lots.get(lot)];
@@ -93,7 +102,7 @@ function situation() {
     isEnglish,
     asking,
     minimum: isEnglish && holds ? Math.max(highest + 1, fate === 'leads' ? view.price.minor + 1 : asking) : asking,
-    takesBids: !board.draft && acceptsBids(lotOf(lot)),
+    takesBids: !board.draft && acceptsBids(lotOf(lot)) && !hasReachedBuyNow(view),
     isOneTap: view.state === 'open' && !view.end && !typed && !holds,
     offered: offeredPrice(shared),
   };
@@ -108,9 +117,8 @@ function situation() {
  */
 const buyNowPrice = (minor, { terms }) => (terms.buy_now > 0 && minor >= terms.buy_now ? terms.buy_now : 0);
 
-/** Whether one bid can buy the lot now. A floor bid at that price only waits for the hammer. @param {Situation} now */
-const canBuyNow = ({ terms, view }) =>
-  view.state === 'open' && terms.buy_now > 0 && !(view.bids > 0 && view.price.minor >= terms.buy_now);
+/** Whether one bid can buy the lot now. @param {Situation} now */
+const canBuyNow = ({ terms, view }) => view.state === 'open' && terms.buy_now > 0 && !hasReachedBuyNow(view);
 
 /** Explains why the amount cannot be bid, or returns nothing. @param {number} minor @param {Situation} now */
 function problemWith(minor, now) {
