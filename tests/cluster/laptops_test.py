@@ -190,7 +190,7 @@ class NextWeek(LaptopsTest):
         self.start(1, "make node FIRST=1")
         self.assertNotEqual(self.cluster_id(1), old)
         self.start(2, "make node").end(30)
-        self.start(2, re.findall(r"--leave-cluster, run: (.*)", self.machines.log(2))[0])
+        self.start(2, re.findall(r"--leave-cluster with this ID, run: (.*)", self.machines.log(2))[0])
         self.run_on(1, f"gavel health --node {self.at(1)} --wait 60s --expect 2")
         self.assertEqual(self.cluster_id(2), self.cluster_id(1))
 

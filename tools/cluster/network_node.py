@@ -100,7 +100,7 @@ def describe_start(settings: dict[str, str], interface: network_interfaces.Inter
                   "If it had partners, it waits for them until a quorum of that cluster runs.",
                   f"To start over, press Ctrl-C, delete its data and settings with `rm -r {os.path.relpath(DIRECTORY)}`, "
                   "and run this command again.",
-                  f"If a log recommends --leave-cluster, run: make node ARGS=--leave-cluster={cluster_id()}"]
+                  f"Only if a log recommends --leave-cluster with this ID, run: make node ARGS=--leave-cluster={cluster_id()}"]
     else:
         lines.append(f"It joins the first cluster named '{name}' that it finds. To create one, run `make node FIRST=1` on one machine.")
     if not interface.broadcasts:
