@@ -106,7 +106,12 @@ std::string Names::group(GroupId group) const {
   return at == groups_.end() ? "group " + std::to_string(group.value) : at->second;
 }
 
-std::vector<Uid> Names::nodes_called(std::string_view text) const { return called(nodes_, text, 16); }
+std::vector<Uid> Names::nodes_called(std::string_view text) const {
+  std::vector<Uid> found = called(nodes_, text, 16);
+  // A narrow screen shows a default name without its prefix.
+  std::ranges::copy(called(nodes_, "node-" + std::string(text), 16), std::back_inserter(found));
+  return found;
+}
 std::vector<GroupId> Names::groups_called(std::string_view text) const {
   if (text == "directory") return {kDirectoryGroup};
   return called(groups_, text, 10);

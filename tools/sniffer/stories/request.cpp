@@ -33,6 +33,16 @@ std::optional<WallTime> follow_from(std::vector<Hop>& hops, Hop::Kind kind, std:
   return first;
 }
 
+/// In Raft, each follower gets its own copy of the entry. Its ack follows that copy, and so does the resulting commit.
+void follow_own_copies(std::vector<Hop>& hops) {
+  for (auto& hop : hops) {
+    if (hop.kind != Hop::Kind::ack && hop.kind != Hop::Kind::commit) continue;
+    const auto copy = std::ranges::find_if(
+        hops, [&](const Hop& order) { return order.kind == Hop::Kind::order && order.to == hop.from; });
+    if (copy != hops.end() && hop.at < copy->at && copy->at - hop.at <= kReordered) hop.at = copy->at;
+  }
+}
+
 /// A node, if it was sent to one alone.
 Actor receiver_of(const Seen& seen) { return seen.to ? Actor{true, seen.to} : Actor{}; }
 
@@ -378,6 +388,7 @@ std::vector<Hop> RequestWay::hops() const {
   const auto call = follow_from(hops, Hop::Kind::call, {});
   const auto batch = follow_from(hops, Hop::Kind::batch, call);
   const auto order = follow_from(hops, Hop::Kind::order, batch ? batch : call);
+  follow_own_copies(hops);
   follow_from(hops, Hop::Kind::ack, order);
   const auto commit = follow_from(hops, Hop::Kind::commit, order);
   for (const auto last : {Hop::Kind::announced, Hop::Kind::answer}) {

@@ -70,6 +70,14 @@ TEST_CASE("all terms must hold") {
   CHECK_FALSE(passes({"lane=ack", "lane=order"}, kAck));
 }
 
+TEST_CASE("a default name also matches without its prefix, as a narrow screen shows it") {
+  Names names;
+  names.learn_node(kN2, "node-43ec87");
+  CHECK(passes({"node=43ec87"}, kAck, names));
+  CHECK(passes({"node=node-43ec87"}, kAck, names));
+  CHECK_FALSE(passes({"node=43ec88"}, kAck, names));
+}
+
 TEST_CASE("a node is at either end, or at one of them") {
   CHECK(passes({"node=n2"}, kFetch));
   CHECK(passes({"node=n3"}, kFetch));

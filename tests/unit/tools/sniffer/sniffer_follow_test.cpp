@@ -317,6 +317,20 @@ TEST_CASE("the trace of a Raft group shows no multicast, and its commit has no r
   CHECK_THAT(json.text(), !Catch::Contains("*") && Catch::Contains(R"("to":null)"));
 }
 
+TEST_CASE("a Raft follower's ack and its commit come after that follower's copy of the entry") {
+  Followed bus;
+  bus.names.learn_voters(kLot, {Uid{1}, Uid{2}, Uid{3}});
+  const auto batch = MadeBus::batch(MadeBus::ref(3, 9), 21, 4);
+  const auto order = MadeBus::order(kTerm, 40, kTerm, {MadeBus::entry(kTerm, {batch.ref})}, 40);
+  bus.see(bus.call(3, 7, 21, 4));
+  bus.hear(3, MadeBus::entries(order, {batch}), 1);
+  for (const std::uint64_t member : {1, 2}) bus.hear(member, MadeBus::ack(kTerm, 41, 40), 3);
+  bus.hear(3, MadeBus::entries(order, {batch}), 2);
+  bus.see(bus.answer(3, 7, 41));
+  bus.pass(20s);
+  CHECK(bus.in_order({"n3     → n2      ordered", "n2     → n3      ack 41", "committed", "response ok"}));
+}
+
 TEST_CASE("an ack that is heard before the order counts, and is told after it") {
   Followed bus;
   bus.names.learn_voters(kLot, {Uid{1}, Uid{2}, Uid{3}});
