@@ -605,9 +605,9 @@ void Client::on_datagram(TimePoint now, BytesView datagram) {
 
 void Client::set_gateways(TimePoint now, const std::vector<std::string>& endpoints) {
   now_ = now;
-  const bool was_known = gateways_.knows(endpoint_);
+  const bool was_given = gateways_.is_given(endpoint_);
   gateways_.set_given(endpoints);
-  if (link_ == Link::connecting && was_known && !gateways_.knows(endpoint_))
+  if (link_ == Link::connecting && was_given && !gateways_.is_given(endpoint_))
     leave(now, NoteKind::gateway_lost, address_of(endpoint_) + ": the host name no longer has this address");
   if (link_ == Link::connecting && waits_longer_) check_connecting(now);
   connect_if_wanted(now);
@@ -633,8 +633,7 @@ void Client::on(TimePoint now, const wire::Welcome& welcome) {
   sent_on_to_.clear();
   redirected_ = 0;
   all_full_.clear();
-  if (!options_.only_given)
-    for (const std::string& endpoint : welcome.gateways) gateways_.add(endpoint, false);
+  if (!options_.only_given) gateways_.set_members(welcome.gateways);
   note(NoteKind::welcomed, gateway_name_ + " at " + endpoint_);
   pinged_ = now;
   send_credential();

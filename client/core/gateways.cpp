@@ -1,6 +1,7 @@
 #include "client/core/gateways.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace gavel::client {
 
@@ -30,12 +31,29 @@ void Gateways::add(const std::string& endpoint, bool given) {
 }
 
 void Gateways::set_given(const std::vector<std::string>& endpoints) {
-  std::erase_if(known_, [&](const Candidate& c) { return c.given != (std::ranges::count(endpoints, c.endpoint) > 0); });
+  for (Candidate& c : known_) {
+    const bool given = std::ranges::count(endpoints, c.endpoint) > 0;
+    if (given == c.given) continue;
+    if (given) worked(c.endpoint);
+    c.was_given = std::exchange(c.given, given);
+  }
+  forget_lost_addresses();
   for (const std::string& endpoint : endpoints) add(endpoint, true);
 }
 
-bool Gateways::knows(const std::string& endpoint) const {
-  return std::ranges::count(known_, endpoint, &Candidate::endpoint) > 0;
+void Gateways::set_members(const std::vector<std::string>& endpoints) {
+  members_ = endpoints;
+  forget_lost_addresses();
+  for (const std::string& endpoint : endpoints) add(endpoint, false);
+}
+
+void Gateways::forget_lost_addresses() {
+  std::erase_if(known_,
+                [&](const Candidate& c) { return c.was_given && std::ranges::count(members_, c.endpoint) == 0; });
+}
+
+bool Gateways::is_given(const std::string& endpoint) const {
+  return std::ranges::any_of(known_, [&](const Candidate& c) { return c.given && c.endpoint == endpoint; });
 }
 
 std::optional<std::string> Gateways::choose(TimePoint now) {

@@ -22,9 +22,11 @@ class Gateways {
   /// that was not given makes room.
   void add(const std::string& endpoint, bool given);
   /// Replaces the given gateways. One that is newly given starts without failures, because another node has its
-  /// address.
+  /// address. One that is no longer given stays while it is a member, because a name may list only some nodes.
   void set_given(const std::vector<std::string>& endpoints);
-  bool knows(const std::string& endpoint) const;
+  /// Adds the gateways that the connected one has named as the cluster's members.
+  void set_members(const std::vector<std::string>& endpoints);
+  bool is_given(const std::string& endpoint) const;
 
   /// The one to try now, if there is one that need not be avoided.
   std::optional<std::string> choose(TimePoint now);
@@ -49,6 +51,7 @@ class Gateways {
   struct Candidate {
     std::string endpoint;
     bool given = false;
+    bool was_given = false;
     std::uint32_t failures = 0;
     TimePoint avoid_until = kLongAgo;
     std::string refusal;
@@ -56,12 +59,14 @@ class Gateways {
     int rank() const { return failures > 0 ? 2 : given ? 0 : 1; }
   };
   Candidate* find(const std::string& endpoint);
+  void forget_lost_addresses();
 
   Duration avoid_;
   Duration avoid_max_;
   std::size_t limit_;
   Random random_;
   std::vector<Candidate> known_;
+  std::vector<std::string> members_;
 };
 
 }  // namespace gavel::client

@@ -43,7 +43,20 @@ TEST_CASE("client: a working connection and the cluster's own addresses outlast 
   s.welcome({kA, kB});
   s.client.set_gateways(s.now, {moved});
   CHECK(s.client.welcomed());
+  CHECK(s.client.known_gateways() == std::vector{moved, kA, kB});
+  s.lose();
+  s.welcome({moved});
   CHECK(s.client.known_gateways() == std::vector{moved, kB});
+}
+
+TEST_CASE("client: it fails over to a member that a name has listed only for a while") {
+  Script s({kA});
+  s.client.query(s.now, kGroup, "show", 5s);
+  s.welcome({kA, kB});
+  s.client.set_gateways(s.now, {kB});
+  s.client.set_gateways(s.now, {kA});
+  s.lose();
+  CHECK(s.connects == std::vector{kA, kB});
 }
 
 TEST_CASE("client: an address that has failed is tried immediately once a name has it") {
