@@ -131,12 +131,14 @@ void fit_refusal_to_level(Bytes& reply, Level level) {
   if (has(level, Feature::refusal_codes)) return;
   if (!exceeds_level(VerdictReplies(), reply, level) && !exceeds_level(RefusalReplies(), reply, level)) return;
   // Cutting off the last field is not enough: optional fields before it were written only because it followed them.
+  Bytes fitted;  // The visit reads `reply` until it returns.
   visit_possible_refusal(reply, [&]<class Reply>(Reply& one) {
     if constexpr (kHasCode<Reply>) {
       one.code.clear();
-      reply = encode_alternative({erased(one), Reply::kKind}, kLevel);
+      fitted = encode_alternative({erased(one), Reply::kKind}, kLevel);
     }
   });
+  if (!fitted.empty()) reply = std::move(fitted);
 }
 
 }  // namespace gavel::wire
