@@ -95,7 +95,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     { name: 'an archived sale refuses an extra line',
       async before(sale) {
         await prepare(`sale register ${sale} --bidder Walker`, `sale end ${sale} --reason over --yes`, `sale archive ${sale} --yes`);
-        await until(async () => (await house.gavel('sale list --all')).some(one => one.sale === sale && one.state === 'archived'));
+        // The gateway refuses once the metadata group knows of the archive. Only then does this list omit the sale.
+        await until(async () => !(await house.gavel('sale list')).some(one => one.sale === sale));
       },
       cli: 'ledger extra add SALE shipping 9 --paddle 1 --text Parcel',
       http: ['/api/ledger/extras', { extra: { sale: 'SALE', paddle: 1, party: { account: 'Walker' }, kind: 'shipping', description: 'Parcel', amount: 900 } }],
