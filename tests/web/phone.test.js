@@ -33,7 +33,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.notDeepEqual(await onScreen('.card .price'), []);
     await page.evaluate(() => scrollTo(0, 4000));
     const lot = await until(async () => (await onScreen())[0]);
-    const isBack = () => until(async () => (await onScreen()).includes(lot));
+    const isBack = () => until(async () => (await onScreen()).includes(lot)).catch(async () =>
+      assert.fail(`lot ${lot} is not among ${await onScreen()}: ${await page.evaluate(() => JSON.stringify({ scrollY, ...sessionStorage }))}`));
     await page.reload();
     await isBack();
     await page.tap(`${row(lot)} a`);
