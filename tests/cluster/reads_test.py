@@ -1,11 +1,5 @@
-"""Linearizable reads outside the log: what they cost, what still needs a commit, and an upgrade that turns them on.
+"""Linearizable reads outside the log: what they cost, what still needs a commit, and an upgrade that turns them on."""
 
-The upgrade starts from 1.2.0, the newest release whose programs are in the repository. To start from a later release, set
-GAVEL_RELEASED_BIN to a folder with its programs.
-"""
-
-import os
-import pathlib
 import urllib.error
 import urllib.request
 
@@ -129,9 +123,7 @@ class UpgradeWhileReading(MixedClusterTest):
     LANE = "patient"
 
     def make_cluster(self) -> MixedCluster:
-        cluster = MixedCluster(self.directory, self.OPTIONS, released.FORMAT_4)
-        cluster.released = pathlib.Path(os.environ.get("GAVEL_RELEASED_BIN", cluster.released))
-        return cluster
+        return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_4)
 
     def test_node_by_node(self) -> None:
         """reads stay fresh while nodes are upgraded one by one under bids, and leave the log only after the last one"""
