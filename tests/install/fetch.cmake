@@ -13,8 +13,9 @@ if(NOT libraries MATCHES "^[^;]*/libgavel_base.a$")
 endif()
 
 # Without the system's headers, every package is missing. Only a project that sets GAVEL_CORE_ONLY has to stop.
+# GCC needs at least one include directory, even for __has_include.
 foreach(core_only IN ITEMS 0 1)
-  execute_process(COMMAND ${CMAKE_COMMAND} -D CMAKE_CXX_FLAGS=-nostdinc -D GAVEL_CORE_ONLY=${core_only} ${SCRATCH}
+  execute_process(COMMAND ${CMAKE_COMMAND} -D "CMAKE_CXX_FLAGS=-nostdinc -I." -D GAVEL_CORE_ONLY=${core_only} ${SCRATCH}
                   RESULT_VARIABLE code ERROR_VARIABLE errors OUTPUT_QUIET)
   if(NOT code EQUAL core_only OR NOT errors MATCHES "liburing-dev.*libzmq3-dev.*tl/expected.hpp .Debian package libexpected-dev")
     message(FATAL_ERROR "With GAVEL_CORE_ONLY=${core_only}, CMake exited with code ${code} and printed:\n${errors}")
