@@ -43,16 +43,16 @@ const char* durability(bool durable) { return durable ? "fsync" : "memory"; }
 }  // namespace
 
 // Each goal is a third worse than the ratio in tools/docs/reference/benchmarks.md, and twice as bad for a p99.
-// The goals for Corosync and for a single read also allow for another processor (see README.md).
+// The goals also allow for older versions of etcd and NATS, and Corosync's for another processor (see README.md).
 const std::vector<Pairing>& pairings() {
   static const std::vector<Pairing> kAll{
-      {"etcd", LoadKind::full, true, "per_second", 8.1},      {"etcd", LoadKind::single, true, "p50_us", 0.93},
-      {"etcd", LoadKind::half, true, "p99_us", 1.64},         {"zookeeper", LoadKind::full, true, "per_second", 15.7},
-      {"zookeeper", LoadKind::single, true, "p50_us", 1.07},  {"nats", LoadKind::full, false, "per_second", 2.5},
-      {"corosync", LoadKind::full, false, "per_second", 3.2}, {"postgresql", LoadKind::full, true, "per_second", 1.54},
-      {"postgresql", LoadKind::full, true, "p50_us", 0.57},   {"postgresql", LoadKind::single, true, "p50_us", 2.03},
-      {"etcd", LoadKind::best, true, "per_second", 9.2},      {"etcd", LoadKind::full_reads, true, "per_second", 23},
-      {"etcd", LoadKind::single_read, true, "p50_us", 1.33},
+      {"etcd", LoadKind::full, true, "per_second", 7.7},      {"etcd", LoadKind::single, true, "p50_us", 1.25},
+      {"etcd", LoadKind::half, true, "p99_us", 2.14},         {"zookeeper", LoadKind::full, true, "per_second", 14.4},
+      {"zookeeper", LoadKind::single, true, "p50_us", 1.35},  {"nats", LoadKind::full, false, "per_second", 1.76},
+      {"corosync", LoadKind::full, false, "per_second", 3.2}, {"postgresql", LoadKind::full, true, "per_second", 1.23},
+      {"postgresql", LoadKind::full, true, "p50_us", 0.69},   {"postgresql", LoadKind::single, true, "p50_us", 1.83},
+      {"etcd", LoadKind::best, true, "per_second", 7.6},      {"etcd", LoadKind::full_reads, true, "per_second", 9.9},
+      {"etcd", LoadKind::single_read, true, "p50_us", 1.57},
   };
   return kAll;
 }

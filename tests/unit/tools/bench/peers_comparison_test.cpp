@@ -73,7 +73,7 @@ TEST_CASE("a load of which two figures are compared runs once, and gives both") 
   CHECK(loads_for("postgresql") == std::vector<Needed>{{LoadKind::full, true}, {LoadKind::single, true}});
   Comparison comparison(512);
   const cli::Row theirs{{"per_second", 1000}, {"p50_us", 1000}};
-  comparison.add("postgresql", {LoadKind::full, true}, theirs, {{"per_second", 6000}, {"p50_us", 600}});
+  comparison.add("postgresql", {LoadKind::full, true}, theirs, {{"per_second", 6000}, {"p50_us", 1000}});
   const auto pairs = comparison.sections(false)[0].rows;
   REQUIRE(pairs.size() == 2);
   CHECK(pairs[0]["reached"] == true);
