@@ -258,7 +258,8 @@ class LocalCluster:
                    "--allow-faults", "--allow-restore", *(["--bootstrap"] if founds else []), *self.options,
                    *node.options, *extra]
         node.faults = Faults()
-        node.process = Process.start([str(word) for word in command], node.log, self.tied)
+        # A cluster for experiments never waits for the date. Older programs would reject --trust-clock.
+        node.process = Process.start([str(word) for word in command], node.log, self.tied, {"GAVEL_TRUST_CLOCK": "1"})
         if self.live() == [node]:
             self.started = node.process.started
         self.save()

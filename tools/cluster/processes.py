@@ -72,13 +72,14 @@ class Process:
         self.popen = popen
 
     @classmethod
-    def start(cls, command, log, tied=False):
-        """Starts `command` with its output appended to the file `log`. Tied: it dies with this process."""
+    def start(cls, command, log, tied=False, env=None):
+        """Starts `command` with its output appended to the file `log`. Tied: it dies with this process.
+        `env` adds environment variables."""
         parent = os.getpid()
         with open(log, "ab") as output:
             popen = subprocess.Popen(
                 command, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True,
-                env=plain_environment(),
+                env=plain_environment() | (env or {}),
                 restore_signals=False,  # SIGXFSZ stays ignored: a file size limit is an error to the node, not its death
                 preexec_fn=(lambda: _die_with(parent)) if tied else None)
         started = stat_of(popen.pid)
