@@ -30,7 +30,7 @@ bool every_running_node_reports(const std::vector<cli::NodeAnswer>& nodes, std::
 
 ProductionGap optional_accounts_gap() {
   return {wire::finding::kAccountsOptional,
-          "accounts are not required, so any client can bid under any name and run sales. Run: gavel cluster settings "
+          "accounts are not required, so any client can bid under any name. Run: gavel cluster settings "
           "--accounts required"};
 }
 

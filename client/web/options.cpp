@@ -9,6 +9,7 @@
 #include "client/web/http/headers.hpp"
 #include "common/args/args.hpp"
 #include "common/base/version.hpp"
+#include "common/bus/plaintext.hpp"
 #include "common/wire/envelope.hpp"
 
 namespace gavel::web {
@@ -68,6 +69,10 @@ void declare(args::Command& app, WebOptions& options, std::string& listen, std::
   option(where, "--proxy", proxies,
          "Trust X-Forwarded-For and X-Forwarded-Proto from this address or CIDR range (repeatable)", "ADDRESS")
       ->check(is_range);
+  app.add_flag("--allow-plaintext", options.allows_plaintext,
+               "Listen on a network address without TLS or --proxy, which sends passwords unencrypted")
+      ->envname(bus::kAllowPlaintextVariable)
+      ->group(where);
   option(where, "--webhooks", options.webhooks, "Forward /stripe/webhook to this --http address of gavel-payment",
          "ADDRESS:PORT")
       ->check(is_address);
@@ -145,6 +150,11 @@ std::variant<WebOptions, int> parse_options(int argc, char** argv) {
   if (const auto wrong = wrong_with(options); !wrong.empty()) return refuse_line(wrong);
   const auto given = *bus::parse_address(listen);
   options.listen = {given.host, given.port != 0 || listen.ends_with(":0") ? given.port : options.listen.port};
+  if (options.certificate.empty() && proxies.empty())
+    if (const auto allowed = bus::check_plaintext(given.host, options.allows_plaintext,
+                                                  "Enable TLS with --certificate, or name your TLS proxy with --proxy");
+        !allowed)
+      return refuse_line(allowed.error().message);
   for (const auto& proxy : proxies) options.proxies.push_back(*AddressRange::parse(proxy));
   if (options.certificate_key.empty()) options.certificate_key = options.certificate;
   if (!options.recording.empty()) options.house = "everybody";

@@ -28,6 +28,7 @@ struct WebOptions {
   std::string operators_key;
   std::string recording;
   bool allows_faults = false;
+  bool allows_plaintext = false;
   bool check_config = false;
 };
 

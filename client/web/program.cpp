@@ -45,18 +45,6 @@ bool check_holder(const cli::Settings& settings, keys::Holder wanted, const std:
   return key.has_value();
 }
 
-void warn_of_free_names(Link& link) {
-  link.look(
-      kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseRules{}), {},
-      [](const client::Outcome& outcome) {
-        if (const auto now = answer_in<directory::HouseRulesNow, directory::Answer>(outcome);
-            now && !now->rules.accounts_required)
-          std::cerr
-              << "gavel-web: warning: this cluster does not require accounts, so a visitor who creates an account "
-                 "gets any paddle that has the same name; run: gavel cluster settings --accounts required\n";
-      });
-}
-
 void run(WebOptions options) {
   Loop loop;
   for (const int number : {SIGUSR1, SIGUSR2})
@@ -88,10 +76,6 @@ void run(WebOptions options) {
                                     [&site](const Visit& visit) { site.handle(visit); },
                                     [&site](const Request& request) { return site.streams(request); }});
   if (!address) cli::fail_with(cli::Exit::internal, address.error().message);
-  if (!bus::is_loopback(address->host) && options.certificate.empty() && options.proxies.empty())
-    std::cerr << "gavel-web: warning: passwords are sent unencrypted; enable TLS with --certificate, or run behind a "
-                 "TLS proxy and set --proxy\n";
-  if (link && (!bus::is_loopback(address->host) || !options.proxies.empty())) warn_of_free_names(*link);
   const std::string url =
       (options.certificate.empty() ? "http://" : "https://") + bus::to_text(*address) + options.base_path;
   std::cout << (options.settings.format == cli::Format::table ? "gavel-web serves " + url + (live ? "" : "/house")

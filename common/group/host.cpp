@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cstdlib>
 #include <deque>
 #include <map>
 #include <optional>
@@ -9,6 +10,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/bus/plaintext.hpp"
 #include "common/group/attendance.hpp"
 #include "common/group/life.hpp"
 #include "common/group/names.hpp"
@@ -49,6 +51,17 @@ Result<void> check_keys(const std::vector<bus::Lock>& keys) {
       return fail("two keys use the same ports; generate the new key with `gavel cluster keygen --after OLD-KEY`");
   }
   return {};
+}
+
+/// The environment only lets a member start without keys. It never opens a member that has one.
+Result<void> check_encryption(const Settings& settings, const std::string& listen) {
+  const auto address = bus::parse_address(listen);
+  if (!settings.keys.empty() || !address) return {};  // The bus reports an invalid address.
+  const char* variable = std::getenv(bus::kAllowPlaintextVariable);
+  const std::string_view choice = variable == nullptr ? "" : variable;
+  return bus::check_plaintext(address->host, settings.allow_plaintext || choice == "1" || choice == "true",
+                              "Give every member the same key in Settings::keys",
+                              "Settings::allow_plaintext or GAVEL_ALLOW_PLAINTEXT=1");
 }
 
 template <class Item>
@@ -166,6 +179,7 @@ Result<void> Host::Impl::open_bus(const Seat& own) {
   const std::string address = own.at.client.substr(own.at.client.rfind('/') + 1);
   options.listen = settings_.listen.empty() ? address : settings_.listen;
   if (!settings_.listen.empty()) options.advertise = address;
+  if (auto allowed = check_encryption(settings_, options.listen); !allowed) return allowed;
   options.locks = settings_.keys;
   options.plain = settings_.keys.empty() || settings_.allow_plaintext;
   options.beacon.enabled = false;

@@ -3,7 +3,7 @@
 // of the same class and the same list of members: one on one machine, or three or five on as many.
 //
 //   auto host = *group::Host::open({.data = "data-1", .members = {"10.0.0.1:7500", "10.0.0.2:7500", "10.0.0.3:7500"},
-//                                  .self = "10.0.0.1:7500"}, std::make_unique<MyMachine>());
+//                                  .self = "10.0.0.1:7500", .keys = {key}}, std::make_unique<MyMachine>());
 //   host->command("set a 1", [](Result<Bytes> reply) { ... });
 //   host->run();
 //
@@ -57,7 +57,8 @@ struct Settings {
   /// Encrypts and authenticates all traffic. keys::read_lock() reads one from a file. Each key needs three more ports.
   /// A second key is for a rotation, and the member prefers the first.
   std::vector<bus::Lock> keys = {};
-  /// Also talks to members without a key, while a running group moves to one.
+  /// Without keys, lets the member listen on an address other than loopback, as GAVEL_ALLOW_PLAINTEXT=1 does. With
+  /// keys, it also talks to members that have none, while a running group moves to a key.
   bool allow_plaintext = false;
   /// If this is positive, the member starts although other members' names do not resolve yet, and open() waits this
   /// long for its own name.

@@ -38,12 +38,23 @@ Result<void> lacking(Role least, const Sender& sender, const directory::HouseRul
     default:
       break;
   }
-  if (!rules.accounts_required && !sender.needs_account) return {};
+  const bool accepts_any_name = !rules.accounts_required && !sender.needs_account;
+  if (accepts_any_name && (least <= Role::seller || sender.operates)) return {};
+  const auto needed = least > Role::house ? shop::AccountRole::house : static_cast<shop::AccountRole>(least);
+  const auto required = [&] {
+    // The web UI of 1.1.0 recognizes a bidder who is not approved by the words "needs the role".
+    const std::string account = least == Role::clerk     ? "an admin or clerk account"
+                                : least == Role::cashier ? "an admin or cashier account"
+                                : least == Role::house   ? "an admin account"
+                                                         : "the role " + std::string(words_for(needed));
+    return accepts_any_name ? kOperatorsKey + (" or " + account) : account;
+  };
+  if (!sender.log_in && accepts_any_name)
+    return fail("staff_required"_code, required() + ". To use an account, run: gavel login NAME");
   if (!sender.log_in && sender.needs_account) return fail("no_session"_code, std::string(wire::kLacksLogIn));
   if (!sender.log_in)
     return fail("no_session"_code, "a login. You are not logged in, or your login has expired. Run: gavel login NAME");
   const auto profile = shop::in_effect(sender.log_in->profile, rules);
-  const auto needed = least > Role::house ? shop::AccountRole::house : static_cast<shop::AccountRole>(least);
   if (profile.role >= needed || (least == Role::clerk && profile.clerk)) return {};
   if (least == Role::cashier && profile.clerk && profile.cashier) return {};
   if (cluster::broken(cluster::Mistake::any_role_will_do)) return {};
@@ -51,13 +62,8 @@ Result<void> lacking(Role least, const Sender& sender, const directory::HouseRul
   if (sender.log_in->eligibility.leaving)
     return fail("deletion_pending"_code, "an active account, but " + sender.log_in->account +
                                              " is being deleted. Cancel the deletion to continue");
-  // The web UI of 1.1.0 recognizes a bidder who is not approved by the words "needs the role".
-  const std::string required = least == Role::clerk     ? "an admin or clerk account"
-                               : least == Role::cashier ? "an admin or cashier account"
-                               : least == Role::house   ? "an admin account"
-                                                        : "the role " + std::string(words_for(needed));
   return fail(needed == shop::AccountRole::house ? "staff_required"_code : "role_required"_code,
-              required + ", but " + sender.log_in->account + " has the role " + std::string(role_name(profile)) +
+              required() + ", but " + sender.log_in->account + " has the role " + std::string(role_name(profile)) +
                   ". Ask the auction house to change it");
 }
 

@@ -84,7 +84,8 @@ Ruling name_speaker(const Request& request, const std::optional<LocalSale>& loca
             who->name = shown_name(*who, request.log_in, *local);
         }
         if constexpr (std::same_as<One, chat::Appoint> || std::same_as<One, chat::SetRules>) {
-          if (!one.room.starts_with(chat::kPrivateMark))
+          // Without accounts, only the room's own rule for moderators applies.
+          if (!one.room.starts_with(chat::kPrivateMark) && (request.log_in || request.metadata.rules.accounts_required))
             objection = objection_to({Role::house, "managing a public room"},
                                      {.log_in = request.log_in, .needs_account = request.log_in != nullptr},
                                      request.metadata.rules);

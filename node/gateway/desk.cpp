@@ -163,7 +163,9 @@ Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, host::
         "you are not logged in: your login was revoked, has expired, or was unused for " +
             std::to_string(customers::kIdle / std::chrono::minutes(1)) + " minutes; log in again")};
   const auto& permission = requests::row_of(wire::claimed_kind(call.body).value_or(0)).permission;
-  const Error denial = access::denial_of(permission, {.log_in = session}, placement_.directory()->state().rules);
+  // Without required accounts, the guard has already checked the connection's right to a staff request.
+  const Error denial =
+      access::denial_of(permission, {.operates = true, .log_in = session}, placement_.directory()->state().rules);
   if (!denial.message.empty())
     return {refused<products::Refused>(call, Refusal::forbidden, denial.message, denial.refusal)};
   by.session = {};

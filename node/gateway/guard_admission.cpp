@@ -88,7 +88,13 @@ class Guard::Admission final : public access::NodeFacts {
       sender_.owns = setup.client_is_local && setup.client_is_local();
     const bool uses_account = depends_on_settings_ && (metadata().rules.accounts_required || sender_.needs_account);
     if (uses_account || (for_managers && !sender_.owns)) return find_login();
-    return {};
+    if (!depends_on_settings_ || sender_.operates) return {};
+    // The cluster accepts any name, so a login matters only for the rights of staff.
+    if (role > access::Role::seller) return find_login();
+    if (!is_sale_query_) return {};
+    auto response = find_login();
+    if (sender_.log_in && !access::is_admin(*sender_.log_in) && !is_clerk()) sender_.log_in = nullptr;
+    return response;
   }
 
   Response authorize() {

@@ -17,7 +17,7 @@ Guard::Staff Guard::is_staff(Now now, const Client& client, host::NodeEffects& e
   if (!directory || !knows_rules(now.at)) return {false, "this node has not received the cluster settings yet"};
   const auto& rules = directory->state().rules;
   // A web server's own requests and watches are shared by all its visitors.
-  if (client.log_in && (client.visitor || (rules.accounts_required && !client.for_visitors))) {
+  if (client.log_in && (client.visitor || ((rules.accounts_required || !sender.operates) && !client.for_visitors))) {
     const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
     if (!doubt.empty()) return {false, doubt};
     sender.log_in = session;

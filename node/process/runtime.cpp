@@ -11,6 +11,7 @@
 #include "common/base/print.hpp"
 #include "common/base/quick_build.hpp"
 #include "common/base/version.hpp"
+#include "common/bus/clock_status.hpp"
 #include "common/bus/interfaces.hpp"
 #include "common/bus/watchdog.hpp"
 #include "common/text/link_keys.hpp"
@@ -82,6 +83,8 @@ Runtime::Runtime(const Settings& settings, DataDirectory directory, const Signal
 Runtime::~Runtime() = default;
 
 Result<void> Runtime::open_bus(const Whereabouts& place) {
+  // A name may have changed its address since the settings were checked.
+  if (auto allowed = check_plaintext(settings_, place.listen.host); !allowed) return allowed;
   const std::uint64_t limit = raise_descriptor_limit();
   const DescriptorShares shares = share_out(limit, settings_.room);
   room_ = shares.clients;
@@ -201,6 +204,7 @@ host::NodeSetup Runtime::setup() const {
   out.room = room_;
   out.allow_faults = settings_.allow_faults;
   out.allow_restore = settings_.allow_restore;
+  out.clock_is_confirmed = [this] { return settings_.trust_clock || bus::clock_is_synchronized(); };
   out.takes_payments = !settings_.payment.empty();
   out.replace_after = settings_.replace_after;
   out.seeds = seeds_.names();

@@ -59,7 +59,7 @@ std::uint16_t former_port(const std::string& file, Uid uid) {
   return place ? place->port : 0;
 }
 
-std::vector<std::string> dropped_options(const std::string& file, const Settings& settings) {
+Result<std::vector<std::string>> dropped_options(const std::string& file, const Settings& settings) {
   const auto card = nlohmann::ordered_json::parse(read_whole_file(file).value_or(Bytes()), nullptr, false);
   const auto text_at = [&card](const char* path) {
     const nlohmann::ordered_json::json_pointer at(path);
@@ -76,10 +76,12 @@ std::vector<std::string> dropped_options(const std::string& file, const Settings
     warnings.push_back("this node now listens only on " + settings.listen +
                        ", which other machines cannot reach. To listen as in its last run, restart it with --listen " +
                        listen);
-  if (settings.keys.empty() && !text_at("/key").empty())
-    warnings.push_back("this node had the cluster key " + text_at("/key") +
-                       " in its last run, and now has none. Anyone who can reach it can read its data, and nodes that "
-                       "require the key ignore it. Restart it with --key FILE");
+  if (!settings.keys.empty() || text_at("/key").empty()) return warnings;
+  const std::string lost_key = "this node had the cluster key " + text_at("/key") +
+                               " in its last run, and now has none. Anyone who can reach it could read its data, and "
+                               "nodes that require the key ignore it. Restart it with --key FILE";
+  if (!settings.allow_plaintext) return fail(lost_key + ", or with --allow-plaintext to give up the key");
+  warnings.push_back(lost_key);
   return warnings;
 }
 

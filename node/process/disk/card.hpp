@@ -1,5 +1,5 @@
 // node.json: what tools on this machine are told of a node's present life, and where its next life looks for the name
-// and the ports of this one. Nothing rests on it.
+// and the ports of this one. No replicated data depends on it.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/base/ids.hpp"
+#include "common/base/result.hpp"
 #include "common/bus/endpoint.hpp"
 
 namespace gavel::node {
@@ -31,6 +32,7 @@ std::string former_name(const std::string& file);
 /// The first port at which this node listened in the life that this file is of; 0 if it is another node's, or no card.
 std::uint16_t former_port(const std::string& file, Uid uid);
 /// Returns a warning for --listen and for --key, if the run that wrote this file had the option and this run does not.
-std::vector<std::string> dropped_options(const std::string& file, const Settings& settings);
+/// Fails instead if the key is missing and plaintext was not chosen.
+Result<std::vector<std::string>> dropped_options(const std::string& file, const Settings& settings);
 
 }  // namespace gavel::node

@@ -5,6 +5,7 @@
 
 #include "common/args/args.hpp"
 #include "common/base/version.hpp"
+#include "common/bus/plaintext.hpp"
 #include "common/bus/processors.hpp"
 #include "common/keys/key_file.hpp"
 #include "common/keys/key_text.hpp"
@@ -21,7 +22,7 @@ constexpr const char* kExamples = R"(Runs one node of a Gavel cluster.
 Examples:
   gavel-node --data-dir n1 --bootstrap                  create a cluster
   gavel-node --data-dir n2                              join it by UDP discovery
-  gavel-node --data-dir n3 --listen 10.0.0.7:7400 --join 10.0.0.5:7400
+  gavel-node --data-dir n3 --listen 10.0.0.7:7400 --key house.key --join 10.0.0.5:7400
                                                         join through a known node
   gavel-node --data-dir new --bootstrap --restore house.gavel
                                                         restore a cluster from a backup
@@ -83,6 +84,7 @@ Result<Settings> settled(const Typed& typed, const Sources& sources) {
   if (!keys) return tl::unexpected<Error>(keys.error());
   settings.keys = *std::move(keys);
   settings.key_required = !settings.keys.empty() && !typed.key_optional;
+  if (settings.bootstrap && !settings.keys.empty() && !typed.allow_any_name) settings.require_accounts = true;
   if (settings.data_directory.empty())
     return fail("no data directory: set --data-dir, GAVEL_DATA_DIR, or data-dir in the --config file");
   if (settings.suspicion < 3 * settings.heartbeat)
@@ -92,10 +94,19 @@ Result<Settings> settled(const Typed& typed, const Sources& sources) {
   if (!settings.processors.empty())
     if (const auto usable = bus::check_usable(*bus::parse_processors(settings.processors)); !usable)
       return fail("--cpus " + settings.processors + from("cpus") + ": " + usable.error().message);
+  if (const auto allowed = check_plaintext(settings, bus::parse_host(settings.listen)->host); !allowed)
+    return fail("--listen " + settings.listen + from("listen") + ": " + allowed.error().message);
   return settings;
 }
 
 }  // namespace
+
+Result<void> check_plaintext(const Settings& settings, const std::string& host) {
+  if (!settings.keys.empty()) return {};
+  return bus::check_plaintext(host, settings.allow_plaintext,
+                              "Run `gavel cluster keygen cluster.key`, and start each node with --key cluster.key. To "
+                              "join nodes that still run without a key, also add --key-optional");
+}
 
 std::variant<Settings, int> read_settings(int argc, char** argv) {
   Typed typed;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/ids.hpp"
+#include "common/base/result.hpp"
 #include "common/base/time.hpp"
 #include "common/keys/key.hpp"
 
@@ -56,6 +57,8 @@ struct Settings {
   bool log_json = false;
   bool allow_faults = false;
   bool allow_restore = false;
+  bool trust_clock = false;
+  bool allow_plaintext = false;
   bool require_accounts = false;
   std::string setup_token_file;
   Duration sync_delay{};  ///< a fault to inject: a slow disk
@@ -63,6 +66,9 @@ struct Settings {
   Duration scrub_interval = 60s;
   std::uint32_t snapshot_entries = 16384;
 };
+
+/// Fails if the node has no key and must not listen at `host` without one.
+Result<void> check_plaintext(const Settings& settings, const std::string& host);
 
 /// The settings, or the code to end with at once: 0 after --help, --version or --check-config, 2 for usage (the reason
 /// is printed).

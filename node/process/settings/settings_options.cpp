@@ -7,6 +7,7 @@
 
 #include "common/base/duration_text.hpp"
 #include "common/bus/endpoint.hpp"
+#include "common/bus/plaintext.hpp"
 #include "common/bus/processors.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/log_levels.hpp"
@@ -166,8 +167,14 @@ void declare_node(Declaration& on, Typed& typed) {
   on.unset("the environment variables of those names");
   auto* bootstrap = on.flag("--bootstrap", s.bootstrap, "Create a new cluster with this node as its first member");
   on.not_in_file("it would apply at every start; pass --bootstrap once, on the command line");
-  on.flag("--require-accounts", s.require_accounts, "With --bootstrap, require accounts from the start")
-      ->needs(bootstrap);
+  auto* require_accounts =
+      on.flag("--require-accounts", s.require_accounts, "With --bootstrap, require accounts (the default with --key)")
+          ->needs(bootstrap);
+  on.not_in_file("it applies only with --bootstrap; pass it on the command line");
+  on.flag("--allow-any-name", typed.allow_any_name,
+          "With --bootstrap and --key, do not require accounts, so that a client can bid under any name")
+      ->needs(bootstrap)
+      ->excludes(require_accounts);
   on.not_in_file("it applies only with --bootstrap; pass it on the command line");
   on.option("--setup-token", s.setup_token_file,
             "With --bootstrap, read the office's setup token from this file instead of generating one", text)
@@ -196,7 +203,7 @@ void declare_node(Declaration& on, Typed& typed) {
             "public part",
             text, "GAVEL_KEY")
       ->type_name("FILE");
-  on.unset("none, so traffic is not encrypted and any client can connect");
+  on.unset("none, so traffic is not encrypted");
   on.option("--former-key", typed.former_key, "Also accept this cluster key during a key rotation", text,
             "GAVEL_FORMER_KEY")
       ->type_name("FILE");
@@ -205,6 +212,10 @@ void declare_node(Declaration& on, Typed& typed) {
       "--key-optional", typed.key_optional,
       "With --key, also accept nodes and clients that have no key, while you enable encryption on a running cluster",
       "GAVEL_KEY_OPTIONAL");
+  on.flag("--allow-plaintext", s.allow_plaintext,
+          "Listen on a network address without --key. Anyone who reaches the node can then read all data and operate "
+          "the cluster",
+          bus::kAllowPlaintextVariable);
   on.option("--name", s.name, "Set the node name (default: its previous name, or one derived from its UID)", text,
             "GAVEL_NAME")
       ->check(check_name)
@@ -373,6 +384,11 @@ std::vector<Declared> declare_options(args::Command& app, Typed& typed) {
   on.flag("--allow-restore", s.allow_restore,
           "Accept requests to restore an auction or a sale (gavel cluster restore FILE AUCTION)",
           "GAVEL_ALLOW_RESTORE");
+  on.flag("--trust-clock", s.trust_clock,
+          "Confirm the system clock's date. Otherwise, after more than 30 days of downtime, the node waits until the "
+          "clock is synchronized",
+          "GAVEL_TRUST_CLOCK");
+  on.not_in_file("it would confirm a wrong date at a later start; pass --trust-clock once, on the command line");
   declare_timing(on, typed);
   declare_disk(on, typed);
   declare_surroundings(on, typed);

@@ -31,6 +31,7 @@ struct Typed {
   std::string key;         ///< a file
   std::string former_key;  ///< another one
   bool key_optional = false;
+  bool allow_any_name = false;
   std::string log_format = "text";
   bool no_beacon = false;
   std::string config;  ///< the file

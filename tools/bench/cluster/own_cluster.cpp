@@ -112,6 +112,8 @@ OwnCluster::OwnCluster(OwnClusterOptions options) : options_(std::move(options))
     }
     for (Node& node : nodes_) wait_serving(node);
     wait_joined();
+    // The simulated bidders have no accounts. An earlier release's node would reject --allow-any-name.
+    if (!options_.key.empty()) cli::need(cli::need(cli::Cluster::at(settings({}))).set({.accounts_required = false}));
   } catch (...) {
     end_all();
     throw;
@@ -146,7 +148,8 @@ OwnCluster::Web OwnCluster::launch_web() {
 std::string OwnCluster::launch_payment() {
   const fs::path data = directory_ / "payment";
   std::vector<std::string> command{
-      program_beside("gavel-payment"), "--data-dir", data, "--cluster", name_, "--listen", "127.0.0.1"};
+      program_beside("gavel-payment"), "--data-dir", data, "--cluster", name_, "--listen", "127.0.0.1",
+      "--provider=simulator"};
   if (const auto house = keys::read_key(options_.key); house && house->key.holder == keys::Holder::nodes)
     command.push_back("--key=" + written(directory_ / "pay.key", keys::share_of(house->key, keys::Holder::payments)));
   payment_ = std::make_unique<NodeProcess>(command, directory_ / "payment.log");
