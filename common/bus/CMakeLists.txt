@@ -5,6 +5,7 @@ add_library(gavel_bus STATIC
   client_pool.cpp
   client_socket.cpp
   clock.cpp
+  clock_status.cpp
   endpoint.cpp
   gatekeeper.cpp
   gateway_link.cpp

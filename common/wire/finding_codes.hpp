@@ -63,12 +63,14 @@ inline constexpr const char* kConnectionLimit = "connection_limit";
 
 // Clocks
 inline constexpr const char* kClockOffset = "clock_offset";
+inline constexpr const char* kClockUnconfirmed = "clock_unconfirmed";
 inline constexpr const char* kClusterTimeOffset = "cluster_time_offset";
 
 // E-mail
 inline constexpr const char* kMailBacklog = "mail_backlog";
 inline constexpr const char* kMailFailed = "mail_failed";
 inline constexpr const char* kMailPaused = "mail_paused";
+inline constexpr const char* kFontMissing = "font_missing";
 
 // Restores
 inline constexpr const char* kSaleHeld = "sale_held";

@@ -69,6 +69,9 @@ struct NodeSetup {
   /// What is wrong around the node now, for the status; appends. May be empty.
   std::function<void(std::vector<wire::Alarm>&)> more_alarms;
 
+  /// Whether the kernel or the operator has confirmed the system clock's date. If it is empty, the date is confirmed.
+  std::function<bool()> clock_is_confirmed;
+
   /// The address, without its port, of the client whose frame is being handled. May be empty: it is not known.
   std::function<std::string()> client_address;
   /// Whether that client is on this machine. May be empty: nobody is.
