@@ -8,6 +8,7 @@ x-node: &node
   environment:
     GAVEL_DATA_DIR: /var/lib/gavel-house/node
     GAVEL_LISTEN: 0.0.0.0:7400
+    GAVEL_ALLOW_PLAINTEXT: "1"
   healthcheck:
     test: [CMD, gavel, --node, "127.0.0.1:7400", auction, list]
   stop_grace_period: 30s

@@ -1,5 +1,6 @@
 # A complete auction house with HTTPS. Build the image with `make image`, and then run these commands in this folder:
 #   echo GAVEL_DOMAIN=bid.example.org >.env
+#   docker volume create gavel-house && docker volume create gavel-home
 #   docker compose up -d
 # Caddy requests a certificate from Let's Encrypt, and accepts its subscriber agreement for you.
 services:
@@ -22,8 +23,11 @@ services:
       driver: json-file
       options: {max-size: 50m, max-file: "4"}
 
+# The volumes are external, so that `docker compose down --volumes` deletes neither the house nor its backups.
 volumes:
   data:
-    name: gavel-house  # The default includes this folder's name, so renaming the folder would start an empty house.
+    name: gavel-house
+    external: true
   home:
     name: gavel-home  # The key and known_hosts for sftp: copies. A restore needs them while the data volume is empty.
+    external: true

@@ -1,5 +1,5 @@
-# The volume for backups. ../house includes it. Apply it alone to upload a backup before a restore.
+# A pod that mounts the claim for backups. ../house includes it. Apply it alone to upload a backup before a restore.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [volume.yaml]
+resources: [pod.yaml]
 components: [../image]

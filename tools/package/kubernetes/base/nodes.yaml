@@ -84,7 +84,7 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: data
-      # Keep this equal to the claim in ../bootstrap/job.yaml.
+      # Keep this equal to the claim in ../claims/first-node.yaml.
       spec:
         accessModes: [ReadWriteOnce]
         resources:

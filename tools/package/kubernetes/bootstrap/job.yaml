@@ -1,14 +1,3 @@
-# The StatefulSet adopts this claim by its name.
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: data-gavel-0
-  labels: {app: gavel}
-spec:
-  accessModes: [ReadWriteOnce]
-  resources:
-    requests: {storage: 10Gi}
----
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,5 +1,4 @@
 # Creates the cluster in the volume of the first node. Apply it once, before ../base, and keep it out of automatic syncs.
-# Delete only the Job afterwards: `kubectl delete -k` would also delete that volume.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [job.yaml]

@@ -1,4 +1,4 @@
-# The base, with a web server, required accounts and daily backups.
+# The base, with a web server and daily backups.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../base, ../backups, web.yaml, backup.yaml]

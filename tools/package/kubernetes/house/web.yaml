@@ -29,11 +29,20 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       initContainers:
-        # Without this setting, a visitor could create an account in a bidder's name. Only this container has the
-        # operator key.
-        - name: require-accounts
+        # The default file store is lost with one pod's volume. A store that is merely unreachable passes, because
+        # bidding does not depend on it. Only this container has the operator key.
+        - name: require-file-store
           image: gavel
-          args: [gavel, --timeout, 2m, cluster, settings, --accounts, required]
+          args:
+            - sh
+            - -uc
+            - |
+              location=$(gavel --timeout 2m files status -o json | grep -o '"location": *[^,]*') || exit 1
+              case $location in *null | *'"/var/lib/gavel-house'*)
+                echo "cannot start the web server: the files would be lost with one pod's volume." \
+                  "Enable a bucket or a shared volume in base/kustomization.yaml, and run: gavel files move LOCATION" >&2
+                exit 2
+              esac
           env:
             - {name: GAVEL_NODE, value: "gavel:7400"}
             - {name: GAVEL_KEY, value: /run/gavel/ops.key}
@@ -46,11 +55,13 @@ spec:
       containers:
         - name: web
           image: gavel
-          # Behind an Ingress, add --proxy and the address range of its pods.
+          # Behind an Ingress, add --proxy and the address range of its pods, so that each visitor has their own rate limit.
           args: [gavel-web, --listen, "0.0.0.0:7480"]
           env:
             - {name: GAVEL_NODE, value: "gavel:7400"}
             - {name: GAVEL_KEY, value: /run/gavel/web.key}
+            # The Ingress terminates TLS. Keep the Service's type ClusterIP, so that this port stays inside the cluster.
+            - {name: GAVEL_ALLOW_PLAINTEXT, value: "1"}
           ports:
             - {name: http, containerPort: 7480}
           resources:

@@ -1,12 +1,3 @@
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: gavel-backups
-spec:
-  accessModes: [ReadWriteOnce]
-  resources:
-    requests: {storage: 20Gi}
----
 # Scale this to 1 to copy backups in or out. While it runs, a Job on another worker cannot mount the volume.
 apiVersion: apps/v1
 kind: Deployment
