@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "client/print/failure.hpp"
+#include "client/print/glyphs.hpp"
 #include "client/print/list_writer.hpp"
 
 namespace gavel::cli {
@@ -67,8 +68,10 @@ std::string joined(const std::vector<std::string>& words, const std::string& bet
 }
 
 std::size_t width_of(const std::string& text) {
-  return static_cast<std::size_t>(
-      std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
+  if (is_ascii_text(text)) return text.size();
+  std::size_t width = 0;
+  for (const Glyph& glyph : glyphs_of(text)) width += glyph.width;
+  return width;
 }
 
 std::string cell(const Row& value) {

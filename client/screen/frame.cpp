@@ -1,51 +1,14 @@
 #include "client/screen/frame.hpp"
 
 #include <algorithm>
-#include <clocale>
-#include <cwchar>
+
+#include "client/print/glyphs.hpp"
+#include "client/print/output.hpp"
 
 namespace gavel::screen {
 namespace {
 
-struct Glyph {
-  std::string_view bytes;
-  wchar_t code;
-  std::size_t width;
-};
-
-bool is_ascii_text(std::string_view text) {
-  for (const char letter : text)
-    if (letter < ' ' || letter > '~') return false;
-  return true;
-}
-
-bool is_control(wchar_t code) {
-  return code < 0x20 || (code >= 0x7f && code <= 0x9f) || code == 0x61c || code == 0x200e || code == 0x200f ||
-         (code >= 0x2028 && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);
-}
-
-/// The displayable characters of a text, whatever the program's locale is.
-std::vector<Glyph> glyphs_of(std::string_view text) {
-  static const locale_t kUtf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
-  const locale_t previous = uselocale(kUtf8);
-  std::vector<Glyph> glyphs;
-  while (!text.empty()) {
-    std::mbstate_t state{};
-    wchar_t code = 0;
-    const std::size_t read = std::mbrtowc(&code, text.data(), text.size(), &state);
-    const bool valid = read <= text.size();
-    const std::size_t length = valid && read > 0 ? read : 1;
-    if (!valid || (!is_control(code) && wcwidth(code) < 0))
-      glyphs.push_back({"?", L'?', 1});
-    else if (code == L'\t' || code == L'\n')
-      glyphs.push_back({" ", L' ', 1});
-    else if (!is_control(code))
-      glyphs.push_back({text.substr(0, length), code, static_cast<std::size_t>(wcwidth(code))});
-    text.remove_prefix(length);
-  }
-  uselocale(previous);
-  return glyphs;
-}
+using cli::Glyph, cli::glyphs_of, cli::is_ascii_text;
 
 char ascii_for(wchar_t code) {
   constexpr std::wstring_view kSymbols = L"═○─━—–│┃┆→▶►›←◀◄‹↑↓…·•●♥×✗✓µ‘’“”█\u00a0";
@@ -94,7 +57,7 @@ std::string displayable(std::string_view text, bool utf8) {
   return shown;
 }
 
-std::size_t width_of(std::string_view text) { return displayable(text, false).size(); }
+std::size_t width_of(std::string_view text) { return cli::width_of(std::string(text)); }
 
 std::string fit(std::string_view text, std::size_t columns) {
   const std::string shown = shortened(text, columns);

@@ -1,11 +1,8 @@
 #include "client/sheet/text_file.hpp"
 
-#include <iconv.h>
-
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstdint>
 #include <cstdio>
 #include <cstring>
 #include <memory>
@@ -16,58 +13,6 @@
 
 namespace gavel::sheet {
 namespace {
-
-Result<std::string> converted(BytesView bytes, const std::string& encoding) {
-  iconv_t converter = ::iconv_open("UTF-8", encoding.c_str());
-  if (reinterpret_cast<std::intptr_t>(converter) == -1)
-    return fail("unknown encoding " + encoding + "; run iconv --list to see the valid names");
-  std::string text;
-  text.reserve(bytes.size());
-  std::array<char, 65'536> piece{};
-  char* from = const_cast<char*>(bytes.data());  // iconv does not write to its input.
-  std::size_t left = bytes.size();
-  for (bool has_more = left > 0; has_more;) {
-    char* to = piece.data();
-    std::size_t room = piece.size();
-    ::iconv(converter, &from, &left, &to, &room);
-    has_more = left > 0 && errno == E2BIG;
-    text.append(piece.data(), to);
-  }
-  ::iconv_close(converter);
-  if (left == 0) return text;
-  return fail("line " + std::to_string(std::ranges::count(text, '\n') + 1) + " is not " + encoding +
-              "; save the file as UTF-8");
-}
-
-/// Detects the encoding from a byte order mark, zero bytes or typical UTF-8 sequences. Empty if there is no evidence.
-std::string evident_encoding(BytesView bytes) {
-  if (bytes.starts_with(BytesView("\xff\xfe\0\0", 4)) || bytes.starts_with(BytesView("\0\0\xfe\xff", 4)))
-    return "UTF-32";
-  if (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff")) return "UTF-16";
-  if (bytes.starts_with("\xef\xbb\xbf")) return "UTF-8";
-  if (static_cast<std::size_t>(std::ranges::count(bytes, '\0')) > bytes.size() / 4 && bytes.find('\0') < 4)
-    return bytes.find('\0') % 2 == 0 ? "UTF-16BE" : "UTF-16LE";
-  // The UTF-8 bytes of an umlaut, a dash or a euro sign are implausible as Windows-1252 text.
-  for (std::size_t i = 1; i < bytes.size(); ++i) {
-    const auto next = static_cast<unsigned char>(bytes[i]);
-    if (next >= 0x80 && ((bytes[i - 1] == '\xc3' && next < 0xc0) || (bytes[i - 1] == '\xe2' && next < 0x83)))
-      return "UTF-8";
-  }
-  return {};
-}
-
-/// Like replace_all, but without a second copy of a large file. `with` must not be longer than `what`.
-void shorten_in_place(std::string& text, std::string_view what, std::string_view with) {
-  std::size_t length = std::min(text.find(what), text.size());
-  for (std::size_t at = length; at < text.size();) {
-    const std::size_t from = at + what.size();
-    at = std::min(text.find(what, from), text.size());
-    length += with.copy(text.data() + length, with.size());
-    std::memmove(text.data() + length, text.data() + from, at - from);
-    length += at - from;
-  }
-  text.resize(length);
-}
 
 bool is_printable_ascii(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c <= '~'; });
@@ -89,19 +34,6 @@ Result<Bytes> read_file(const std::string& file, std::size_t most) {
   if (bytes.size() > most)
     return fail(ErrorCode::too_large, file + " is too large; the limit is " + std::to_string(most >> 20U) + " MiB");
   return bytes;
-}
-
-Result<Text> decode_text(BytesView bytes, std::string encoding) {
-  if (encoding.empty()) encoding = evident_encoding(bytes);
-  auto text = converted(bytes, encoding.empty() ? "UTF-8" : encoding);
-  const bool guessed = !text && encoding.empty();
-  if (guessed) text = converted(bytes, "Windows-1252");
-  if (!text) return fail(text.error().message);
-  if (text->find('\0') != std::string::npos) return fail("the file is not a text file");
-  if (text->ends_with('\x1a')) text->pop_back();  // The DOS end-of-file marker.
-  shorten_in_place(*text, "\ufeff", "");
-  for (const char* line_end : {"\r\r\n", "\r\n", "\r"}) shorten_in_place(*text, line_end, "\n");
-  return Text{*std::move(text), guessed};
 }
 
 void replace_all(std::string& text, std::string_view what, std::string_view with) {

@@ -1,4 +1,4 @@
-// Reads, decodes and cleans up the text files that editors and spreadsheets save.
+// Reads and cleans up the text files that editors and spreadsheets save.
 #pragma once
 
 #include <string>
@@ -12,13 +12,6 @@ namespace gavel::sheet {
 
 /// Fails with ErrorCode::not_found, io, or too_large if the file has more than `most` bytes.
 Result<Bytes> read_file(const std::string& file, std::size_t most);
-
-struct Text {
-  std::string utf8;      ///< Has LF line endings, and no byte order mark.
-  bool guessed = false;  ///< The input was not valid UTF-8, so Windows-1252 was assumed.
-};
-/// `encoding` is an iconv name. If it is empty, this detects UTF-8, UTF-16 or UTF-32, and falls back to Windows-1252.
-Result<Text> decode_text(BytesView bytes, std::string encoding = {});
 
 /// Removes invisible characters, trims each line, and joins the lines with `line_break`.
 std::string tidied(std::string text, char line_break);

@@ -7,5 +7,5 @@ target_link_libraries(gavel_process PUBLIC gavel_host gavel_file_store gavel_sur
                                            gavel_settings)
 
 gavel_library(gavel_settings settings)
-target_link_libraries(gavel_settings PRIVATE gavel_args gavel_process tomlplusplus)
+target_link_libraries(gavel_settings PRIVATE gavel_args gavel_process gavel_unicode tomlplusplus)
 target_compile_definitions(gavel_settings PRIVATE TOML_HEADER_ONLY=0)

@@ -59,6 +59,24 @@ class Bank(ManualTest):
         self.check_questions()
         self.data("verify house/ledger")
 
+    def test_garbled_statement(self) -> None:
+        """a statement that was imported in the wrong code page is not booked or listed again, and then holds its payout"""
+        self.typed([f"gavel --timeout {PATIENCE} {line}" for line in (
+            "person add --name 'Michał Wałęsik'", "sale add winter Winter",
+            "lot add winter/1 --title Vase --start 1000 --seller person:1", "sale start winter --duration 1h",
+            "sale register winter --bidder ann --accept", "bid winter/1 1000 --bidder ann", "sale end winter --reason over",
+            "sale bill winter --yes", "sale paid winter-0001 900 --by cash", "ledger settle winter")])
+        text = f"Date,Amount (EUR),Name,Reference\n{TODAY},60.00,Łucja Żak,Wazon\n{TODAY},-50.00,Michał Wałęsik,Zaliczka\n"
+        (self.directory / "bank.csv").write_text(text, "cp1250")
+        (self.directory / "saved.csv").write_text(text, "utf-8")
+        self.assertIn("--encoding windows-1252", self.data("ledger bank import bank.csv --yes", 2))
+        self.assertEqual(self.statuses("bank.csv --encoding windows-1252 --assign 1=winter-0001 --yes"), "booked debit")
+        for options in ("bank.csv --encoding windows-1250", "bank.csv", "saved.csv"):
+            rows = self.data(f"ledger bank import {options} --yes")
+            self.assertEqual([(row["status"], row["name"]) for row in rows], [("imported", "Łucja Żak"), ("debit", "Michał Wałęsik")])
+            self.assertEqual(self.balances(), [40])
+            self.assertEqual([line["name"] for line in self.data("ledger bank lines")], ["Michał Wałęsik"])
+
     def check_imports(self) -> None:
         day = days_ago(3)
         rows = ["1100,WINTER 0001", "1090,winter-2", "500,winter-0003", "100,deposit", "-9.90,fee"]
@@ -115,8 +133,9 @@ class Bank(ManualTest):
         self.assertEqual(self.statuses("held.csv --booked-word Helyzet=Held --dry-run"), "match")
         self.assertIn("--booked-word '4=Held'", self.shell(f"gavel --timeout {PATIENCE} ledger bank import held.csv --dry-run").stderr)
         typed = self.shell(f"gavel --timeout {PATIENCE} sale paid winter-0003 9 --by bank")
-        self.assertEqual(typed.returncode, 0, typed.stderr)
+        self.assertEqual(typed.returncode, 3, typed.stderr)
         self.assertIn("already has an imported payment of 9.00 EUR", typed.stderr)
+        self.data("sale paid winter-0003 9 --by bank --yes")
 
     def check_reports(self) -> None:
         for line in ("sale paid winter-0005 300 --by cash", "ledger credit winter-0001 --amount 50 --reason chipped",

@@ -190,6 +190,26 @@ class Commands(sales_test.SaleTest):
         self.assertEqual(self.data("person import people.csv --replace")[0]["changes"][0]["old"], "Gesa Thiel")
         self.assertEqual(self.data("person show 1")["name"], "Hugo Marsh")
 
+    def test_encodings(self) -> None:
+        """a file in a code page is refused until the code page is named, and a photograph is found without its accents"""
+        self.typed("sale add winter Winter")
+        for name in ("Łódź.png", "Bär.png", "Bar.png"):
+            (self.directory / name).write_bytes(sales_test.PICTURE)
+        (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Wałęsik,5,LODZ.PNG\n2,Cub,5,BÄR\n", "cp1250")
+        (self.directory / "people.csv").write_text("Name\nMichał Wałęsik\n", "cp1250")
+        for command in ("sale import winter lots.csv", "person import people.csv"):
+            self.assertRegex(self.typed(command, REJECTED), "line 2 is not UTF-8.*--encoding windows-1252")
+            self.typed(command + " --encoding windows-1250")
+        self.assertEqual([(lot["title"], lot["picture"]) for lot in self.data("lot list winter")],
+                         [("Wałęsik", "Łódź.png"), ("Cub", "Bär.png")])
+        self.assertEqual(self.data("person show 1")["name"], "Michał Wałęsik")
+
+        for command, key in (("sale set winter --conditions", "conditions"), ("cluster profile --legal", "legal")):
+            (self.directory / "terms.txt").write_text("Łódź\r\n", "cp1250")
+            self.assertRegex(self.typed(command + " terms.txt", USAGE), "line 1 is not UTF-8.*Save it as UTF-8\\s*$")
+            (self.directory / "terms.txt").write_text("Łódź\r\n", "utf-16")
+            self.assertEqual(self.data(command + " terms.txt")[key], "Łódź")
+
     def test_large_files(self) -> None:
         """every row of a long list is read, and a small workbook that unpacks to gigabytes of cells is refused"""
         (self.directory / "many.csv").write_text("Name\n" + "".join(f"Guest {number}\n" for number in range(20_100)))

@@ -47,12 +47,12 @@ if(GAVEL_FUZZ)
   file(GLOB importer CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/office/import/*.cpp ${PROJECT_SOURCE_DIR}/client/sheet/*.cpp)
   target_sources(text_fuzz PRIVATE ${importer})
   foreach(part IN ITEMS client/office/lot_fields client/office/rates client/office/books/sale_row common/unicode/unicode
-          client/print/output client/print/paint client/print/times client/print/zones
+          common/unicode/decoding common/unicode/names client/print/glyphs client/print/output client/print/paint client/print/times client/print/zones
           client/web/route client/web/api/request_routes client/web/api/shape client/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
   endforeach()
   find_package(date REQUIRED)
-  target_link_libraries(text_fuzz PRIVATE gavel_requests gavel_sale gavel_text gavel_store date::date-tz csv expat gumbo icuuc xlsxwriter zip sodium z)
+  target_link_libraries(text_fuzz PRIVATE gavel_requests gavel_sale gavel_text gavel_store date::date-tz csv expat gumbo icui18n icuuc xlsxwriter zip sodium z)
   foreach(part IN ITEMS client/remote/interrupts tools/sniffer/capture/patient_io tools/sniffer/capture/recording
           tools/sniffer/capture/source)
     target_sources(files_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)

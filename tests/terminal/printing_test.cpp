@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 #include <sstream>
 
+#include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/piped_line.hpp"
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
@@ -28,6 +29,16 @@ TEST_CASE("terminal: a table aligns words left and numbers right, and counts cha
         "NAME   COUNT\n"
         "Äpfel      3\n"
         "figs      12\n");
+}
+
+TEST_CASE("terminal: a table measures wide letters and combining accents in columns, also in the C locale") {
+  const auto vases = [](Output& o) {
+    Section section = fruit();
+    section.rows = {{{"name", "青花瓷"}, {"count", 3}}, {{"name", "e\u0301tui"}, {"count", 12}}};
+    o.list(section);
+  };
+  CHECK(printed(Format::table, vases) == "NAME    COUNT\n青花瓷      3\ne\u0301tui       12\n");
+  CHECK(fitted("青花瓷", 5) == "青花 ");
 }
 
 TEST_CASE("terminal: the same rows as JSON and as JSON lines hold the same values") {

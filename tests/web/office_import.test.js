@@ -75,4 +75,21 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#notice', 'Results recorded: 1');
     assert.deepEqual((await house.gavel('sale export gala results')).flatMap(row => row.hammer_minor ?? []), [40000]);
   });
+
+  await claim('a file in a code page is refused until staff choose it, and the preview shows its letters', async () => {
+    const legacy = (/** @type {string} */ text) => ({ ...sheet(), buffer: Buffer.from(text.replace('NAME', 'Micha\xb3 Wa\xb3\xeasik'), 'latin1') });
+    for (const [path, label, text, picture] of [
+      ['sales/gala/import', 'Drop a spreadsheet', 'Lot,Title,Start\n9,NAME,5', 'lots'],
+      ['sales/gala/entry', 'Import results', 'Lot,Name,Price,Paddle\n2,NAME,25,1', 'results'],
+      ['books/bank', 'Drop a', 'Date,Amount (USD),Name\n2026-01-05,5.00,NAME', 'bank']]) {
+      await page.goto(`${url}/office#/${path}`);
+      await page.getByLabel(label).setInputFiles(legacy(text));
+      await shows(page, 'body', /line 2 is not UTF-8.*choose its character encoding in the import options/);
+      await look(page, `office-encoding-${picture}-refused`);
+      await fillIn(page, 'Import options', { 'Character encoding': 'Windows-1250' });
+      await shows(page, 'main', 'Michał Wałęsik');
+      assert.doesNotMatch(await page.innerText('body'), /is not UTF-8/);
+      await look(page, `office-encoding-${picture}`);
+    }
+  });
 });

@@ -5,6 +5,8 @@
 #include <iterator>
 #include <utility>
 
+#include "common/unicode/decoding.hpp"
+
 namespace gavel::mail {
 namespace {
 
@@ -60,9 +62,9 @@ Result<Templates> Templates::load(const std::filesystem::path& directory, std::s
     if (path.extension() != ".txt" && path.extension() != ".html") continue;
     std::ifstream file(path, std::ios::binary);
     if (!file || !fs::is_regular_file(path)) return fail("cannot read the template " + path.string());
-    std::string source(std::istreambuf_iterator<char>(file), {});
-    std::erase(source, '\r');
-    if (source.starts_with("\xEF\xBB\xBF")) source.erase(0, 3);
+    auto text = unicode::decode_text(Bytes(std::istreambuf_iterator<char>(file), {}));
+    if (!text) return fail("invalid template " + path.string() + ": " + text.error().message);
+    std::string source = *std::move(text);
     if (!source.ends_with('\n')) source += '\n';
     const fs::path name = path.lexically_relative(directory);
     if (const auto checked = check_template(name, source); !checked)

@@ -15,6 +15,8 @@
 #include "client/staff/imports.hpp"
 #include "common/sale/picture_type.hpp"
 #include "common/sale/terms.hpp"
+#include "common/unicode/names.hpp"
+#include "common/unicode/unicode.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -41,45 +43,11 @@ Result<void> find_file(const std::filesystem::path& path) {
   return fail(ErrorCode::not_found, "cannot find the picture " + path.string());
 }
 
-/// Returns the name in lower case, with the accents of Latin letters as combining characters, as macOS stores them.
-std::string folded_name(std::string name) {
-  struct Accent {
-    std::string_view mark;
-    std::string_view bases;
-    std::string_view letters;  ///< For each base, the small and the capital letter, of two bytes each.
-  };
-  static constexpr std::array<Accent, 13> kAccents{{
-      {"\u0300", "aeiou", "àÀèÈìÌòÒùÙ"},
-      {"\u0301", "aeiouyclnrsz", "áÁéÉíÍóÓúÚýÝćĆĺĹńŃŕŔśŚźŹ"},
-      {"\u0302", "aeioucghjswy", "âÂêÊîÎôÔûÛĉĈĝĜĥĤĵĴŝŜŵŴŷŶ"},
-      {"\u0303", "anoiu", "ãÃñÑõÕĩĨũŨ"},
-      {"\u0304", "aeiou", "āĀēĒīĪōŌūŪ"},
-      {"\u0306", "aegiou", "ăĂĕĔğĞĭĬŏŎŭŬ"},
-      {"\u0307", "cegz", "ċĊėĖġĠżŻ"},
-      {"\u0308", "aeiouy", "äÄëËïÏöÖüÜÿŸ"},
-      {"\u030a", "au", "åÅůŮ"},
-      {"\u030b", "ou", "őŐűŰ"},
-      {"\u030c", "cdelnrstz", "čČďĎěĚľĽňŇřŘšŠťŤžŽ"},
-      {"\u0327", "cgklnrst", "çÇģĢķĶļĻņŅŗŖşŞţŢ"},
-      {"\u0328", "aeiu", "ąĄęĘįĮųŲ"},
-  }};
-  for (const Accent& accent : kAccents)
-    for (std::size_t i = 0; i < accent.letters.size(); i += 2) {
-      std::string decomposed(1, accent.bases[i / 4]);
-      decomposed += accent.mark;
-      sheet::replace_all(name, accent.letters.substr(i, 2), decomposed);
-    }
-  for (char& c : name)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return name;
-}
-
 /// Finds the files that a spreadsheet names. A path that does not exist stands for the only picture in the folder that
-/// has its base name, in any case and with or without the extension.
+/// has its base name, with or without the extension. Case does not count, and accents count only if they are needed to
+/// tell two pictures apart.
 class PictureFolder {
  public:
-  /// Takes every path literally.
-  PictureFolder() = default;
   explicit PictureFolder(std::filesystem::path folder) : folder_(std::move(folder)) {
     std::error_code error;
     for (std::filesystem::directory_iterator at(folder_.empty() ? std::filesystem::path(".") : folder_, error);
@@ -87,8 +55,10 @@ class PictureFolder {
       const std::filesystem::path name = at->path().filename();
       const std::string extension = sheet::bare_word(name.extension().string());
       if (!sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif avif")) continue;
-      names_.emplace(folded_name(name.string()), name.string());
-      names_.emplace(folded_name(name.stem().string()), name.string());
+      for (const std::string& spelling : {name.string(), name.stem().string()}) {
+        by_name_.emplace(unicode::folded(spelling), name.string());
+        by_folding_.emplace(unicode::folded_name(spelling), name.string());
+      }
     }
   }
 
@@ -97,31 +67,17 @@ class PictureFolder {
     // A list of paths must not be mistaken for its last one.
     const bool is_list = written.find_first_of(",;|\n") < base;
     if (is_list || find_file(folder_ / written)) return folder_ / written;
-    const std::string key = folded_name(written.substr(base));
-    return folder_ / (names_.count(key) == 1 ? names_.find(key)->second : written);
+    const std::string name = unicode::folded(written.substr(base));
+    if (by_name_.count(name) == 1) return folder_ / by_name_.find(name)->second;
+    const std::string folding = unicode::folded_name(name);
+    return folder_ / (by_folding_.count(folding) == 1 ? by_folding_.find(folding)->second : written);
   }
 
  private:
   std::filesystem::path folder_;
-  std::multimap<std::string, std::string> names_;
+  std::multimap<std::string, std::string> by_name_;
+  std::multimap<std::string, std::string> by_folding_;
 };
-
-/// Tells the user why pictures go into the sale itself, as in release 1.0.0, and not into the file store.
-void warn_of_unscaled(const std::string& obstacle) {
-  std::cerr << "gavel: pictures are stored as they are, with their metadata: one for each lot, of at most 2 MiB. To "
-               "store scaled photographs instead, fix this: "
-            << obstacle << '\n';
-}
-
-office::PictureFinder pictures_in(const PictureFolder& folder) {
-  return [folder](const std::string& name) -> Result<Bytes> {
-    const auto path = folder.path_of(name);
-    if (auto found = find_file(path); !found) return tl::unexpected(found.error());
-    auto file = sheet::read_file(path, sale::kMaxPicture);
-    if (!file) return fail(file.error().message + "; you can use a URL instead");
-    return file;
-  };
-}
 
 PictureFolder picture_folder(const TypedWords& typed) {
   return PictureFolder(typed.has("--pictures") ? std::filesystem::path(typed["--pictures"])
@@ -147,7 +103,9 @@ std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Co
 
 office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
   office::CatalogueFile file = spreadsheet_of(typed, office::lot_vocabulary());
-  file.find_picture = pictures_in(picture_folder(typed));
+  file.find_photo = [folder = picture_folder(typed)](const std::string& name) {
+    return find_file(folder.path_of(name));
+  };
   file.join_rows = typed.has("--join-rows");
   if (typed.has("--number-from")) file.number_from = static_cast<std::uint32_t>(typed.number("--number-from"));
   return file;
@@ -208,24 +166,17 @@ void import_catalogue(Context& context, const TypedWords& typed) {
   if (typed.has("--default-start"))
     file.default_start = typed_right(
         "--default-start", office::parse_default_start(typed["--default-start"], opened.currency(), file.decimal_mark));
-  const std::string obstacle = obstacle_to_photos(context);
-  if (obstacle.empty())
-    file.find_photo = [folder = picture_folder(typed)](const std::string& name) {
-      return find_file(folder.path_of(name));
-    };
   office::Comparison plan = plan_import(context, typed, opened, std::move(file));
   staff::remark_on_known_lots(context.cluster(), opened.id(), plan);
   show_preview(context, plan, opened.currency());
-  if (!obstacle.empty() && (typed.has("--pictures") || !plan.pictures.empty() ||
-                            (plan.column_for("picture") && plan.count(office::Finding::bad) > 0)))
-    warn_of_unscaled(obstacle);
   if (!plan.can_be_imported())
     fail_with(Exit::rejected,
               why_not_imported(typed["FILE"], plan, plan.count(office::Finding::bad), plan.lines.size()));
 
   const std::string sum = import_summary(planned_lines(plan));
   const bool changes_lots = !plan.lots_to_send().empty();
-  const auto photos = obstacle.empty() ? photos_to_import(typed, plan) : std::vector<LotFiles>();
+  const auto photos = photos_to_import(typed, plan);
+  if (!photos.empty()) require_photos(context);
   std::size_t files = 0;
   for (const LotFiles& lot : photos) files += lot.files.size();
   const std::string planned = sum + (files == 0 ? "" : ", with " + plural(files, "picture file"));
@@ -264,14 +215,10 @@ void takes_fields(SaleCommand& command) {
 }
 
 /// Scales and stores the file of --picture, and returns the command that makes it the lot's first photograph. Returns
-/// nothing if the option names no file, or if the file has to be stored as it is.
+/// nothing if the option names no file.
 std::optional<sale::SetPhotos> picture_as_photo(Context& context, const TypedWords& typed, const std::string& lot) {
   const std::string& file = typed["--picture"];
   if (!find_file(file)) return std::nullopt;
-  if (const std::string obstacle = obstacle_to_photos(context); !obstacle.empty()) {
-    warn_of_unscaled(obstacle);
-    return std::nullopt;
-  }
   sale::SetPhotos set{lot};
   const auto photo = try_upload_photo(context, file, set.receipts);
   if (photo) {
@@ -294,7 +241,7 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
   lot.number = address.lot;
   lot.start_price.currency = opened.currency();
   if (!adds || known.error().kind != ErrorKind::not_found) lot = need(known).lots.at(0).terms;
-  office::Reading reading{opened.currency(), 0, pictures_in(PictureFolder())};
+  office::Reading reading{opened.currency()};
   const bool had_picture = !lot.picture.empty();
   auto photos = picture_as_photo(context, typed, lot.number);
   bool any = false;
@@ -311,7 +258,6 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
   if (!adds && !typed.has("--reason") && (known->lots[0].has_bids || known->lots[0].view.state != sale::State::planned))
     fail_with(Exit::usage, "the lot has opened or has bids, so a change requires --reason; the reason is public");
   typed_right({}, sale::check_lot(lot, opened.view.terms));
-  for (const auto& [hash, picture] : reading.pictures) need(opened.sale.put_picture(hash, picture));
   const auto now = need(opened.sale.call(sale::PutLot{lot, adds ? "" : typed["--reason"],
                                                       adds ? std::nullopt : std::optional(opened.view.edition)}))
                        .lot.value();

@@ -58,7 +58,7 @@ void takes_spreadsheet_options(SaleCommand& command, const office::Vocabulary& v
       .takes("--sheet NAME", "Read this sheet of the workbook")
       .takes("--decimal MARK", "Set the decimal mark if the amounts do not show it")
       .one_of({"comma", "point"})
-      .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)");
+      .takes("--encoding NAME", "Name the code page of a file that is not Unicode, such as windows-1252");
 }
 
 office::CatalogueFile spreadsheet_options(const TypedWords& typed, const office::Vocabulary& vocabulary) {

@@ -13,6 +13,7 @@
 #include "common/sale/lot_number.hpp"
 #include "common/sale/receipt.hpp"
 #include "common/text/text.hpp"
+#include "common/unicode/decoding.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -104,9 +105,9 @@ sale::Receipt read_receipt(const std::string& file) {
   const auto bytes = sheet::read_file(file, std::size_t{1} << 20U);
   if (!bytes)
     fail_with(bytes.error().code == ErrorCode::too_large ? Exit::rejected : Exit::not_found, bytes.error().message);
-  const auto text = sheet::decode_text(*bytes);
+  const auto text = unicode::decode_text(*bytes);
   const auto is_flat = [](int depth, Row::parse_event_t /*event*/, Row& /*value*/) { return depth < 2; };
-  const Row written = Row::parse(text ? text->utf8 : "", is_flat, false);
+  const Row written = Row::parse(text.value_or(""), is_flat, false);
   if (!written.is_object() || !written.contains("signed"))
     fail_with(Exit::usage, file + " is not a receipt. Get one with gavel lot receipt get");
   const wire::Decoded<sale::Answer> message(from_hex(cell(written["signed"])).value_or(""));

@@ -1,10 +1,10 @@
 #include "client/cli/sale/rows.hpp"
 
 #include <algorithm>
-#include <cwchar>
 #include <numeric>
 #include <sstream>
 
+#include "client/screen/frame.hpp"
 #include "common/base/print.hpp"
 #include "common/sale/reckoning.hpp"
 
@@ -178,17 +178,8 @@ std::string time_left(const sale::LotView& lot, WallTime now) {
 std::string signer_name(BytesView signer) { return in_hex(signer.substr(0, 16)); }
 
 std::string fitted(const std::string& text, std::size_t width) {
-  std::size_t used = 0;
-  std::size_t at = 0;
-  for (std::mbstate_t state{}; at < text.size();) {
-    wchar_t letter = 0;
-    const std::size_t bytes = std::mbrtowc(&letter, text.data() + at, text.size() - at, &state);
-    const auto columns = static_cast<std::size_t>(std::max(::wcwidth(letter), 0));
-    if (bytes == 0 || bytes > text.size() - at || used + columns > width) break;
-    used += columns;
-    at += bytes;
-  }
-  return text.substr(0, at) + std::string(width - used, ' ');
+  const std::string shown = screen::head(text, width);
+  return shown + std::string(width - width_of(shown), ' ');
 }
 
 }  // namespace gavel::cli

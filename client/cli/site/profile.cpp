@@ -7,6 +7,7 @@
 #include "client/sheet/text_file.hpp"
 #include "common/requests/directory.hpp"
 #include "common/text/photo_rules.hpp"
+#include "common/unicode/decoding.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -66,7 +67,7 @@ void run_profile(Context& context, const TypedWords& typed) {
 std::string text_in_file(const TypedWords& typed, const char* option) {
   if (typed[option] == "none") return {};
   const Bytes bytes = typed_right(option, sheet::read_file(typed[option], std::size_t{1} << 20U));
-  return sheet::tidied(typed_right(option, sheet::decode_text(bytes)).utf8, '\n');
+  return sheet::tidied(typed_right(option, unicode::decode_text(bytes)), '\n');
 }
 
 void add_profile_command(args::Command& cluster, Context& context) {

@@ -265,26 +265,24 @@ class CamtHandler final : public sheet::XmlHandler {
   Result<void> outcome_;
 };
 
-/// Empty for UTF-8 and UTF-16. Those are detected, because some banks declare them wrongly.
-std::string declared_encoding(BytesView bytes) {
-  if (!bytes.starts_with("<?xml")) return {};
-  const auto words = sheet::split_at(bytes.substr(0, std::min<std::size_t>(bytes.find("?>"), 200)), " =\"'\r\n");
+}  // namespace
+
+std::string declared_encoding(BytesView xml) {
+  xml.remove_prefix(std::min(xml.find_first_not_of(" \t\r\n"), xml.size()));
+  if (!xml.starts_with("<?xml")) return {};
+  const auto words = sheet::split_at(xml.substr(0, std::min<std::size_t>(xml.find("?>"), 200)), " =\"'\r\n");
   for (std::size_t i = 1; i < words.size(); ++i)
     if (words[i - 1] == "encoding" && letters_in(words[i]) != "utf") return words[i];
   return {};
 }
 
-}  // namespace
-
-Result<void> read_camt(BytesView bytes, StatementFile& file, std::size_t& lines_left) {
-  auto text = sheet::decode_text(bytes, declared_encoding(bytes));
-  if (!text) return fail(text.error().message);
-  text->utf8.erase(0, text->utf8.find('<'));
+Result<void> read_camt(std::string text, StatementFile& file, std::size_t& lines_left) {
+  text.erase(0, text.find('<'));
   CamtHandler handler(file, lines_left);
-  const auto read = sheet::read_xml(text->utf8, handler);
+  const auto read = sheet::read_xml(text, handler);
   if (read || !handler.outcome()) return handler.outcome();
-  const std::size_t end = text->utf8.find("Document>", text->utf8.find("</"));
-  if (end != std::string::npos && text->utf8.find("Document", end + 1) != std::string::npos)
+  const std::size_t end = text.find("Document>", text.find("</"));
+  if (end != std::string::npos && text.find("Document", end + 1) != std::string::npos)
     return fail("the file contains several XML documents. Save each as its own file, and import them in one ZIP file");
   return fail(read.error().message + ". Download the statement again");
 }

@@ -28,7 +28,7 @@ Clues::Clues(const Line& line, const Receivables& books) {
       named = std::move(more);
   words = word_set(main_text);
   const std::vector<std::string> all_words = words_in(all_text);
-  for (const std::string& word : all_words)
+  for (const std::string& word : folded_words(all_text))
     if (!is_digit(word[0])) words.insert(word);
 
   payers = books.buyers_named_in(word_set(line.name));

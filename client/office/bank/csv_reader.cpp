@@ -561,12 +561,9 @@ Result<void> check_read_options(const ReadOptions& options) {
 
 }  // namespace
 
-Result<sheet::Sheet> table_in_csv(BytesView bytes, const std::string& encoding) {
-  const auto text = sheet::decode_text(bytes, encoding);
-  if (!text) return fail(text.error().message);
-  sheet::Sheet table = sheet::read_csv(text->utf8, detect_separator(text->utf8));
-  if (!table.fault.empty() && std::ranges::count(text->utf8, '\n') > std::ptrdiff_t{kMaxFileLines})
-    return too_many_lines();
+Result<sheet::Sheet> table_in_csv(const std::string& text) {
+  sheet::Sheet table = sheet::read_csv(text, detect_separator(text));
+  if (!table.fault.empty() && std::ranges::count(text, '\n') > std::ptrdiff_t{kMaxFileLines}) return too_many_lines();
   return table;
 }
 

@@ -7,8 +7,10 @@
 namespace gavel::bank {
 
 /// Appends nothing for another kind of XML. Reduces `lines_left` by the lines that it reads.
-Result<void> read_camt(BytesView bytes, StatementFile& file, std::size_t& lines_left);
-Result<sheet::Sheet> table_in_csv(BytesView bytes, const std::string& encoding);
+Result<void> read_camt(std::string text, StatementFile& file, std::size_t& lines_left);
+/// Empty if an XML file declares none, or declares Unicode, which needs no name.
+std::string declared_encoding(BytesView xml);
+Result<sheet::Sheet> table_in_csv(const std::string& text);
 Result<sheet::Sheet> sheet_with_transfers(BytesView workbook);
 Result<void> read_bank_table(const sheet::Sheet& table, ReadOptions options, const HouseFacts& house,
                              StatementFile& file);

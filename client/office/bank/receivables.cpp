@@ -27,7 +27,7 @@ std::string with_series_apart(std::string settlement) {
 }  // namespace
 
 std::vector<std::string> words_without_titles(std::string_view text) {
-  std::vector<std::string> words = words_in(text);
+  std::vector<std::string> words = folded_words(text);
   std::erase_if(words, [](const std::string& word) {
     return sheet::is_among(word, "mr mrs ms dr herr frau the and und gmbh ltd limited llc inc co ag kg bv");
   });
@@ -64,6 +64,19 @@ HouseFacts facts_of(const LedgerView& books, WallTime now) {
   HouseFacts facts{.today = day_in_zone(now, zone), .layouts = books.layouts};
   if (currencies.size() == 1) facts.currency = *currencies.begin();
   if (currencies.empty()) facts.currency = books.usual_currency;
+  const auto keys = std::make_shared<std::set<std::string>>();
+  for (const ledger::StatementLine& line : books.lines) {
+    keys->insert(line.key);
+    facts.last_imported_day = std::max(facts.last_imported_day, parse_day(line.day, "ymd").value_or(0));
+  }
+  WallTime last_booked;
+  for (const ledger::KnownBankLine& line : books.known) {
+    keys->insert(line.key);
+    last_booked = std::max(last_booked, line.date);
+  }
+  // The invoice that dated a booking may have another time zone.
+  facts.last_imported_day = std::max(facts.last_imported_day, day_in_zone(last_booked, zone) + 1);
+  facts.has_line = [keys](const std::string& key) { return keys->contains(key); };
   // Most files never need this index.
   facts.recognizes = [&books, index = std::make_shared<std::unique_ptr<Receivables>>()](std::string_view text) {
     if (!*index) *index = std::make_unique<Receivables>(books);
@@ -84,7 +97,7 @@ HouseFacts facts_of(const LedgerView& books, WallTime now) {
 }
 
 Words word_set(std::string_view text) {
-  const std::vector<std::string> words = words_in(text);
+  const std::vector<std::string> words = folded_words(text);
   return {words.begin(), words.end()};
 }
 
@@ -183,7 +196,7 @@ void Receivables::index_buyers() {
 }
 
 std::set<std::size_t> Receivables::buyers_abbreviated_in(std::string_view text) const {
-  const std::vector<std::string> words = words_in(text);
+  const std::vector<std::string> words = folded_words(text);
   std::set<std::size_t> named;
   for (std::size_t i = 0; i < words.size(); ++i)
     for (const std::size_t initial : {i - 1, i + 1})

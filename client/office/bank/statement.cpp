@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/office/bank/misreadings.hpp"
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/stored_layouts.hpp"
 #include "client/office/bank/values.hpp"
@@ -11,6 +12,8 @@
 
 namespace gavel::bank {
 namespace {
+
+bool is_zip_file(BytesView bytes) { return bytes.starts_with("PK\3\4"); }
 
 bool looks_like_xml(BytesView bytes) {
   constexpr BytesView kSpacesAndByteOrderMarks("\0 \t\r\n\xef\xbb\xbf\xfe\xff", 10);
@@ -36,7 +39,18 @@ tl::unexpected<Error> refuse_format(const std::string& name) {
   return fail("Gavel cannot read " + name + ". Download the statement as CAMT.053 or CSV");
 }
 
-Result<void> read_zip(BytesView bytes, StatementFile& file, std::size_t& lines_left) {
+/// The user's encoding outranks the declared one, which may be wrong.
+Result<void> read_xml_file(BytesView bytes, const std::string& encoding, const Decoder& decode, StatementFile& file,
+                           std::size_t& lines_left) {
+  auto text = decode(bytes, encoding.empty() ? declared_encoding(bytes) : encoding);
+  if (!text) return tl::unexpected(text.error());
+  return read_camt(*std::move(text), file, lines_left);
+}
+
+/// Reads an XML file, or a ZIP file of them.
+Result<void> read_xml_files(BytesView bytes, const std::string& encoding, const Decoder& decode, StatementFile& file) {
+  std::size_t lines_left = kMaxFileLines;
+  if (!is_zip_file(bytes)) return read_xml_file(bytes, encoding, decode, file, lines_left);
   const auto members = sheet::ZippedXml(bytes).unpack(kMaxFileBytes);
   if (!members) return fail(members.error().message);
   std::size_t skipped = 0;
@@ -44,7 +58,7 @@ Result<void> read_zip(BytesView bytes, StatementFile& file, std::size_t& lines_l
   for (const auto& [path, content] : *members) {
     const std::size_t before = file.statements.size();
     if (looks_like_xml(content))
-      if (const auto read = read_camt(content, file, lines_left); !read)
+      if (const auto read = read_xml_file(content, encoding, decode, file, lines_left); !read)
         return fail(cli::harmless(path) + ": " + read.error().message);
     if (file.statements.size() != before || content.empty() || path.starts_with("__MACOSX/")) continue;
     ++skipped;
@@ -63,33 +77,45 @@ bool is_workbook(BytesView zip) {
          (archive.contains("content.xml") && archive.contains("mimetype"));
 }
 
-bool is_unicode_file(BytesView bytes) {
-  const auto text = sheet::decode_text(bytes);
-  return text && !text->guessed;
-}
-
 Result<void> read_any_format(BytesView bytes, const ReadOptions& options, const HouseFacts& house,
                              StatementFile& file) {
   if (bytes.size() > kMaxFileBytes)
     return fail("the file is too large: the limit is " + std::to_string(kMaxFileBytes >> 20U) +
                 " MiB. Download a shorter period");
-  const bool is_zip = bytes.starts_with("PK\3\4");
+  const bool is_zip = is_zip_file(bytes);
   if (const std::string name = unsupported_format(bytes); !is_zip && !name.empty()) return refuse_format(name);
+  const Decoder decode = [&options](BytesView part, const std::string& encoding) {
+    return unicode::decode_text(part, encoding, options.encoding_input);
+  };
   if (is_zip ? is_workbook(bytes) : !looks_like_xml(bytes)) {
     const auto table = [&](const std::string& encoding) {
-      if (is_zip) return sheet_with_transfers(bytes);
-      // A stored encoding does not apply to a file that was saved again as Unicode.
-      return table_in_csv(bytes, encoding != options.encoding && is_unicode_file(bytes) ? "" : encoding);
+      return is_zip ? sheet_with_transfers(bytes) : decode(bytes, encoding).and_then(table_in_csv);
     };
     file = read_with_stored_layout(table, options, house);
     if (!file.problem.empty()) return fail(file.problem);
     return {};
   }
-  std::size_t lines_left = kMaxFileLines;
-  auto read = is_zip ? read_zip(bytes, file, lines_left) : read_camt(bytes, file, lines_left);
+  auto read = read_xml_files(bytes, options.encoding, decode, file);
   if (!read || !file.statements.empty()) return read;
   return fail(
       "the file contains no CAMT.053 statement. Download the statement as CAMT.053, or as CSV without zipping it");
+}
+
+/// The lines that another decoder finds in a file that has been read. Empty if it finds none.
+std::vector<Line> lines_with_decoder(BytesView bytes, const StatementFile& file, const std::string& encoding,
+                                     const HouseFacts& house, const Decoder& decode) {
+  StatementFile other;
+  if (!file.next_layout) {
+    if (!read_xml_files(bytes, encoding, decode, other)) return {};
+  } else {
+    if (is_zip_file(bytes)) return {};
+    ReadOptions options = file.options;
+    if (file.currencies.size() == 1) options.currency = *file.currencies.begin();
+    const auto table = decode(bytes, options.encoding).and_then(table_in_csv);
+    if (!table || !read_bank_table(*table, options, house, other)) return {};
+  }
+  merge_statements(other);
+  return std::move(other.lines);
 }
 
 }  // namespace
@@ -130,6 +156,9 @@ StatementFile read_statement_file(BytesView bytes, const ReadOptions& options, c
             .choices = std::move(file.choices),
             .stored_layout = std::move(file.stored_layout)};
   merge_statements(file);
+  keep_imported_keys(file, house, [&](const Decoder& decode) {
+    return lines_with_decoder(bytes, file, options.encoding, house, decode);
+  });
   for (Line& line : file.lines) line.is_in_future = line.day > house.today;
   if (file.pending > 0)
     file.remarks.push_back("skipped " + cli::plural(file.pending, "line") + " that the bank has not booked");

@@ -12,6 +12,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/money.hpp"
+#include "common/unicode/decoding.hpp"
 #include "common/wire/ledger/bank.hpp"
 
 namespace gavel::bank {
@@ -114,10 +115,11 @@ struct ReadOptions {
   std::vector<std::string> columns = {};  ///< Each is COLUMN=FIELD, with the column's header or its number from 1.
   std::string date_order = {};            ///< "dmy", "mdy" or "ymd".
   std::string decimal_mark = {};          ///< "comma", "point", or "cents" for whole minor units.
-  std::string encoding = {};
+  std::string encoding = {};              ///< For a file that is not Unicode. It is never detected.
   std::vector<std::string> booked_words =
       {};  ///< Each is COLUMN=WORD, for a word that means that the money has arrived.
   StoredAnswers stored = {};
+  unicode::EncodingInput encoding_input = unicode::EncodingInput::option;
 };
 
 struct NamedInvoice {
@@ -133,6 +135,9 @@ struct HouseFacts {
   /// Whether the text names a buyer or resembles an invoice's number.
   std::function<bool(std::string_view text)> recognizes = {};
   std::vector<ledger::BankLayout> layouts = {};
+  /// Whether the ledger has a line with this key.
+  std::function<bool(const std::string& key)> has_line = {};
+  Day last_imported_day = 0;  ///< None of those lines is later.
 };
 
 /// One way to read an ambiguous file. To choose it, add its options to the ReadOptions.
@@ -155,6 +160,8 @@ struct StatementFile {
   std::vector<ReadingChoice> choices = {};
   std::optional<ledger::BankLayout> stored_layout = {};  ///< The one that has completed the options.
   std::optional<ledger::BankLayout> next_layout = {};    ///< With the answers for this file. Nothing for CAMT.
+
+  ReadOptions options = {};  ///< Those of a table, completed from the stored layout.
 
   // What a table shows about its layout.
   std::set<std::string> accounts = {};

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/office/bank/csv_labels.hpp"
+#include "client/office/bank/misreadings.hpp"
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/stored_answers.hpp"
 #include "client/office/bank/values.hpp"
@@ -90,7 +91,9 @@ class LayoutFinder {
     std::vector<const BankLayout*> candidates;
     std::set<std::string> currencies;
     for (const BankLayout& one : house_.layouts) {
-      if (!have_same_columns(one, decoded(one.encoding).outline) &&
+      // The headers are stored as they were read, and an old layout does not name the code page that was assumed.
+      const bool was_assumed = one.encoding.empty() && !decoded("").table;
+      if (!have_same_columns(one, decoded(was_assumed ? kFormerDefaultEncoding : one.encoding).outline) &&
           !have_same_columns(one, decoded(given_.encoding).outline))
         continue;
       candidates.push_back(&one);
@@ -151,6 +154,7 @@ class LayoutFinder {
     next.date_order = options.date_order;
     next.decimal_mark = options.decimal_mark;
     next.encoding = options.encoding;
+    file.options = std::move(options);
     return file;
   }
 

@@ -6,7 +6,7 @@
 #include "client/print/output.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
-#include "common/unicode/unicode.hpp"
+#include "common/unicode/names.hpp"
 
 namespace gavel::bank {
 namespace {
@@ -54,15 +54,12 @@ int sign_around(std::string text) {
 }  // namespace
 
 std::vector<std::string> words_in(std::string_view text) {
-  const std::string plain =
-      unicode::is_ascii(text) ? std::string(text) : unicode::normalized(unicode::folded(text), unicode::Form::nfd);
+  const std::string plain = unicode::without_accents(text);
   std::vector<std::string> words;
   char last = 0;
   for (std::size_t i = 0; i < plain.size(); ++i) {
-    const char c = is_letter(plain[i]) ? static_cast<char>(plain[i] | ' ') : plain[i];
-    if (c == '\xcc') {  // A combining accent has two bytes.
-      ++i;
-    } else if (c == '\xc2' || c == '\xe2') {  // Punctuation and currency signs have two or three.
+    const char c = plain[i];
+    if (c == '\xc2' || c == '\xe2') {  // Punctuation and currency signs have two or three.
       i += c == '\xc2' ? 1 : 2;
       last = 0;
     } else if (is_letter(c) || is_digit(c) || static_cast<unsigned char>(c) >= 0x80) {
@@ -75,6 +72,8 @@ std::vector<std::string> words_in(std::string_view text) {
   }
   return words;
 }
+
+std::vector<std::string> folded_words(std::string_view text) { return words_in(unicode::folded_name(text)); }
 
 std::string letters_in(std::string_view text) {
   std::string letters;

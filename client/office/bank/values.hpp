@@ -9,9 +9,12 @@ constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
 /// The runs of letters and of digits, in lower case and without accents. "Müller" and "MUELLER" both give "muller".
+/// This is for headers, keywords and references.
 std::vector<std::string> words_in(std::string_view text);
 /// Those words without spaces and numbers.
 std::string letters_in(std::string_view text);
+/// The words of a text that may contain names. "Wałęsik" and "WALESIK" both give "walesik".
+std::vector<std::string> folded_words(std::string_view text);
 /// Appends a space and `more` on one line, up to a length that no real transfer exceeds.
 void append_text(std::string& text, std::string_view more);
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/text/text.hpp"
+#include "common/unicode/decoding.hpp"
 
 namespace gavel::office {
 namespace {
@@ -88,14 +89,13 @@ Result<Sheet> table_as_saved(const CatalogueFile& file, const Vocabulary& vocabu
   if (!file.sheet.empty())
     return fail(advice_for(file.audience, "--sheet", "a sheet name") +
                 " applies only to xlsx and ods workbooks, and this file is not one");
-  const auto text = sheet::decode_text(file.bytes, file.encoding);
+  const auto text = unicode::decode_text(
+      file.bytes, file.encoding,
+      file.audience == Audience::command_line ? unicode::EncodingInput::option : unicode::EncodingInput::form);
   if (!text) return tl::unexpected(text.error());
-  Sheet table = sheet::read_csv(text->utf8, separator_of(text->utf8, file, vocabulary));
-  if (text->guessed)
-    table.remarks.emplace_back("the file is not UTF-8, so it is read as Windows-1252; if letters look wrong, " +
-                               advice_for(file.audience, "use --encoding", "set the encoding in the import options"));
-  if (text->utf8.find("Ã¤") != std::string::npos || text->utf8.find("Ã¼") != std::string::npos ||
-      text->utf8.find("Ã©") != std::string::npos || text->utf8.find("\ufffd") != std::string::npos)
+  Sheet table = sheet::read_csv(*text, separator_of(*text, file, vocabulary));
+  if (text->find("Ã¤") != std::string::npos || text->find("Ã¼") != std::string::npos ||
+      text->find("Ã©") != std::string::npos || text->find("\ufffd") != std::string::npos)
     table.remarks.emplace_back("some letters were already garbled when the file was saved; check the titles");
   return table;
 }

@@ -7,6 +7,7 @@
 #include "client/office/books/sale_row.hpp"
 #include "client/office/import/cell_values.hpp"
 #include "client/office/import/name_likeness.hpp"
+#include "common/unicode/names.hpp"
 
 namespace gavel::office {
 
@@ -62,7 +63,8 @@ bool names_another_lot(std::string title, const sale::LotTerms& lot, std::span<c
   title.erase(title.find_last_not_of(". ") + 1);
   if (lot.title.starts_with(title) || is_provisional_name(title) || is_provisional_name(lot.title)) return false;
   const NameLikeness likeness = compare_names(lot.title, title);
-  if (likeness == NameLikeness::same || without_accents(lot.title).starts_with(without_accents(title))) return false;
+  if (likeness == NameLikeness::same || unicode::folded_name(lot.title).starts_with(unicode::folded_name(title)))
+    return false;
   if (std::ranges::any_of(catalogue, [&](const sale::LotEntry& other) {
         return (likeness < NameLikeness::corrected || other.terms.title.size() == title.size()) &&
                ::strncasecmp(other.terms.title.c_str(), title.c_str(), title.size()) == 0;
@@ -70,7 +72,7 @@ bool names_another_lot(std::string title, const sale::LotTerms& lot, std::span<c
     return true;
   return likeness == NameLikeness::different &&
          compare_names(lot.maker + ' ' + lot.title, title) == NameLikeness::different &&
-         !without_accents(tidied(lot.description, ' ')).starts_with(without_accents(title));
+         !unicode::folded_name(tidied(lot.description, ' ')).starts_with(unicode::folded_name(title));
 }
 
 }  // namespace gavel::office

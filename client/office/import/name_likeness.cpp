@@ -6,21 +6,33 @@
 #include "client/print/output.hpp"
 #include "client/sheet/markup.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/unicode/names.hpp"
 #include "common/unicode/unicode.hpp"
 
 namespace gavel::office {
 namespace {
 
+using unicode::folded_name, unicode::without_accents;
+
 constexpr std::size_t kLongestCompared = 1'000;
 
-std::vector<std::string> significant_words(const std::string& name) {
+/// Abbreviations and typing errors are judged by the spelling. Folded, "Joe" would be short for "Joan".
+struct NameWord {
+  std::string folding;
+  std::string spelling;
+};
+
+std::vector<NameWord> significant_words(const std::string& name) {
   auto words = sheet::split_at(without_accents(sheet::html_to_text(name.substr(0, kLongestCompared)).value_or("")),
                                " \n.,;:-/()[]'\"&+!?");
   std::erase_if(words, [](const std::string& word) { return sheet::is_among(word, "the of and with und mit"); });
   // A leading "A" is an article. "A." is an initial.
   if (words.size() > 1 && (name.starts_with("A ") || name.starts_with("An "))) words.erase(words.begin());
   std::ranges::sort(words);
-  return words;
+  std::vector<NameWord> all;
+  all.reserve(words.size());
+  for (std::string& word : words) all.push_back({folded_name(word), std::move(word)});
+  return all;
 }
 
 /// Allows an abbreviation, or one letter that is added, changed or swapped. Numbers must be equal.
@@ -38,29 +50,18 @@ bool is_same_word(std::string_view shorter, std::string_view longer) {
 
 }  // namespace
 
-std::string without_accents(const std::string& text) {
-  const std::string decomposed = unicode::normalized(unicode::folded(text), unicode::Form::nfd);
-  std::string plain;
-  for (std::size_t i = 0; i < decomposed.size(); ++i) {
-    if (decomposed[i] == '\xcc')  // The first byte of U+0300 to U+033F.
-      ++i;
-    else
-      plain += decomposed[i];
-  }
-  return plain;
-}
-
 NameLikeness compare_names(const std::string& first, const std::string& second) {
   if (first == second) return NameLikeness::same;
   auto fewer = significant_words(first);
   auto more = significant_words(second);
-  if (fewer == more) return NameLikeness::same;
+  if (std::ranges::is_permutation(fewer, more, {}, &NameWord::folding, &NameWord::folding)) return NameLikeness::same;
   if (fewer.size() > more.size()) fewer.swap(more);
   const std::size_t wanted = fewer.size();
   for (const bool exactly : {true, false})
-    std::erase_if(fewer, [&](const std::string& word) {
-      const auto found = std::ranges::find_if(
-          more, [&](const std::string& other) { return exactly ? word == other : is_same_word(word, other); });
+    std::erase_if(fewer, [&](const NameWord& word) {
+      const auto found = std::ranges::find_if(more, [&](const NameWord& other) {
+        return exactly ? word.folding == other.folding : is_same_word(word.spelling, other.spelling);
+      });
       if (found == more.end()) return false;
       more.erase(found);
       return true;
@@ -81,13 +82,16 @@ bool may_be_same_person(const std::string& first, const std::string& second) {
   };
   const auto one = words_of(first);
   const auto other = words_of(second);
-  if (cli::joined(one, "") == cli::joined(other, "")) return true;
+  if (cli::joined(one, "") == cli::joined(other, "") ||
+      folded_name(cli::joined(one, " ")) == folded_name(cli::joined(other, " ")))
+    return true;
   // An abbreviation must not stand for the last name: Ann M. Lee is not Ann Moss.
   const auto has_last_name_of = [](const std::vector<std::string>& words, const std::vector<std::string>& named) {
     const auto last =
         std::find_if(named.rbegin(), named.rend(), [](const std::string& word) { return word.size() > 1; });
     return last != named.rend() && std::ranges::any_of(words, [&](const std::string& word) {
-             return word.size() <= last->size() + 1 && last->size() <= word.size() + 1 && is_same_word(word, *last);
+             return folded_name(word) == folded_name(*last) ||
+                    (word.size() <= last->size() + 1 && last->size() <= word.size() + 1 && is_same_word(word, *last));
            });
   };
   return compare_names(cli::joined(one, " "), cli::joined(other, " ")) >= NameLikeness::corrected &&

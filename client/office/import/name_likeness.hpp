@@ -22,7 +22,4 @@ bool may_be_same_person(const std::string& first, const std::string& second);
 /// Whether the text identifies nothing, such as "TBC", "Lot 12" or "101".
 bool is_provisional_name(const std::string& text);
 
-/// In lower case, without the accents of Latin, Greek and Cyrillic letters.
-std::string without_accents(const std::string& text);
-
 }  // namespace gavel::office

@@ -8,8 +8,8 @@
 #include <map>
 #include <vector>
 
-#include "client/office/import/name_likeness.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/unicode/names.hpp"
 
 namespace gavel::office {
 namespace {
@@ -39,7 +39,7 @@ constexpr std::string_view kOtherCountryNames =
     "DE:D;AT:A;FR:F;IT:I;BE:B;ES:E;LU:L";
 
 std::string locale_name_key(const std::string& name) {
-  std::string plain = without_accents(name);
+  std::string plain = unicode::without_accents(name);
   sheet::replace_all(plain, "’", "'");
   std::string key;
   for (const std::string& word : sheet::split_at(plain, " .,-'()&"))

@@ -10,6 +10,7 @@
 #include "common/text/person_details.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
+#include "common/unicode/names.hpp"
 #include "common/unicode/unicode.hpp"
 
 namespace gavel::office {
@@ -159,9 +160,9 @@ class PersonAssembler {
     const std::string display = take("display_name");
     std::string& name = row_.values["name"];
     const auto includes = [&name](const std::string& part) {
-      std::string words = without_accents(name);
+      std::string words = unicode::folded_name(name);
       std::ranges::replace(words, ',', ' ');
-      return name.size() > part.size() && is_among(without_accents(part), words);
+      return name.size() > part.size() && is_among(unicode::folded_name(part), words);
     };
     if (!name.empty() && name != "-") {
       if (!first.empty() && plan.column_for("last_name") == nullptr && !includes(first))

@@ -6,6 +6,7 @@
 
 #include "client/sheet/text_file.hpp"
 #include "common/text/person_details.hpp"
+#include "common/unicode/names.hpp"
 #include "common/unicode/unicode.hpp"
 
 namespace gavel::office {
@@ -33,9 +34,11 @@ std::string compact(const std::string& text) {
 std::vector<std::string> keys_of(const people::Details& details) {
   const people::Address& address = details.billing;
   std::vector<std::string> keys{
-      name_key(details), people::email_key(details.email), phone_key(details.phone),
+      name_key({.name = unicode::folded_name(details.name), .company = unicode::folded_name(details.company)}),
+      people::email_key(details.email), phone_key(details.phone),
       address.street.empty() ? ""
-                             : compact(address.street + (address.postcode.empty() ? address.city : address.postcode)),
+                             : compact(unicode::folded_name(
+                                   address.street + (address.postcode.empty() ? address.city : address.postcode))),
       compact(details.vat_number)};
   for (std::size_t i = 0; i < keys.size(); ++i)
     if (!keys[i].empty()) keys[i].insert(0, std::to_string(i) + ":");

@@ -6,6 +6,7 @@
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_search.hpp"
 #include "common/text/person_details.hpp"
+#include "common/unicode/names.hpp"
 
 namespace gavel::office {
 namespace {
@@ -19,8 +20,8 @@ std::string comparable_value(const PersonRow& row, const std::string& field) {
 }
 
 std::vector<std::string> identifying_keys(const PersonRow& row) {
-  const std::string name =
-      name_key({.name = comparable_value(row, "name"), .company = comparable_value(row, "company")});
+  const std::string name = name_key({.name = unicode::folded_name(comparable_value(row, "name")),
+                                     .company = unicode::folded_name(comparable_value(row, "company"))});
   std::vector<std::string> keys;
   for (const std::string field : {"person", "reference", "email", "paddle", "phone", "billing_street"})
     if (std::string key = comparable_value(row, field); !key.empty())

@@ -4,12 +4,12 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/locale/encoding_utf.hpp>
 #include <charconv>
 #include <sstream>
 #include <utility>
 
 #include "common/base/nearest.hpp"
+#include "common/unicode/decoding.hpp"
 #include "node/process/disk/whole_file.hpp"
 
 namespace gavel::node {
@@ -66,26 +66,8 @@ FileValue value_of(std::string key, const toml::node& node) {
   return out;
 }
 
-/// Some editors save UTF-16, which begins with a mark that tells the order of its bytes.
-Result<std::string> as_utf8(Bytes text) {
-  const bool little = text.starts_with("\xff\xfe");
-  if (!little && !text.starts_with("\xfe\xff")) return text;
-  std::u16string units;
-  for (std::size_t at = 2; at + 1 < text.size(); at += 2) {
-    const auto low = static_cast<unsigned char>(text[little ? at : at + 1]);
-    const auto high = static_cast<unsigned char>(text[little ? at + 1 : at]);
-    units += static_cast<char16_t>(high << 8U | low);
-  }
-  try {
-    return boost::locale::conv::utf_to_utf<char>(units, boost::locale::conv::stop);
-  } catch (const boost::locale::conv::conversion_error&) {
-    return fail("is not valid UTF-16; save it as UTF-8");
-  }
-}
-
 /// What that line holds of what looks like plain signs and is not, as text from web pages does; empty: nothing.
-std::string lookalike_in(const std::string& text, std::size_t line, std::string_view trouble) {
-  if (trouble.find("utf-8") != trouble.npos) return "; save the file as UTF-8";
+std::string lookalike_in(const std::string& text, std::size_t line) {
   static constexpr std::array<std::array<const char*, 2>, 7> kLookalikes{
       {{"\u00a0", "a no-break space: write a plain one"},
        {"\u202f", "a no-break space: write a plain one"},
@@ -106,10 +88,10 @@ std::string lookalike_in(const std::string& text, std::size_t line, std::string_
 }  // namespace
 
 Result<std::vector<FileValue>> read_settings_file(const std::string& path) {
-  auto read = read_whole_file(path);
+  const auto read = read_whole_file(path);
   if (!read) return tl::unexpected<Error>(read.error());
-  const auto text = as_utf8(*std::move(read));
-  if (!text) return fail(path + " " + text.error().message);
+  const auto text = unicode::decode_text(*read);
+  if (!text) return fail(path + ": " + text.error().message);
   std::vector<FileValue> out;
   try {
     const auto table = toml::parse(*text, path);
@@ -120,7 +102,7 @@ Result<std::vector<FileValue>> read_settings_file(const std::string& path) {
     }
   } catch (const toml::parse_error& error) {
     return fail(path + ":" + std::to_string(error.source().begin.line) + ": " + std::string(error.description()) +
-                lookalike_in(*text, error.source().begin.line, error.description()));
+                lookalike_in(*text, error.source().begin.line));
   }
   std::stable_sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.line < b.line; });
   return out;

@@ -4,12 +4,19 @@
 const SPELLINGS = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ı: 'i', ς: 'σ' };
 
 /** @param {string} text */
-const searchPhrase = text =>
+const plainLetters = text =>
   text
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[\p{Mn}\p{Cf}]/gu, '')
-    .replace(/\P{ASCII}/gu, letter => SPELLINGS[letter] ?? letter)
+    .replace(/\P{ASCII}/gu, letter => SPELLINGS[letter] ?? letter);
+
+/** Equal for Müller, MUELLER and MULLER, like folded_name in common/unicode/names.hpp. @param {string} name */
+export const foldedName = name => plainLetters(name).replace(/([aou])e+/g, '$1');
+
+/** @param {string} text */
+const searchPhrase = text =>
+  plainLetters(text)
     .replace(/[\u02b9-\u02bf]/g, ' ')
     .replace(/\p{Ideographic}/gu, ' $& ')
     .replace(/[^\p{L}\p{N}\p{Mc}]+/gu, ' ')

@@ -1,5 +1,6 @@
 // Offers staff the records that a walk-in may already have, so that one guest does not get two paddles and two bills.
 import { checkbox, el } from './dom.js';
+import { foldedName } from './search_words.js';
 import { ask, gavel } from './site.js';
 import { t } from './words.js';
 
@@ -10,9 +11,7 @@ const MOST_OFFERS = 8;
 
 /** Case, accents, punctuation and the order of the words do not count. @param {string} name */
 export const nameKey = name =>
-  name
-    .normalize('NFD')
-    .toLowerCase()
+  foldedName(name)
     .replace(/[\p{M}'’]/gu, '')
     .split(/[\s.,-]+/)
     .filter(Boolean)

@@ -5,6 +5,7 @@ import { explain, gavel, isStaff, notice } from '../all/site.js';
 import { checkBid } from '../all/slips.js';
 import { priceIn, t } from '../all/words.js';
 import { sum } from './data.js';
+import { encodingChoice } from './encodings.js';
 import { choice, edit, required, text, tick } from './forms.js';
 import { base64Of } from './import.js';
 import { pickFiles } from './photos.js';
@@ -254,7 +255,7 @@ class ImportedResults {
           ],
           request.decimal_mark,
         ),
-        encoding: text(t('Character encoding'), request.encoding),
+        encoding: encodingChoice(request.encoding),
         no_header: tick(t('The file has no header row'), request.no_header),
         skip_bad_rows: tick(t('Skip rows that have errors'), request.skip_bad_rows),
         replace: tick(t('Correct lots that are already sold'), request.replace),

@@ -2,6 +2,7 @@
 import { el } from '../all/dom.js';
 import { confirmed, notice } from '../all/site.js';
 import { t } from '../all/words.js';
+import { encodingChoice } from './encodings.js';
 import { amount, choice, count, edit, text, tick } from './forms.js';
 import { dropTarget, pickFiles, uploadByName } from './photos.js';
 import { ListState, action, h, heading, report, runTask, screen, section, status, table } from './view.js';
@@ -165,7 +166,7 @@ class Import {
           request.decimal_mark,
         ),
         sheet: text(t('Sheet of the workbook'), request.sheet),
-        encoding: text(t('Character encoding'), request.encoding),
+        encoding: encodingChoice(request.encoding),
         no_header: tick(t('The file has no header row'), request.no_header),
         skip_bad_rows: tick(t('Skip rows that have errors'), request.skip_bad_rows),
         replace: tick(t('Allow rows to replace a different lot or person'), request.replace),

@@ -1,6 +1,7 @@
 // Uploads photographs to lots, and reorders or removes them.
 import { button, el, fill, set } from '../all/dom.js';
 import { photoAt } from '../all/photos.js';
+import { foldedName } from '../all/search_words.js';
 import { explain, gavel, inform, notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { condition } from './conflicts.js';
@@ -89,18 +90,18 @@ export async function upload(sale, lots, problems = [], seen = sale.lots) {
  * @param {Sale} sale @param {File[]} files @param {Api['PlannedRow'][]} [rows]
  */
 export async function uploadByName(sale, files, rows = []) {
-  const keyOf = (/** @type {string} */ path) =>
-    path
-      .slice(path.lastIndexOf('/') + 1)
-      .normalize()
-      .toLowerCase();
-  const byName = new Map(
-    files.flatMap(file => [
-      [keyOf(file.name).replace(/\.\w+$/, ''), file],
-      [keyOf(file.name), file],
-    ]),
-  );
-  const filesNamed = (/** @type {string[]} */ names) => names.flatMap(name => byName.get(keyOf(name)) ?? []);
+  const finder = (/** @type {(name: string) => string} */ keyOf) => {
+    /** @type {Map<string, File[]>} */
+    const byKey = new Map();
+    for (const file of files)
+      for (const key of new Set([file.name.replace(/\.\w+$/, ''), file.name].map(keyOf)))
+        byKey.set(key, [...(byKey.get(key) ?? []), file]);
+    return (/** @type {string} */ path) => byKey.get(keyOf(path.slice(path.lastIndexOf('/') + 1))) ?? [];
+  };
+  const [exactly, loosely] = [finder(name => name.normalize().toLowerCase()), finder(foldedName)];
+  // Accents count only if they are needed to tell two files apart.
+  const filesNamed = (/** @type {string[]} */ names) =>
+    names.flatMap(name => exactly(name).at(-1) ?? (loosely(name).length === 1 ? loosely(name) : []));
   /** @type {Map<string, File[]>} */
   const lots = new Map(rows.map(row => [row.lot, filesNamed(row.photos)]));
   const taken = new Set([...lots.values()].flat());

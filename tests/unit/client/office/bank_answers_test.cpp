@@ -209,4 +209,15 @@ TEST_CASE_METHOD(Bookkeeper, "stored layouts: an encoding is reused, but not for
   }
 }
 
+TEST_CASE_METHOD(Bookkeeper, "stored layouts: one with garbled headers keeps its answers when the code page is named") {
+  const std::string legacy = "Date,Amount,Name,Sm\xecr\n03/11/2026,5,Ji\xf8\xed,\n";
+  book(legacy, {.date_order = "mdy", .encoding = "windows-1252"});
+  house.layouts.at(0).encoding.clear();  // As version 1.8.0 stored it.
+  CHECK_THAT(last(legacy), Catch::Contains("line 1 is not UTF-8"));
+  book(legacy, {.encoding = "windows-1250"});
+  CHECK(house.layouts.size() == 1);
+  CHECK(last(legacy) == "03-11 5.00");
+  CHECK(read(legacy).lines.at(0).name == "Jiří");
+}
+
 }  // namespace gavel::bank::answers

@@ -127,7 +127,8 @@ TEST_CASE("bank: overlapping statements list a transfer once, and identical tran
 
 TEST_CASE("bank: the key of a line stays the same, because ledgers have stored it") {
   CHECK(read_statement_file(sample("traps.xml")).lines.at(0).key == "6069758162815436455-1");
-  CHECK(read_statement_file(sample("sparkasse.csv")).lines.at(1).key == "15320660856367020707-2");
+  CHECK(read_statement_file(sample("sparkasse.csv"), {.encoding = "windows-1252"}).lines.at(1).key ==
+        "15320660856367020707-2");
 }
 
 TEST_CASE("bank: a credit that names only a settlement is not suggested for an invoice") {
@@ -137,8 +138,74 @@ TEST_CASE("bank: a credit that names only a settlement is not suggested for an i
   CHECK(desk.proposal("650,Anna Probe,winter-S0001 winter-0002") == "match winter-0002");
 }
 
+TEST_CASE("bank: a statement that is not Unicode is refused, unless its code page is named") {
+  CHECK_THAT(outline(sample("sparkasse.csv")), Catch::Contains("is not UTF-8") && Catch::Contains("--encoding"));
+  CHECK_THAT(outline(sample("sparkasse.csv"), {.encoding_input = unicode::EncodingInput::form}),
+             Catch::Contains("import options") && !Catch::Contains("--"));
+  const auto name_in = [](const std::string& declared, const std::string& name, const std::string& encoding = {}) {
+    const StatementFile file =
+        read_statement_file("<?xml version='1.0' encoding='" + declared + "'?>" +
+                                camt_debit("<RltdPties><Cdtr><Nm>" + name + "</Nm></Cdtr></RltdPties>"),
+                            {.encoding = encoding});
+    return file.problem.empty() ? file.lines.at(0).name : file.problem;
+  };
+  CHECK(name_in("windows-1250", "Micha\xb3") == "Michał");
+  CHECK(name_in("windows-1250", "Michał") == "Michał");
+  CHECK(name_in("UTF-8", "Micha\xb3", "windows-1250") == "Michał");
+  CHECK_THAT(name_in("UTF-8", "Micha\xb3"), Catch::Contains("is not UTF-8"));
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a line keeps its key if an earlier import has read it in the wrong code page") {
+  const std::string twice = "2026-12-01,-5.00,Michał Wałęsik,Zaliczka\n";
+  const std::string text = "Data operacji,Kwota,Name,Tytuł\n" + twice + twice + "2026-12-01,-5.00,Łucja Żak,Wazon\n";
+  const Bytes legacy = unicode::converted(text, "UTF-8", "windows-1250").value();
+  const bool was_booked = GENERATE(false, true);
+  const std::vector<Line> garbled = read_statement_file(legacy, {.currency = "EUR", .encoding = "windows-1252"}).lines;
+  REQUIRE(garbled.size() == 3);
+  for (const std::size_t i : {0U, 1U}) {
+    if (was_booked)
+      books.known.push_back({.key = garbled[i].key, .date = noon});
+    else
+      books.lines.push_back({.key = garbled[i].key, .day = "2026-12-01"});
+  }
+  // Staff either name the code page or save the file as UTF-8.
+  for (const Bytes& bytes : {legacy, text}) {
+    const ReadOptions options{.currency = "EUR", .encoding = bytes == legacy ? "windows-1250" : ""};
+    const std::vector<Line> fresh = read_statement_file(bytes, options).lines;
+    const std::vector<Line> again = read_statement_file(bytes, options, facts_of(books, noon)).lines;
+    REQUIRE(again.size() == 3);
+    CHECK(fresh.at(0).key != garbled[0].key);
+    CHECK(Texts{again[0].key, again[1].key, again[2].key} == Texts{garbled[0].key, garbled[1].key, fresh.at(2).key});
+    CHECK_THAT(again[0].name + again[0].text + again[0].extra_text, Catch::Contains("Michał Wałęsik"));
+  }
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a line keeps its key if an earlier import has trusted a wrong XML declaration") {
+  const auto xml = [](const std::string& name) {
+    return "<?xml version='1.0' encoding='ISO-8859-1'?>" +
+           camt_debit("<RltdPties><Cdtr><Nm>" + name + "</Nm></Cdtr></RltdPties>");
+  };
+  books.lines.push_back({.key = read_statement_file(xml("JÃ¶rg")).lines.at(0).key, .day = "2026-12-01"});
+  const Line line = read_statement_file(xml("Jörg"), {}, facts_of(books, noon)).lines.at(0);
+  CHECK(line.name == "Jörg");
+  CHECK(line.key == books.lines[0].key);
+  CHECK(read_statement_file(xml("Jürg"), {}, facts_of(books, noon)).lines.at(0).key != books.lines[0].key);
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a name in plain capitals is the buyer's name") {
+  invoice("winter-0004", "Michał Wałęsik", 70);
+  invoice("winter-0005", "Søren Møller", 70);
+  CHECK(proposal("70,MICHAL WALESIK,") == "suggestion name winter-0004");
+  for (const std::string name : {"SOREN MOLLER", "SOEREN MOELLER"})
+    CHECK(proposal("70," + name + ',') == "suggestion name winter-0005");
+  CHECK(proposal("1355,JOERG MUESSIG,") == "suggestion name winter-0001");
+  // Headers decide the keys, so they are not folded as names are.
+  CHECK(letters_in("Tytuł") != letters_in("Tytul"));
+}
+
 TEST_CASE("bank: CSV files need no mapping") {
-  CHECK(outline(sample("sparkasse.csv"), {}) == "12-03 100.00, 12-03 100.00, 12-02 1355.00, 12-01 -12.90, ?");
+  CHECK(outline(sample("sparkasse.csv"), {.encoding = "windows-1252"}) ==
+        "12-03 100.00, 12-03 100.00, 12-02 1355.00, 12-01 -12.90, ?");
   CHECK(outline(sample("deutsche-bank.csv"), {}) == "12-09 -821.50, 12-03 1355.00, 12-01 900.00, =0");
   CHECK(outline(sample("ing-nl.csv"), {}) == "12-04 -2100.00, 12-02 1355.00, 12-01 650.00, =0");
   CHECK(outline(sample("lloyds.csv"), {"GBP", {}, "dmy"}) == "12-04 -821.50, 12-02 650.00, 12-01 1355.00, =0");
@@ -541,7 +608,7 @@ TEST_CASE_METHOD(BankDesk, "bank: explained columns leave matches alone") {
   CHECK(with_column("Transaction type", {"OV", "ID", "OV", "GT"}) == Texts{"match", "match", "match", "debit"});
   CHECK(with_column("X,Status", {"OV,Booked", "ID,Booked", "OV,Booked", "GT,Booked"}).at(1) == "match");
   for (const char* name : {"sparkasse.csv", "deutsche-bank.csv", "ing-nl.csv", "lloyds.csv"})
-    for (const Line& line : read_statement_file(sample(name), {"EUR", {}, "dmy"}).lines)
+    for (const Line& line : read_statement_file(sample(name), {"EUR", {}, "dmy", {}, "windows-1252"}).lines)
       CHECK(line.unknown_words.empty());
 }
 

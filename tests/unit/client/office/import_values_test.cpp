@@ -6,9 +6,12 @@
 #include <filesystem>
 
 #include "client/office/import/catalogue.hpp"
+#include "client/office/import/name_likeness.hpp"
 #include "client/office/import/result_sheet.hpp"
 #include "client/sheet/markup.hpp"
 #include "client/sheet/number_format.hpp"
+#include "common/unicode/decoding.hpp"
+#include "common/unicode/names.hpp"
 
 namespace gavel::import_values {
 namespace {
@@ -196,6 +199,56 @@ TEST_CASE("the back office is never told to use a command-line option") {
   CAPTURE(text);
   CHECK_THAT(messages(office::Audience::command_line), Contains(" --"));
   CHECK_THAT(messages(office::Audience::back_office), !Contains(" --"));
+}
+
+TEST_CASE("a byte order mark decides, then valid UTF-8, and then the named encoding") {
+  const std::string text = "Łódź €\nŻ";
+  for (const char* named : {"", "windows-1251"})
+    for (const auto& [mark, saved_as] : {std::pair("", "UTF-8"),
+                                         {"\ufeff", "UTF-8"},
+                                         {"\ufeff", "UTF-16LE"},
+                                         {"\ufeff", "UTF-16BE"},
+                                         {"\ufeff", "UTF-32LE"}})
+      CHECK(unicode::decode_text(unicode::converted(mark + text, "UTF-8", saved_as).value(), named).value() == text);
+  for (const char* named : {"windows-1250", "UTF-16LE"}) {
+    const Bytes bytes = unicode::converted(text, "UTF-8", named).value();
+    CHECK(unicode::decode_text(bytes, named).value() == text);
+    CHECK_FALSE(unicode::decode_text(bytes));
+  }
+  CHECK(unicode::decode_text("a\r\nb\rc\r\r\n\x1a").value() == "a\nb\nc\n");
+  CHECK(unicode::decode_text("\xe0\xe1", "windows-1255").value() == "אב");
+  CHECK(unicode::decode_text(Bytes(100'000, '\xe4'), "windows-1252").value().size() == 200'000);
+}
+
+TEST_CASE("a file in an unnamed code page is refused with its line and the remedies that the user has") {
+  const auto refusal = [](BytesView bytes, const std::string& encoding = {}) {
+    const auto text = unicode::decode_text(bytes, encoding);
+    return text ? "accepted" : text.error().message;
+  };
+  CHECK(refusal("a\r\nCaf\xe9\r\n") ==
+        "line 2 is not UTF-8, so the file probably has a Windows code page. Save it as UTF-8");
+  CHECK_THAT(refusal_of("Lot,Title,Start\n1,Caf\xe9,5"), Contains("line 2") && Contains("--encoding windows-1252"));
+  CHECK_THAT(refusal(BytesView("a\0b\0", 4)), Contains("UTF-16 without a byte order mark"));
+  CHECK_THAT(refusal("\xef\xbb\xbf\xe9", "windows-1252"), Contains("line 1 is not UTF-8"));
+  CHECK_THAT(refusal("\x8d", "windows-1252"), Contains("line 1 is not windows-1252"));
+  CHECK_THAT(refusal("plain", "windows-152"), Contains("unknown encoding windows-152"));
+}
+
+TEST_CASE("a name folds like its spellings in plain capitals") {
+  for (const auto& [name, plain] : {std::pair("Michał Wałęsik", "MICHAL WALESIK"),
+                                    {"Søren Møller", "SOREN MOELLER"},
+                                    {"Jörg Müßig", "JOERG MUSSIG"},
+                                    {"Mu\u0308ller", "MUELLER"},
+                                    {"Đorđe Işık", "DORDE ISIK"},
+                                    {"Þóra Kjær", "THORA KJAER"},
+                                    {"O’Brien", "O'BRIEN"},
+                                    {"Андрей", "АНДРЕИ\u0306"}})
+    CHECK(unicode::folded_name(name) == unicode::folded_name(plain));
+  CHECK(unicode::folded_name("李明") != unicode::folded_name("李华"));
+  CHECK(unicode::folded_name("Meier") != unicode::folded_name("Mier"));
+  CHECK(office::compare_names("WALESIK, MICHAL", "Michał Wałęsik") == office::NameLikeness::same);
+  CHECK(office::may_be_same_person("WALESIK", "Michał Wałęsik"));
+  CHECK_FALSE(office::may_be_same_person("Joe Smith", "Joan Smith"));
 }
 
 TEST_CASE("hidden HTML is left out, and struck text is marked") {

@@ -60,6 +60,17 @@ TEST_CASE("a row changes only the fields that it fills, and a shared address doe
   CHECK(plan.lines.at(1).words == "may duplicate person 1: same e-mail address");
 }
 
+TEST_CASE("a name in plain capitals is a duplicate, but does not choose a consignor") {
+  const People stored = stored_from(plan_for("Name,Email\nMichał Wałęsik,mw@example.org\n"));
+  CHECK(plan_for("Name,City\nMICHAL WALESIK,Lodz\n", stored).lines.at(0).put.id ==
+        plan_for("Name,City\nMichał Wałęsik,Lodz\n", stored).lines.at(0).put.id);
+  CHECK(plan_for("Name,Email\nMICHAL WALESIK,mw@example.org\n", stored).lines.at(0).put.id == 1);
+  CHECK(plan_for("Name,Email\nJan Müller,jm@example.org\nJAN MUELLER,jm@example.org\n").count(Finding::added) == 1);
+  const People both{stored[0], {.id = 2, .details = {.name = "MICHAL WALESIK"}}};
+  CHECK(likely_duplicates(both).size() == 1);
+  CHECK(ConsignorIndex(stored).find("MICHAL WALESIK").empty());
+}
+
 TEST_CASE("a heading does not become a person, and a name that may be one gets a remark") {
   const auto plan = plan_for("Name,Phone\nTable 1,\nAnn Guest,\nGold Sponsors,\nTable 2,020 7946 0001\n");
   CHECK(plan.count(Finding::added) == 2);

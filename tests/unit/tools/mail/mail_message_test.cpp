@@ -101,6 +101,7 @@ TEST_CASE("an invalid template is refused with its file and the reason") {
       {"en/won.txt", "Subject: a\n\n{{/lots}}", "line 3"},
       {"en/won.txt", "Subject: a\n\n{{title", "no matching"},
       {"en/won.txt", "Subject: {{#lots}}\n\n{{/lots}}", "line 1"},
+      {"en/won.txt", "Subject: a\n\nGr\xfc\xdf Gott", "line 3 is not UTF-8"},
       {"en/wonn.txt", "Subject: a\n\nb", "no message has this name"},
       {"layout.html", "<p>", "{{content}}"},
   }));
