@@ -41,4 +41,6 @@ foreach(document IN ITEMS order/PROTOCOL.md wire/WIRE.md wire/vectors.json store
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${document})
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/doc/${document} DESTINATION ${CMAKE_INSTALL_DOCDIR}/${layer} COMPONENT library)
 endforeach()
-install(DIRECTORY examples DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT library)
+# Only the source, because running an example leaves keys and data in its folder.
+file(GLOB examples CONFIGURE_DEPENDS examples/*.[ch]pp examples/CMakeLists.txt examples/README.md)
+install(FILES ${examples} DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples COMPONENT library)

@@ -3,7 +3,7 @@
 #include <set>
 
 #include "client/print/output.hpp"
-#include "common/bus/endpoint.hpp"
+#include "common/bus/machine.hpp"
 #include "common/wire/file_setting.hpp"
 
 namespace gavel::cli {
@@ -16,10 +16,7 @@ std::optional<bool> store_flag(const NodeAnswer& node, std::string_view name) {
   return {};
 }
 
-std::string machine_of(const NodeAnswer& node) {
-  const std::string host = bus::parse_endpoint(node.node.endpoints.client).value_or(bus::Address{}).host;
-  return bus::is_loopback(host) ? "localhost" : host;
-}
+std::string machine_of(const NodeAnswer& node) { return bus::machine_at(node.node.endpoints.client); }
 
 }  // namespace
 

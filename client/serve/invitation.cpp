@@ -1,6 +1,7 @@
 #include "client/serve/invitation.hpp"
 
 #include "client/remote/cluster.hpp"
+#include "client/serve/store_setting.hpp"
 #include "common/keys/key_text.hpp"
 
 namespace gavel::serve {
@@ -16,7 +17,10 @@ Invitation invite_to(const House& house) {
       keys::text_of(house.cluster_key()), {}, trusted.for_another_machine(), trusted.machine_settings()};
   cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
   invitation.nodes = cluster.settings().nodes;
-  for (const directory::NodeRecord& node : cli::need(cluster.nodes_now()))
+  const auto nodes = cli::need(cluster.nodes_now());
+  // A house that already has several machines must be able to replace one.
+  if (nodes.size() == 1) require_store_for_machines(house, cluster);
+  for (const directory::NodeRecord& node : nodes)
     if (const auto address = bus::parse_endpoint(node.endpoints.client);
         address && node.name != house.config["machine.name"])
       invitation.nodes.push_back(bus::to_text(*address));

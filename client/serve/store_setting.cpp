@@ -39,6 +39,20 @@ std::string s3_credentials(const Config& config) {
   return text;
 }
 
+void require_store_for_machines(const House& house, cli::Cluster& cluster) {
+  const auto store = cli::need(cluster.call(directory::AskFileStore{})).setting.current;
+  const std::string wanted = wanted_store(house.config);
+  if (store ? !is_default_store(*store) : !wanted.empty()) return;
+  const std::string step = wanted.empty()
+                               ? "Set files.store in " + house.settings_file().string() +
+                                     " to an S3 bucket, or to a folder that all machines mount, and restart gavel serve"
+                               : "Wait until the files have moved to " + wanted + "; see gavel files status";
+  fail_with(Exit::rejected,
+            "cannot invite a machine: photographs and documents would be stored only on this one, and be lost with its "
+            "disk. " +
+                step);
+}
+
 void StoreMove::turn(bool goes_first) {
   const TimePoint now = bus::steady_now();
   if (now < check_at_) return;

@@ -49,7 +49,7 @@ ClusterResult<void> import_lots(cli::RemoteSale& sale, const office::Comparison&
   whole.reason = import_reason(reason);
   whole.lots = plan.lots_to_send();
   if (whole.lots.empty()) return {};
-  return sale.import(whole, plan.pictures, progress);
+  return sale.import(whole, {}, progress);
 }
 
 ClusterResult<void> import_people(cli::Cluster& cluster, office::PeoplePlan plan, std::optional<Registrar>& registrar,

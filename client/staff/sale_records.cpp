@@ -7,6 +7,7 @@
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/buyers.hpp"
+#include "common/sale/picture_metadata.hpp"
 
 namespace gavel::staff {
 
@@ -49,7 +50,7 @@ cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* 
     if (!hash.empty()) {
       const auto picture = sale.call(sale::AskPicture{hash});
       if (!picture) return cli::fail(picture.error());
-      records.pictures[hash] = picture->bytes;
+      records.pictures[hash] = sale::without_metadata(picture->bytes);
     } else if (lot.terms.picture.empty() && !lot.photos.empty() && files != nullptr) {
       hash = (is_large ? lot.photos.front().medium : lot.photos.front().small).hash;
       auto photo = files->get({sale.listed().group}, hash);

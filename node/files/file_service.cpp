@@ -7,6 +7,7 @@
 #include <array>
 #include <mutex>
 #include <system_error>
+#include <tuple>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -36,7 +37,8 @@ Bytes failure_response(const std::string& reason) {
 
 /// A thread that hangs keeps this alive after the service is gone.
 struct FileService::Shared {
-  explicit Shared(NodePaths node_paths) : paths(std::move(node_paths)), uploads(paths.data_directory) {
+  Shared(Uid own_uid, NodePaths node_paths)
+      : node(own_uid), paths(std::move(node_paths)), uploads(paths.data_directory) {
     GAVEL_CHECK(event >= 0, "an eventfd can be created");
   }
   ~Shared() { ::close(event); }
@@ -59,6 +61,7 @@ struct FileService::Shared {
     lock.unlock();
     uploads.drop_idle(bus::steady_now());
     auto result = runner().check(*location);
+    if (result && !location->is_s3()) std::ignore = runner().add_reader(*location, node);  // The next check retries.
     lock.lock();
     checked.emplace(*location, std::move(result));
   }
@@ -85,6 +88,7 @@ struct FileService::Shared {
     ::eventfd_write(event, 1);
   }
 
+  const Uid node;
   const NodePaths paths;
   Uploads uploads;
   const int event = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
@@ -99,8 +103,8 @@ struct FileService::Shared {
   bool is_testing_write = false;
 };
 
-FileService::FileService(std::string data_directory, std::string s3_credentials)
-    : shared_(std::make_shared<Shared>(NodePaths{std::move(data_directory), std::move(s3_credentials)})),
+FileService::FileService(Uid node, std::string data_directory, std::string s3_credentials)
+    : shared_(std::make_shared<Shared>(node, NodePaths{std::move(data_directory), std::move(s3_credentials)})),
       workers_(kWorkerThreads) {}
 
 FileService::~FileService() {

@@ -19,7 +19,7 @@ namespace gavel::files {
 
 class FileService {
  public:
-  FileService(std::string data_directory, std::string s3_credentials);
+  FileService(Uid node, std::string data_directory, std::string s3_credentials);
   /// Does not wait for a thread that hangs in the store.
   ~FileService();
   FileService(const FileService&) = delete;

@@ -13,10 +13,12 @@ namespace {
 constexpr const char* kLabelKey = "gavel-store";
 constexpr const char* kTakenOverKey = "taken-over";
 constexpr const char* kLabelFormat = "gavel-store-1";
+constexpr Duration kNewStoreAge = 5s;
 constexpr std::uint64_t kLargestTestWrite = std::uint64_t{8} << 20U;
 
 std::string random_name() { return to_hex(bus::random_bytes(kUploadIdBytes)); }
 std::string kept_key(const Hash& hash) { return "kept/" + key_of(hash); }
+std::string reader_key(Uid node) { return "readers/" + hex(node.value); }
 std::string marker_prefix(const Hash& hash) { return "removing/" + to_hex(hash); }
 
 }  // namespace
@@ -77,6 +79,22 @@ Result<void> Store::check() {
 
 Result<void> Store::close() {
   return own_label().and_then([this](const Label& label) { return write_label({label.id, label.cluster, false}); });
+}
+
+Result<void> Store::add_reader(Uid node) {
+  if (has_reader(node)) return {};
+  return backend_.write(reader_key(node), Contents::of(location_.address));
+}
+
+bool Store::has_reader(Uid node) {
+  // A copy of the store has the markers of its original, but another path.
+  const auto marker = backend_.read(reader_key(node), 0, kReadPieceBytes);
+  return marker && marker->bytes == location_.address;
+}
+
+bool Store::is_new() {
+  const auto label = backend_.list(kLabelKey, "", 1);
+  return label && !label->objects.empty() && label->now - label->objects.front().written < kNewStoreAge;
 }
 
 Result<bool> Store::put(const Contents& contents) {

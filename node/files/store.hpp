@@ -4,6 +4,7 @@
 //   taken-over            written when the store passed to another cluster, such as a restored one
 //   kept/files/ab/abcd... a marker for each file that moved here from before a take-over of its former store
 //   files/ab/abcd...      each file, named by its hash
+//   readers/UID           a marker for each node that has found a directory, with the path that it used
 //   removing/abcd...-N    a marker for each removal in progress
 //
 // S3 has no conditional delete, so an upload and a removal of the same file exclude each other with markers. A removal
@@ -40,6 +41,11 @@ class Store {
   /// Fails with ErrorCode::not_found if the cluster's store is not at this address, as seen from this machine.
   Result<void> check();
   Result<void> close();
+  /// Records that this node has found the store. Other nodes can then tell that they share it.
+  Result<void> add_reader(Uid node);
+  bool has_reader(Uid node);
+  /// Whether the store was set up so recently that some nodes may not have looked for it yet.
+  bool is_new();
 
   /// True: the file is durable, and stays for at least kMinAgeToRemove. False: a removal interfered, so try again.
   Result<bool> put(const Contents& contents);

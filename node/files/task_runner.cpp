@@ -1,10 +1,13 @@
 #include "node/files/task_runner.hpp"
 
+#include <algorithm>
 #include <thread>
 #include <tuple>
 
 #include "common/base/check.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/machine.hpp"
+#include "common/sale/picture_type.hpp"
 #include "common/wire/family.hpp"
 #include "node/files/default_store.hpp"
 #include "node/files/s3_backend.hpp"
@@ -16,6 +19,7 @@ namespace {
 
 constexpr std::size_t kMaxBackends = 4;
 constexpr int kPutAttempts = 5;
+constexpr Duration kWaitForReaders = 5s;
 
 Bytes encoded(wire::MessageRef<Response> response) { return wire::encode_as(response); }
 
@@ -33,6 +37,12 @@ Location with_known_region(Location location, const std::string& credentials_fil
   if (const auto known = read_s3_credentials(credentials_file, location.address); known && !known->region.empty())
     location.region = known->region;
   return location;
+}
+
+/// Scaled photographs have these formats. Documents and archives have others.
+bool is_photograph(const Contents& contents) {
+  constexpr std::uint64_t kSignatureBytes = 12;
+  return !sale::picture_type(contents.read(0, std::min(contents.size, kSignatureBytes)).value_or("")).empty();
 }
 
 }  // namespace
@@ -65,12 +75,12 @@ Bytes TaskRunner::run(const host::FileTask& task) {
   const wire::Decoded<Request> request(task.request);
   if (const auto* put = request.get_if<PutPiece>()) return add_piece(task.store, put->piece);
   if (const auto* put = request.get_if<RestoreFilePiece>()) return add_piece(task.store, put->piece);
-  if (const auto* put = request.get_if<FinishPut>()) return finish(task.store, put->whole);
+  if (const auto* put = request.get_if<FinishPut>()) return finish(task, put->whole);
   if (const auto* put = request.get_if<FinishRestore>()) {
     // A node that cannot read the former store cannot tell, and keeping a file is the safe choice.
     if (task.former && store_at(*task.former).is_inherited(put->whole.hash).value_or(true))
       if (const auto kept = store_at(task.store).keep(put->whole.hash); !kept) return refusal_for(kept.error());
-    return finish(task.store, put->whole);
+    return finish(task, put->whole);
   }
   if (const auto* get = request.get_if<ExportArchive>()) {
     const auto piece = read_own_archive(paths_.data_directory, *get);
@@ -122,12 +132,32 @@ Bytes TaskRunner::add_piece(const Location& location, const Piece& piece) {
   return encoded(Working{});
 }
 
-Bytes TaskRunner::finish(const Location& location, const Whole& whole) {
+bool TaskRunner::depends_on_this_machine(const host::FileTask& task) {
+  std::vector<Uid> elsewhere;
+  for (const auto& [node, endpoint] : task.peers)
+    if (bus::machine_at(endpoint) != bus::machine_at(task.endpoint)) elsewhere.push_back(node);
+  if (elsewhere.empty()) return false;
+  Store store = store_at(task.store);
+  const TimePoint give_up = bus::steady_now() + kWaitForReaders;
+  while (std::ranges::none_of(elsewhere, [&store](Uid node) { return store.has_reader(node); })) {
+    if (!store.is_new() || stop_ || bus::steady_now() > give_up) return true;
+    std::this_thread::sleep_for(50ms);
+  }
+  return false;
+}
+
+Bytes TaskRunner::finish(const host::FileTask& task, const Whole& whole) {
   const auto contents = uploads_.finish(whole);
   if (!contents && contents.error().code == ErrorCode::corrupt)
     return encoded(FileRefused{Problem::start_again, contents.error().message});
   if (!contents) return refusal_for(contents.error());
-  Store store = store_at(location);
+  Store store = store_at(task.store);
+  // Copying a lot uploads its photographs again, which adds no file.
+  if (!task.peers.empty() && is_photograph(*contents) && !store.read(whole.hash, 0) && depends_on_this_machine(task))
+    return encoded(FileRefused{Problem::invalid,
+                               "cannot add photographs: the file store is a directory that only one of the cluster's "
+                               "machines has, so they would be lost with its disk. Move the store to a bucket or a "
+                               "shared folder: set files.store in house.toml, or run gavel files move LOCATION"});
   for (int attempt = 1; attempt <= kPutAttempts && !stop_; ++attempt) {
     const auto stored = store.put(*contents);
     if (!stored) return refusal_for(stored.error());

@@ -29,6 +29,7 @@ class TaskRunner {
   /// For tasks other than those for archives. Returns an encoded Response.
   Bytes run(const host::FileTask& task);
   Result<void> check(const Location& location);
+  Result<void> add_reader(const Location& location, Uid node) { return store_at(location).add_reader(node); }
   /// The latest write that has failed since the previous call.
   std::optional<FailedWrite> take_failed_write() { return std::exchange(failed_write_, std::nullopt); }
   bool can_repeat(const FailedWrite& write) { return store_at(write.location).accepts(write); }
@@ -37,7 +38,8 @@ class TaskRunner {
   Store store_at(const Location& location);
   Bytes remove(const host::FileTask& task, Store& store, const RemoveFile& file, bool dry_run);
   Bytes add_piece(const Location& location, const Piece& piece);
-  Bytes finish(const Location& location, const Whole& whole);
+  Bytes finish(const host::FileTask& task, const Whole& whole);
+  bool depends_on_this_machine(const host::FileTask& task);
   Bytes read(const Location& location, const Hash& hash, std::uint64_t offset);
   Bytes set_up_default(const host::FileTask& task) const;
   Result<Bytes> read_stored_archive(const host::FileTask& task);

@@ -318,6 +318,18 @@ void FileRequests::take(Now now, BytesView routing_id, const Client& client, wir
                                 std::move(call.body), *std::move(decision.store)});
   effects.file_tasks.back().former = setting()->former;
   effects.file_tasks.back().file_lists = std::move(decision.file_lists);
+  if (request.get_if<files::FinishPut>()) add_peers(effects.file_tasks.back());
+}
+
+void FileRequests::add_peers(host::FileTask& task) const {
+  // An older node leaves no sign that it reads the directory.
+  if (task.store.is_s3() || !has(replicas_.find(kDirectoryGroup)->replica->level(), Feature::shared_stores)) return;
+  for (const auto& [uid, node] : placement_.directory()->nodes()) {
+    if (uid == setup_.self.uid)
+      task.endpoint = node.endpoints.client;
+    else if (node.life != directory::Life::lost)
+      task.peers[uid] = node.endpoints.client;
+  }
 }
 
 void FileRequests::on_result(Now now, host::FileResult result) {

@@ -23,7 +23,8 @@ class FileRequests {
 
   FileRequests(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement, Guard& guard,
                Gathered& gathered, StaffLog& staff_log, ArchiveCache& archives)
-      : replicas_(replicas),
+      : setup_(setup),
+        replicas_(replicas),
         placement_(placement),
         guard_(guard),
         gathered_(gathered),
@@ -58,8 +59,10 @@ class FileRequests {
 
   /// Null while the cluster's feature level is too low.
   const files::Setting* setting() const;
+  void add_peers(host::FileTask& task) const;
   void respond(BytesView routing_id, std::uint64_t call, Bytes body);
 
+  const host::NodeSetup& setup_;
   const host::Replicas& replicas_;
   host::Placement& placement_;
   Guard& guard_;

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "common/base/bytes.hpp"
@@ -31,6 +33,10 @@ struct FileTask {
   std::vector<Bytes> file_lists = {};  ///< For RemoveFile: each StoredArchive::file_list, whose files must stay.
   std::optional<files::Location> former = {};  ///< The store from which the files are moving.
   std::shared_ptr<const ArchiveTask> archive = {};
+  /// For FinishPut to a directory: this node's endpoint, and those of the others. A new photograph needs a directory
+  /// that another machine reads too.
+  std::string endpoint = {};
+  std::map<Uid, std::string> peers = {};
 };
 
 /// Every task gets exactly one.

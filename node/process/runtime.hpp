@@ -133,7 +133,7 @@ class Runtime final : private bus::Sink {
   std::optional<host::Exit> exit_;
   Console console_;
   PasswordHashing hashing_;
-  files::FileService files_{directory_.path, settings_.s3_credentials};
+  files::FileService files_{directory_.identity.uid(), directory_.path, settings_.s3_credentials};
   std::unique_ptr<MetricsServer> metrics_;  ///< null: nobody wants them
   Payments payments_;
 };

@@ -11,6 +11,7 @@
 
 #include "common/sale/charges.hpp"
 #include "common/sale/paddle_name.hpp"
+#include "common/sale/picture_metadata.hpp"
 #include "common/sale/public_fields.hpp"
 #include "common/sale/receipt.hpp"
 #include "common/text/text.hpp"
@@ -214,10 +215,11 @@ Answer answer(const SaleBook& book, const Query& reader, const AskCatalogue& ask
   return page;
 }
 
-Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPicture& ask) {
+Answer answer(const SaleBook& book, const Query& reader, const AskPicture& ask) {
   const BytesView picture = book.pictures().find(ask.hash);
   if (picture.empty()) return with_code("unknown_photo"_code, Refused{"there is no such picture"});
-  return Picture{Bytes(picture)};
+  // Staff need the original to copy the lot, because its terms name the hash of the whole file.
+  return Picture{reader.house ? Bytes(picture) : without_metadata(picture)};
 }
 
 Answer answer_of_lot(const SaleBook& /*book*/, const Query& reader, const Lot& lot, const AskBids& ask) {

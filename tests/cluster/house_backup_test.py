@@ -365,13 +365,18 @@ class Buckets(HouseBackupTest):
     def test_second_machine(self) -> None:
         """files.store takes effect on a machine that does not run the payment service, and one machine's copy is enough"""
         house = self.open_house(f"--address 127.0.0.1 --set backups.folder={self.directory}/disk --set machine.backup-command=true")
+        default = self.store()
+        house.ask(f"files move {self.directory}/for-the-invitation")
         house.ask(f"cluster invite {house.folder} --to house.invite")
+        house.ask(f"files move {default}")  # As in a house that grew with an older release.
         shutil.rmtree(self.directory / "disk")
         south = Served(self, "south").start(f"--join {self.directory}/house.invite --set files.store={self.directory}/shared")
         self.assertIn(f"warning: backups.folder is {self.directory}/disk, which is missing", south.log.read_text())
         until("health advises only a monitor", lambda: south.gaps() & ADVICE == {"no_monitor"})
         self.wait_for_store(self.directory / "shared")
         self.assertEqual(len(stored_files(self.directory / "shared")), SIZES)
+        house.ask(f"files move {default}")
+        house.ask(f"cluster invite {house.folder} --to replacement.invite")
 
 
 class OffSiteTest(HouseBackupTest):

@@ -9,14 +9,37 @@ import tempfile
 import unittest
 
 from corruption_reports import fail_on_corruption
+from harness import ROOT
 from machines import CLIENT, may_make_namespaces
 from patient_cluster import PATIENCE
-from pods import MANIFESTS, Pods, kustomize, pod_spec
+from pods import MANIFESTS, Pods, kustomize, pod_spec, read_yaml, with_component
 from processes import wait_until
 
 SECRETS = {"gavel-node": ["cluster.key"], "gavel-operator": ["ops.key", "cluster.pub"], "gavel-web": ["web.key"]}
 AS_BIDDER = ("--key", "/run/gavel/cluster.pub", "--node", "gavel:7400")
 EXIT_NOT_AUTHORIZED = 7
+PASSWORD = "seven green umbrellas\n"
+PHOTOGRAPH = ROOT / "tools/docs/sample/clock.jpg"
+
+
+class Claims(unittest.TestCase):
+    LANE = "idle"
+
+    def test_no_overlay_has_a_claim(self) -> None:
+        """kubectl delete -k deletes no claim, and every claim that a pod mounts has a file of its own"""
+        own = {one["metadata"]["name"] for file in MANIFESTS.glob("claims/*") for one in read_yaml(file)}
+        overlays = {file.parent.name: read_yaml(file)[0]["kind"] for file in MANIFESTS.glob("*/kustomization.yaml")}
+        objects = [kustomize(MANIFESTS / name) for name, kind in overlays.items() if kind == "Kustomization"]
+        objects += [with_component(kustomize(MANIFESTS / "base"), name) for name in ("bucket", "shared-volume")]
+        self.assertEqual([name for overlay in objects for name in overlay if name.startswith("PersistentVolume")], [])
+        self.assertNotIn("persistentVolumeClaimRetentionPolicy", json.dumps(objects))
+        self.assertEqual(set(re.findall(r'"claimName": "(.*?)"', json.dumps(objects))), own)
+
+    def test_compose_volumes(self) -> None:
+        """docker compose down --volumes deletes no volume of a house, and the five nodes publish no port"""
+        house, cluster = (read_yaml(MANIFESTS.parent / name / "compose.yaml")[0] for name in ("house", "cluster"))
+        self.assertEqual([volume.get("external") for volume in house["volumes"].values()], [True, True])
+        self.assertEqual([name for name, service in cluster["services"].items() if "ports" in service], [])
 
 
 class Manifests(unittest.TestCase):
@@ -41,11 +64,16 @@ class Manifests(unittest.TestCase):
         return done.stdout
 
     def gavel(self, *args: str) -> subprocess.CompletedProcess[str]:
-        return self.pods.run(self.pods.house["Deployment/gavel-cli"], "gavel", "--timeout", f"{PATIENCE}s", *args)
+        return self.pods.run(self.pods.house["Deployment/gavel-cli"], "gavel", "--timeout", f"{PATIENCE}s", *args,
+                             typed=PASSWORD)
+
+    def log_in(self, name: str) -> None:
+        self.succeeds(self.gavel("login", name, *AS_BIDDER))
 
     def bid(self) -> None:
         amount = f"{10 + len(self.acknowledged)}.00"
-        self.succeeds(self.gavel("bid", "lamp", amount, "--as", f"bidder{len(self.acknowledged)}", *AS_BIDDER))
+        self.log_in(("ann", "ben")[len(self.acknowledged) % 2])
+        self.succeeds(self.gavel("bid", "lamp", amount, *AS_BIDDER))
         self.acknowledged.append(f"{amount} EUR")
 
     def assert_healthy_with_all_bids(self) -> None:
@@ -58,6 +86,10 @@ class Manifests(unittest.TestCase):
         self.assertEqual(done.returncode, 2, done.stderr)
         self.assertIn(reason, done.stderr)
 
+    def assert_web_waits_for_a_store(self) -> None:
+        done = self.pods.run(self.pods.house["Deployment/gavel-web"], part="initContainers")
+        self.assertEqual((done.returncode, "gavel files move" in done.stderr), (2, True), done.stderr)
+
     def test_life_of_a_cluster(self) -> None:
         """the Kubernetes manifests keep every bid through new addresses, a lost volume and a restore"""
         pods = self.pods
@@ -66,6 +98,11 @@ class Manifests(unittest.TestCase):
         self.succeeds(pods.run(kustomize(MANIFESTS / "bootstrap")["Job/gavel-bootstrap"]))
         self.assert_refuses("bootstrap", "holds data")
         pods.start_nodes(0, 1, 2)
+        stranger = self.gavel("auction", "item", "add", "Lamp", "--start", "10", "--as", "eve", *AS_BIDDER)
+        self.assertEqual(stranger.returncode, EXIT_NOT_AUTHORIZED, stranger.stdout + stranger.stderr)
+        for name, role in (("office", "house"), ("sue", "seller"), ("ann", "bidder"), ("ben", "bidder")):
+            self.succeeds(self.gavel("account", "add", name, "--role", role))
+        self.log_in("sue")
         self.succeeds(self.gavel("auction", "item", "add", "Lamp", "--id", "lamp", "--start", "10", *AS_BIDDER))
         self.succeeds(self.gavel("auction", "start", "lamp", "--duration", "1h", *AS_BIDDER))
         self.bid()
@@ -88,8 +125,13 @@ class Manifests(unittest.TestCase):
         self.assert_healthy_with_all_bids()
 
         web = pods.house["Deployment/gavel-web"]
+        self.assert_web_waits_for_a_store()
+        self.succeeds(self.gavel("files", "move", str(pods.volume("data-gavel-1") / "photos"), "--on", "gavel-1"))
+        self.assert_web_waits_for_a_store()
+        self.succeeds(self.gavel("files", "move", str(pods.volume("gavel-files") / "store")))
         self.succeeds(pods.run(web, part="initContainers"))
-        self.assertEqual(self.gavel("bid", "lamp", "99", "--as", "ann", *AS_BIDDER).returncode, EXIT_NOT_AUTHORIZED)
+        self.log_in("office")
+        self.succeeds(self.gavel("cluster", "profile", "--name", "Moor", "--logo", str(PHOTOGRAPH), *AS_BIDDER))
         pods.start(web, CLIENT, "gavel-web")
         self.succeeds(pods.run(pods.house["CronJob/gavel-backup"]))
 
@@ -99,6 +141,10 @@ class Manifests(unittest.TestCase):
         pods.has_services = False
         self.succeeds(pods.run(kustomize(MANIFESTS / "restore")["Job/gavel-bootstrap"]))
         pods.start_nodes(0, 1, 2)
+        self.assert_web_waits_for_a_store()
+        self.succeeds(self.gavel("files", "move", str(pods.volume("gavel-files") / "store"), "--take-over"))
+        self.succeeds(pods.run(web, part="initContainers"))
+        self.assertRegex(self.succeeds(self.gavel("files", "verify")), "intact: [1-9]")
         self.assert_healthy_with_all_bids()
         wait_until("the web server reaches the restored cluster",
                    lambda: pods.responds("127.0.0.1", pod_spec(web)["containers"][0], "http", "/api/health"), PATIENCE)

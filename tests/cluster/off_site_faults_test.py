@@ -139,6 +139,7 @@ class OffSiteFaults(OffSiteTest):
         north.ask("account details --name Owner --email owner@example.org", "office")
         link = until("the admin's link arrives", lambda: re.search(r"http\S+token=\S+", mail_to("owner", north)))[0]
         north.ask(f"account verify {link}", "office")
+        north.ask(f"files move {self.directory}/shared")
         north.ask(f"cluster invite {north.folder}")
         south = Served(self, "south").start(f"--join {self.directory}/house.invite")
         north.ask("health --wait 100s --expect 2")

@@ -1,11 +1,14 @@
 """Photographs, drafts, the house's profile and watchlists on real processes, with the real vips."""
 
+import base64
 import json
 import pathlib
+import re
 import shlex
 import shutil
 import signal
 import subprocess
+import urllib.request
 from collections.abc import Callable
 
 from harness import NEWEST_LEVEL, ROOT, no_faults
@@ -13,6 +16,7 @@ from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
 import upgrade_test
+import web_server
 from upgrade_test import MixedCluster, released
 
 SAMPLE = ROOT / "tools/docs/sample"
@@ -260,8 +264,40 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
     def make_cluster(self) -> MixedCluster:
         return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_2)
 
+    def test_metadata(self) -> None:
+        """a picture that an older client stored is served by its real type, and is served and printed without its EXIF data"""
+        self.upgrade(self.cluster.nodes[0])
+        wait_until("all groups are upgraded", lambda: {row["level"] for row in self.client.status()["groups"]} == {NEWEST_LEVEL},
+                   PATIENCE, 0.2)
+        exif = b"Exif\0\0MM\0*\0\0\0\x08\0\0\0\0\0\0SECRETPLACE"
+        clock = (SAMPLE / "clock.jpg").read_bytes()
+        (self.directory / "clock.jpg").write_bytes(clock[:2] + b"\xff\xe1\0" + bytes([len(exif) + 2]) + exif + clock[2:])
+        (self.directory / "page.html").write_text("GIF89a<script></script>")
+        self.typed("sale add winter Winter")
+        for lot, file in enumerate(("clock.jpg", "page.html"), 1):
+            self.run_with(f"lot add winter/{lot} --title Clock --start 10 --picture {file}", program=str(self.cluster.released / "gavel"))
+        server, address = web_server.launch(self.cluster)
+        self.addCleanup(server.kill)
+
+        def get(path: str) -> tuple[bytes, str, str]:
+            with urllib.request.urlopen(f"{address}/api/sales/winter{path}", timeout=PATIENCE) as response:
+                return response.read(), response.headers["Content-Type"], response.headers["X-Content-Type-Options"]
+        photograph, page = (get(f"/pictures/{found.decode()}") for found in re.findall(rb'"picture_hash":"(\w+)"', get("")[0]))
+        self.assertEqual((photograph[1], page[1:]), ("image/jpeg", ("image/gif", "nosniff")))
+        self.assertNotIn(b"SECRETPLACE", photograph[0])
+        (self.directory / "served.jpg").write_bytes(photograph[0])
+        pixels = [subprocess.check_output(["vips", "copy", name, ".ppm[strip]"], cwd=self.directory, timeout=COMMAND_LIMIT)
+                  for name in ("clock.jpg", "served.jpg")]
+        self.assertTrue(pixels[0] == pixels[1] and len(pixels[0]) > len(clock))
+        self.typed("sale export winter catalogue printed.html")
+        self.assertIn(base64.b64encode(photograph[0]), (self.directory / "printed.html").read_bytes())
+
+        self.typed("lot picture winter/1 original.jpg")
+        self.typed("lot correct winter/1 --picture original.jpg")
+        self.assertEqual([name for name, _ in self.photos("winter/1")], ["original.jpg"])
+
     def test_upgrade(self) -> None:
-        """pictures of 1.0.0 are stored and read as before on a released node, after its upgrade, and without vips"""
+        """pictures of 1.0.0 are read as before on a released node and after its upgrade, and only its client stores new ones"""
         old = str(self.cluster.released / "gavel")
         vase, lamp = self.picture("vase.png", 21), self.picture("lamp.png", 22)
         (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Vase,10,vase.png\n")
@@ -272,7 +308,8 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
                 self.assertEqual((self.directory / "saved").read_bytes(), original.read_bytes())
 
         self.typed("sale add winter Winter")
-        self.assertIn("stored as they are", self.typed("sale import winter lots.csv"))
+        self.assertIn("upgrade", self.typed("sale import winter lots.csv", REJECTED))
+        self.run_with("sale import winter lots.csv", program=old)
         check_stored_as_is("winter/1", vase)
         for line in ("lot photos winter/1 lamp.png", "sale add spring Spring --draft", "sale add spring Spring --summary Soon",
                      "sale set winter --video https://video.example", "cluster profile --name Moor"):
@@ -286,9 +323,12 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
         self.typed("lot photos winter/1 lamp.png")
         check_stored_as_is("winter/1", vase)
 
-        self.assertIn("libvips-tools", self.run_with("lot photos winter/1 vase.png", REJECTED, PATH="/nonexistent"))
-        self.assertIn("libvips-tools", self.run_with("lot add winter/2 --title Lamp --start 10 --picture lamp.png", PATH="/nonexistent"))
-        check_stored_as_is("winter/2", lamp)
+        (self.directory / "more.csv").write_text("Lot,Title,Start,Picture\n2,Lamp,10,lamp.png\n")
+        for line in ("lot photos winter/1 vase.png", "lot add winter/2 --title Lamp --start 10 --picture lamp.png",
+                     "lot correct winter/1 --picture lamp.png", "sale import winter more.csv"):
+            self.assertIn("libvips-tools", self.run_with(line, REJECTED, PATH="/nonexistent"))
+        self.assertEqual([(row["lot"], row["picture"]) for row in self.data("lot list winter")], [("1", "vase.png")])
+        self.run_with("lot add winter/2 --title Lamp --start 10 --picture https://example.org/lamp.png", PATH="/nonexistent")
         self.run_with("lot correct winter/1 --picture lamp.png", program=old)
         check_stored_as_is("winter/1", lamp)
 

@@ -50,6 +50,14 @@ def kustomize(folder: pathlib.Path) -> dict[str, Manifest]:
     return objects
 
 
+def with_component(objects: dict[str, Manifest], name: str) -> dict[str, Manifest]:
+    component, = read_yaml(MANIFESTS / name / "kustomization.yaml")
+    for patch in component["patches"]:
+        for one in read_yaml(MANIFESTS / name / patch["path"]):
+            objects = merged(objects, {f"{one['kind']}/{one['metadata']['name']}": one})
+    return objects
+
+
 def pod_spec(workload: Manifest) -> Manifest:
     return workload["spec"].get("jobTemplate", workload)["spec"]["template"]["spec"]
 
@@ -59,7 +67,7 @@ class Pods:
 
     def __init__(self, directory: pathlib.Path) -> None:
         self.directory = directory
-        self.house = kustomize(MANIFESTS / "house")
+        self.house = with_component(kustomize(MANIFESTS / "house"), "shared-volume")
         self.machines = Machines(directory, 3)
         self.has_services = False
         self.addresses: dict[int, str] = {}
@@ -77,6 +85,8 @@ class Pods:
                                        or volume.get("persistentVolumeClaim", {}).get("claimName") or "")
         paths = IMAGE_FILES | {mount["mountPath"]: self.volume(sources[mount["name"]])
                                for mount in container["volumeMounts"] if sources[mount["name"]]}
+        # Other pods only name paths in the nodes' volumes.
+        paths.setdefault("/var/lib/gavel-house", self.directory / "data-gavel-")
         words = [f"{variable['name']}={variable.get('value', name)}" for variable in container["env"]]
         if self.has_services and spec["enableServiceLinks"]:
             words.append(f"GAVEL_SERVICE_HOST={CLUSTER_IP}")
@@ -86,11 +96,11 @@ class Pods:
         return ["ip", "netns", "exec", self.machines.namespace(machine), "env", "-i", f"HOME={self.volume('home')}",
                 f"PATH={self.machines.programs}:/usr/bin:/bin", *words]
 
-    def run(self, workload: Manifest, *args: str, part: str = "containers") -> subprocess.CompletedProcess[str]:
+    def run(self, workload: Manifest, *args: str, part: str = "containers", typed: str = "") -> subprocess.CompletedProcess[str]:
         """Runs a container until it exits. With `args`, it runs that command instead, as `kubectl exec` does."""
         spec = pod_spec(workload)
         self.name_hosts()
-        return subprocess.run(self.command(spec, spec[part][0], CLIENT, "", list(args)), stdin=subprocess.DEVNULL,
+        return subprocess.run(self.command(spec, spec[part][0], CLIENT, "", list(args)), input=typed,
                               capture_output=True, text=True, timeout=COMMAND_LIMIT, env=plain_environment(), check=False)
 
     def start(self, workload: Manifest, machine: int, name: str) -> None:

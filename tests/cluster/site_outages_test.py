@@ -78,6 +78,7 @@ class Extensions(ServeTest):
         """lots are extended only once each machine has lost its Caddy or its web server"""
         north, south = Served(self, "north"), Served(self, "south")
         open_dutch_lot(north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set backups.every=0"))
+        north.ask(f"files move {self.directory}/shared")
         north.ask(f"cluster invite {north.folder}")
         south.start(f"--join {self.directory}/house.invite")
         north.ask("health --wait 100s --expect 2")
@@ -130,6 +131,7 @@ class AddressFaults(AlertTest):
         """lots are extended while the domain's machine is lost or cut off, also after a restart of another machine"""
         north, south, west = Served(self, "north"), BehindFront(self, "south"), BehindFront(self, "west")
         open_dutch_lot(north.start("--domain localhost --address 127.0.0.1 --set alerts.after=3s --set backups.every=0"))
+        north.ask(f"files move {self.directory}/shared")
         north.ask(f"cluster invite {north.folder}")
         for machine in (south, west):
             machine.start(f"--join {self.directory}/house.invite")

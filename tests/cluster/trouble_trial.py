@@ -86,6 +86,7 @@ class Trouble(AlertTest, OffSiteTest):
         outside = self.start_monitor()
         north, south = Served(self, "north"), Served(self, "south")
         north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set alerts.after=3s --set backups.every=0")
+        north.ask(f"files move {self.directory}/shared")
         north.ask(f"cluster invite {north.folder}")
         south.ask(south.arguments(f"--join house.invite --set machine.alias=south.example --set machine.monitor-url={outside.url} --check"))
         withhold_certificate(south, DOMAIN)
@@ -120,6 +121,7 @@ class Trouble(AlertTest, OffSiteTest):
         """after the machine with the payment service is removed, an alert advises moving the service"""
         north, south = self.with_smtp("north"), Served(self, "south")
         north.start("--address 127.0.0.1 --set alerts.after=3s --set backups.every=0").open_sale()
+        north.ask(f"files move {self.directory}/shared")
         north.ask(f"cluster invite {north.folder}")
         for machine in (south, Served(self, "west")):
             machine.start(f"--join {self.directory}/house.invite")
@@ -249,6 +251,7 @@ class Trouble(AlertTest, OffSiteTest):
         """every program is restarted when it hangs, and none because it has no quorum"""
         north, south, west = (Served(self, name) for name in ("north", "south", "west"))
         north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set backups.every=0").open_sale()
+        north.ask(f"files move {self.directory}/shared")
         north.ask(f"cluster invite {north.folder}")
         for machine in (south, west):
             machine.start(f"--join {self.directory}/house.invite")

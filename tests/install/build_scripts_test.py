@@ -137,8 +137,38 @@ esac""")
             path = pathlib.PurePath(name)
             last = [rule for rule in rules if any(fnmatch.fnmatch(str(part), rule.lstrip("!")) for part in (path, *path.parents))][-1]
             return last.startswith("!")
-        names = (".git/config", "build/bin/gavel", ".node/data/log", ".env", "tools/package/house/.env", "Makefile", "node/main.cpp")
-        self.assertEqual([name for name in names if is_sent(name)], ["Makefile", "node/main.cpp"])
+        names = (".git/config", "build/bin/gavel", ".node/data/log", ".env", "tools/package/house/.env", "tools/ops.key",
+                 "tools/package/kubernetes/backups.tar", "tools/package/kubernetes/s3.env", "tools/package/house/backups/a/house.toml",
+                 "node/before.gavel", "node/before.gavel.files/ab", "client/house.invite")
+        source = ["Makefile", "node/main.cpp", "client/serve/backups.cpp", "tools/package/kubernetes/backups/pod.yaml"]
+        self.assertEqual([name for name in (*names, *source) if is_sent(name)], source)
+
+    def test_no_image_is_built_beside_a_secret_with_an_unusual_name(self) -> None:
+        shutil.copytree(ROOT / "tools/package", self.folder / "tools/package")
+        self.write_program("engine", "exit 0")
+        build = ("env", "ENGINE=./engine", "sh", "-c", "tools/package/build-image 2>&1")
+        self.write("tools/cluster.key", "gavel house key 1\n")
+        self.output(*build)
+        for name, text in (("tools/secret", "gavel operators key 1\n"), ("node/before", "GAVLARC1\0"), ("client/n1/node.json", "{}")):
+            self.write(name, text)
+            self.assertIn(name, self.output(*build, code=1))
+            (self.folder / name).unlink()
+
+    def test_the_packaged_manual_has_no_secret_from_the_source_tree(self) -> None:
+        ignored = shutil.ignore_patterns("node_modules", "released", "fuzz")
+        for name in ("common", "node", "client", "tools", "tests"):
+            shutil.copytree(ROOT / name, self.folder / name, ignore=ignored)
+        self.write("README.md")
+        (self.folder / "manual").mkdir()
+        self.output("tools/package/copy-manual", "manual")
+        for folder in ("docs", "docs/sample", "package/examples", "package/kubernetes", "package/kubernetes/base"):
+            for name in ("cluster.key", "unnamed", "backups.tar", "a.gavel", "house/house.toml", "secret.yaml"):
+                self.write(f"tools/{folder}/{name}", "kind: Secret\n")
+        self.output("tools/package/copy-manual", "manual")
+        self.assertEqual(self.output("grep", "-rlx", "kind: Secret", "manual", code=1), "")
+        for folder in ("tools/docs", "tools/package/examples", "tools/package/kubernetes"):
+            wanted = {path.relative_to(ROOT) for path in (ROOT / folder).rglob("*.*") if path.name != ".gitignore"}
+            self.assertEqual([path for path in wanted if not (self.folder / "manual" / path).exists()], [])
 
     def test_test_results_stay_in_a_checkout_whose_path_has_a_space(self) -> None:
         self.write("my gavel/Makefile", (ROOT / "Makefile").read_text())

@@ -101,7 +101,7 @@ class House(unittest.TestCase):
         self.project.services["house"] = {key: self.project.services["house"][key] for key in ("image", "volumes", "stop_grace_period")}
         self.up()
         self.assertIn("<html", self.project.curl(f"http://{self.house.address}:7480/office"))
-        self.house.execute("gavel", "serve", HOUSE, "--check", "--listen", "0.0.0.0:8080", "--set", "payment.provider=simulator")
+        self.house.execute("gavel-start-house", "--check", "--listen", "0.0.0.0:8080", "--set", "payment.provider=simulator")
         self.down()
         self.up()
         self.project.curl(f"http://{self.house.address}:8080/api/health")

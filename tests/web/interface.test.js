@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
@@ -176,15 +176,7 @@ await inHouse({ nodeOptions: slowHeartbeats() }, async (house, claim) => {
     await refused(send(small.url), 503, /4 connections/);
   });
 
-  await claim('a picture is served as what its bytes are, whatever its name', async () => {
-    writeFileSync(`${house.directory}/page.html`, 'GIF89a<script></script>');
-    // Only a client without vips stores a file as it is.
-    const { env } = house;
-    house.env = { ...env, PATH: '/nonexistent' };
-    await house.gavel('lot correct winter/8 --picture page.html --reason photographed').finally(() => { house.env = env; });
-    const hash = await until(async () => (await ann.get(winter)).lots[8].picture_hash);
-    const { headers } = await send(`${one.url}${winter}/pictures/${hash}`);
-    assert.deepEqual([headers['content-type'], headers['x-content-type-options']], ['image/gif', 'nosniff']);
+  await claim('an unknown picture is not found', async () => {
     await refused(send(`${one.url}${winter}/pictures/00`), 404, /picture not found/);
   });
 

@@ -1,6 +1,5 @@
 """Opens the sample sale of tools/docs/sample on a local cluster, with accounts to try it."""
 
-import shutil
 import subprocess
 
 from client import Client, ClientError
@@ -38,7 +37,6 @@ def create(client: Client) -> None:
     client.ask("sale", "add", SALE, "Art and antiques", "--soft-close", "2m", "--premium", "25", "--tax", "19", "--commission", "15",
                "--summary", "Clocks, paintings and instruments from two collections, in twelve lots.")
     client.ask("sale", "import", SALE, CATALOGUE, timeout=120)
-    if shutil.which("vips"):  # Without it, each lot gets one picture, and the rest of the sample works.
-        client.ask("cluster", "profile", "--logo", SAMPLE / "logo.png")
-        client.ask("sale", "set", SALE, "--cover", SAMPLE / "cover.jpg")
+    client.ask("cluster", "profile", "--logo", SAMPLE / "logo.png")
+    client.ask("sale", "set", SALE, "--cover", SAMPLE / "cover.jpg")
     client.ask("sale", "start", SALE, "--duration", "2h", "--every", "1m")

@@ -34,9 +34,7 @@ struct PhotoCounts {
 
 /// Throws Failure{rejected} if the cluster is below feature level 3.
 void require_upgraded_cluster(Context& context);
-/// Why this client cannot add photographs to the cluster; empty if it can.
-std::string obstacle_to_photos(Context& context);
-/// Throws Failure{rejected} if there is an obstacle.
+/// Throws Failure{rejected} if the cluster is too old for photographs, or this machine lacks vips.
 void require_photos(Context& context);
 
 /// Sends the changes in order, and stops at the first that fails. The reason goes with each that removes a photograph,

@@ -26,16 +26,9 @@ ClusterResult<sale::Done> save_lot_photos(Level level, RemoteSale& sale, const s
 
 void require_upgraded_cluster(Context& context) { need(context.cluster().require_level(sale::SetPhotos::kSince)); }
 
-std::string obstacle_to_photos(Context& context) {
-  if (need(context.cluster().level()) < sale::SetPhotos::kSince)
-    return "not every node has been upgraded to feature level 3. Finish the upgrade (gavel cluster nodes shows the "
-           "versions)";
-  return photo::can_scale() ? std::string() : std::string(photo::kNeedsVips);
-}
-
 void require_photos(Context& context) {
-  if (const std::string obstacle = obstacle_to_photos(context); !obstacle.empty())
-    fail_with(Exit::rejected, "cannot add photographs: " + obstacle);
+  require_upgraded_cluster(context);
+  if (!photo::can_scale()) fail_with(Exit::rejected, "cannot add photographs: " + std::string(photo::kNeedsVips));
 }
 
 Result<Photo> try_upload_photo(Context& context, const std::string& file, std::vector<files::Receipt>& receipts,

@@ -79,8 +79,8 @@ class CatalogueReader {
         body_(plan.body()),
         catalogue_(present),
         sale_(sale),
-        reading_{sale.limit.currency, file.decimal_mark, file.find_picture},
-        out_{std::move(plan), {}, {}} {
+        reading_{sale.limit.currency, file.decimal_mark},
+        out_{std::move(plan), {}} {
     for (const auto& entry : present) {
       const std::string& number = entry.terms.number;
       present_[sale::lot_key(number)] = &entry;
@@ -120,11 +120,6 @@ class CatalogueReader {
         ++unfilled;
       else
         take(line);
-      std::size_t pictures = 0;
-      for (const auto& [hash, bytes] : reading_.pictures) pictures += bytes.size();
-      if (pictures > sale::kMaxPictures)
-        return fail(ErrorCode::too_large, "a sale can store at most " + std::to_string(sale::kMaxPictures >> 20U) +
-                                              " MiB of pictures; make them smaller, or use URLs");
     }
     if (out_.lines.empty()) return fail("there are no lots below the header row");
     if (unfilled > 0)
@@ -135,8 +130,6 @@ class CatalogueReader {
       out_.remarks.push_back(out_.column_for("donor")->label() + " makes " + std::to_string(donated_) +
                              (donated_ == 1 ? " new lot" : " new lots") + " donated, so the house keeps the proceeds");
     add_questions();
-    out_.pictures = std::move(reading_.pictures);
-    for (const auto& [key, entry] : present_) out_.pictures.erase(entry->terms.picture_hash);
     return std::move(out_);
   }
 
@@ -410,19 +403,6 @@ class CatalogueReader {
     return known != present_.end() && std::ranges::count(known->second->photos, name, &Photo::name) > 0;
   }
 
-  /// Whether the cell names photographs that the lot has, and nothing new. A client that cannot scale pictures must
-  /// not store them a second time.
-  bool has_all_pictures(const sale::LotTerms& lot, const std::string& cell) const {
-    bool has_photo = false;
-    for (const std::string& path : split_at(cell, ";|")) {
-      const std::string name = tidied(path.substr(path.find_last_of("/\\") + 1), ' ');
-      if (name == lot.picture) continue;
-      if (!has_photo_named(lot, name)) return false;
-      has_photo = true;
-    }
-    return has_photo;
-  }
-
   /// A cell has one URL, or file names with semicolons, vertical bars, line breaks or commas between them.
   Result<void> read_photos(const SheetRow& line, const ImportColumn& column, CatalogueLine& out) {
     const std::string text = tidied(line.cells.at(column.index).text, '\n');
@@ -463,9 +443,7 @@ class CatalogueReader {
       if (no_buy_now && column.field->key == "buy_now") continue;
       if (column.field->key == "donor" && has_value(line, "seller")) continue;
       const sale::LotTerms so_far = out.lot;
-      const bool is_picture = column.field->type == FieldType::picture;
-      const bool lists_photos = is_picture && file_.find_photo;
-      if (is_picture && !lists_photos && has_all_pictures(out.lot, text_at(line, &column))) continue;
+      const bool lists_photos = column.field->type == FieldType::picture && file_.find_photo;
       if (auto read = lists_photos ? read_photos(line, column, out) : read_cell(line, column, out.lot); !read)
         add_to_list(out.words, (column.header.empty() ? column.label() : column.header) + ": " + read.error().message,
                     "; ");

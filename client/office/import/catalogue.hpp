@@ -20,7 +20,6 @@ struct CatalogueLine : PlannedLine {
 
 struct Comparison : ColumnPlan {
   std::vector<CatalogueLine> lines;
-  std::map<Bytes, Bytes> pictures;     ///< that the sale does not have yet, by hash
   std::uint64_t next_free_number = 1;  ///< One above the highest lot number that the sale has.
   bool skips_bad = false;
 

@@ -1,6 +1,7 @@
 // Turns a catalogue file into a table: picks the workbook's sheet, or the text's encoding and separator.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,16 +21,15 @@ struct CellFix {
 /// A file, and what the user said about it. Every member but `bytes` may be empty.
 struct CatalogueFile {
   Bytes bytes;
-  PictureFinder find_picture = {};
+  /// Fails if a picture file does not exist. If this is set, CatalogueLine::photos lists the files of any number of
+  /// columns. Otherwise a row can name no new file.
+  std::function<Result<void>(const std::string& path)> find_photo = {};
   std::string sheet = {};
   std::string encoding = {};
   char decimal_mark = 0;
   std::vector<ColumnChoice> choices = {};
   std::optional<std::uint32_t> number_from = {};   ///< Numbers the lots in the order of the file.
   std::optional<sale::Amount> default_start = {};  ///< For new lots that have neither a start price nor an estimate.
-  /// If this is set, picture files are listed in CatalogueLine::photos, from any number of columns. It fails if a file
-  /// does not exist. Otherwise `find_picture` reads one file for each lot, which the sale stores as it is.
-  std::function<Result<void>(const std::string& path)> find_photo = {};
   std::vector<CellFix> fixes = {};
   std::vector<std::uint32_t> skipped = {};  ///< The numbers of rows to leave out.
   bool no_header = false;                   ///< The first row is data, and `choices` name the columns by position.

@@ -9,8 +9,6 @@
 
 #include "client/print/times.hpp"
 #include "client/sheet/markup.hpp"
-#include "common/sale/picture_type.hpp"
-#include "common/sale/proof.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::office {
@@ -235,7 +233,7 @@ Result<void> read_text(const Cell& cell, std::string& text, char line_break, con
   return {};
 }
 
-/// Accepts only images, so that a catalogue cannot publish any other file of the user who imports it.
+/// Accepts a URL, or the name of the picture that the lot already has. New files become photographs instead.
 Result<void> read_picture(std::string path, LotTerms& lot, Reading& reading) {
   if (path.empty() || path.find("://") != std::string::npos) {
     lot.picture = first_url_in(path);
@@ -245,17 +243,8 @@ Result<void> read_picture(std::string path, LotTerms& lot, Reading& reading) {
     return {};
   }
   std::ranges::replace(path, '\\', '/');
-  const std::string name = path.substr(path.rfind('/') + 1);
-  Result<Bytes> file = reading.find_picture
-                           ? reading.find_picture(path)
-                           : Result<Bytes>(fail(ErrorCode::not_found, "cannot find the picture " + path));
-  if (!file && file.error().code == ErrorCode::not_found && name == lot.picture) return {};  // The sale has it already.
-  if (!file) return tl::unexpected(file.error());
-  if (sale::picture_type(*file).empty()) return fail(path + " is not a JPEG, PNG, GIF or WebP file");
-  lot.picture = name;
-  lot.picture_hash = sale::hash_of(*file);
-  reading.pictures[lot.picture_hash] = *std::move(file);
-  return {};
+  if (path.substr(path.rfind('/') + 1) == lot.picture) return {};
+  return fail(ErrorCode::not_found, "cannot find the picture " + path);
 }
 
 /// "a 100:b" as prices with what counts from each on.

@@ -15,18 +15,13 @@ namespace gavel::office {
 using sheet::bare_word, sheet::is_among, sheet::names_currency, sheet::replace_all, sheet::split_at, sheet::tidied;
 using sheet::Cell, sheet::SheetRow, sheet::Sheet;
 
-/// Returns the bytes of the picture file that a cell names. Fails with ErrorCode::not_found if there is none.
-using PictureFinder = std::function<Result<Bytes>(const std::string& path)>;
-
 /// What it takes to understand a cell, and what comes along with it.
 struct Reading {
   Currency currency;
-  char decimal_mark = 0;                 ///< 0: not known, and 1.200 is refused
-  PictureFinder find_picture = {};       ///< If empty, no picture files are available.
-  std::map<Bytes, Bytes> pictures = {};  ///< that were read, by hash
-  bool converts_html = false;            ///< Texts in files can contain HTML. Typed ones are taken literally.
-  std::uint32_t pieces = 1;              ///< Multiplies amounts that are given per piece.
-  bool needs_decimal_mark = false;       ///< Set when an amount is refused because `decimal_mark` is not known.
+  char decimal_mark = 0;            ///< 0: not known, and 1.200 is refused
+  bool converts_html = false;       ///< Texts in files can contain HTML. Typed ones are taken literally.
+  std::uint32_t pieces = 1;         ///< Multiplies amounts that are given per piece.
+  bool needs_decimal_mark = false;  ///< Set when an amount is refused because `decimal_mark` is not known.
   std::vector<std::string> warnings = {};
 };
 

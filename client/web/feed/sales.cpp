@@ -2,6 +2,7 @@
 
 #include "client/web/api/json.hpp"
 #include "client/web/api/log_in.hpp"
+#include "common/sale/picture_metadata.hpp"
 #include "common/sale/picture_type.hpp"
 
 namespace gavel::web {
@@ -49,7 +50,11 @@ void Sales::send_picture(const Reader& reader, const Bytes& question, const clie
   // The key includes the group, or another sale's address would serve a draft's picture while it is being sent.
   std::weak_ptr<const Bytes>& shared = leaving_[print(reader.group) + '/' + question];
   SharedBytes bytes = shared.lock();
-  if (!bytes) shared = bytes = share(answer_in<sale::Picture, sale::Answer>(outcome).value_or(sale::Picture{}).bytes);
+  if (!bytes) {
+    // A node sends the original to staff, and an older node sends it to everyone.
+    const auto stored = answer_in<sale::Picture, sale::Answer>(outcome).value_or(sale::Picture{});
+    shared = bytes = share(sale::without_metadata(stored.bytes));
+  }
   if (const auto type = sale::picture_type(*bytes); !type.empty())
     return visit->answer(
         {200,

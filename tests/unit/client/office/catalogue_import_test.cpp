@@ -83,8 +83,6 @@ TEST_CASE("an exported catalogue imports without the files that the sale already
   const auto plan = plan_of("lot,picture\n1,missing-1.jpg; missing-2.jpg\n", {present});
   CHECK(plan.lines.at(0).finding == office::Finding::same);
   CHECK(plan.lines.at(0).photos.empty());
-  const auto without_vips = office::compare_catalogue({"lot,picture\n1,missing-1.jpg; missing-2.jpg\n"}, {}, {present});
-  CHECK(without_vips.value().lines.at(0).finding == office::Finding::same);
 }
 
 }  // namespace

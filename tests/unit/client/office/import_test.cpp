@@ -20,8 +20,9 @@ using Texts = std::vector<std::string>;
 
 CatalogueFile sample(const std::string& name, const Texts& mappings = {}) {
   const std::filesystem::path folder = GAVEL_CATALOGUES;
-  CatalogueFile file{read_file(folder / name, 1U << 20U).value(),
-                     [folder](const std::string& path) { return read_file(folder / path, 1U << 20U); }};
+  CatalogueFile file{read_file(folder / name, 1U << 20U).value(), [folder](const std::string& path) {
+                       return read_file(folder / path, 1U << 20U).map([](const Bytes&) {});
+                     }};
   for (const std::string& mapping : mappings) file.choices.push_back(parse_column_choice(mapping).value());
   return file;
 }
@@ -58,7 +59,7 @@ std::string describe(const CatalogueLine& line) {
                                   {"maker", lot.maker},
                                   {"category", lot.category},
                                   {"condition", lot.condition},
-                                  {"picture", lot.picture},
+                                  {"picture", line.photos.empty() ? lot.picture : line.photos.front()},
                                   {"marks", lot.marks}})
     if (!text.empty()) out.append(" ").append(key).append("=").append(text);
   return out;
@@ -152,7 +153,7 @@ TEST_CASE("a LiveAuctioneers upload loses an excluded buy-now price and keeps it
           "the lid picture=1_1.jpg",
           "2A Brass lamp start=4000 low=8000 high=12000 seller=C18 category=Lighting condition=Good picture=2_1.jpg"});
   CHECK(plan(file).lines[0].lot.description == "Three drawers.\nBrass handles.");
-  CHECK_THAT(remarks_on(file), Contains("not imported: 'ImageFile.2'"));
+  CHECK(plan(file).lines[0].photos == Texts{"1_1.jpg", "1_2.jpg"});
   CHECK(imported({"Lot,Title,Start,Exclude From Buy Now,Buy Now Price\n1,a,5,0,9\n2,b,5,Yes,9"}) ==
         Texts{"1 a start=500 buy=900", "2 b start=500"});
 }

@@ -106,9 +106,9 @@ TEST_CASE("an import reads only the picture files that its caller provides") {
   CatalogueFile file{"lot,title,start,picture\n1,Jug,5," __FILE__};
   const auto plan = [&] { return compare_catalogue(file, small_sale().view.terms, {}).value(); };
   CHECK_THAT(plan().lines.at(0).words, Contains("cannot find the picture"));
-  file.find_picture = [](const std::string& /*path*/) { return Result<Bytes>("GIF89a"); };
-  CHECK(plan().lots_to_send().at(0).picture == "office_books_test.cpp");
-  CHECK(plan().pictures.size() == 1);
+  file.find_photo = [](const std::string& /*path*/) { return Result<void>(); };
+  CHECK(plan().lines.at(0).photos == std::vector<std::string>{__FILE__});
+  CHECK(plan().lots_to_send().at(0).picture_hash.empty());
 }
 
 TEST_CASE("the printed catalogue embeds pictures, and shows no reserve and no seller") {

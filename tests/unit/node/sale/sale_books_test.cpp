@@ -89,6 +89,18 @@ TEST_CASE("a picture is kept as long as a lot shows it") {
   CHECK(room.sale.book().pictures().empty());
 }
 
+TEST_CASE("only staff can read the metadata of a picture that a sale stores") {
+  Saleroom room;
+  const Bytes picture("\xff\xd8\xff\xe1\0\6Exif\xff\xd9", 12);
+  auto lot = lot_from("1", 100);
+  lot.picture_hash = hash_of(picture);
+  room.done(PutPicture{lot.picture_hash, 12, 0, picture});
+  room.done(PutLot{lot, {}});
+  const Question asked = AskPicture{lot.picture_hash};
+  CHECK(room.question<Picture>(asked).bytes == picture);
+  CHECK(room.answer<Picture>(Query{wire::encode_any(asked)}).bytes == "\xff\xd8\xff\xd9");
+}
+
 TEST_CASE("bidders are told of what concerns them, and of nothing else") {
   using enum Occasion;
   Saleroom room;
