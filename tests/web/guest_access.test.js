@@ -38,7 +38,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     house.nodes.n1.kill('SIGKILL');
     await once(house.nodes.n1, 'close');
     const { env } = house;
-    house.env = { ...env, LD_PRELOAD: '/usr/$LIB/faketime/libfaketimeMT.so.1', FAKETIME: `+${days}d`, FAKETIME_DONT_FAKE_MONOTONIC: '1' };
+    house.env = { ...env, LD_PRELOAD: '/usr/$LIB/faketime/libfaketimeMT.so.1', FAKETIME: `+${days}d`, FAKETIME_DONT_FAKE_MONOTONIC: '1', GAVEL_TRUST_CLOCK: '1' };
     house.startNode(1);
     house.env = env;
     admin = await until(() => house.client(url, 'office'));
