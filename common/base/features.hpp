@@ -68,6 +68,14 @@ enum class Feature : Level {
   house_country = 9,        ///< An address without a country has the format of the auction house's country.
   kept_debits = 9,          ///< Every debit of a statement is a line, and staff can reopen one.
   replaced_houses = 9,      ///< A house holds its mail after a restored copy of it has taken over.
+
+  long_outages = 10,       ///< An outage of any length extends lots and auctions.
+  restored_auctions = 10,  ///< A restore reopens an overdue auction with the time that it had left.
+  shrinking_groups = 10,   ///< A group of four drops a lost member if no spare node exists.
+  shared_stores = 10,      ///< New photographs need a file store that all machines share.
+  complete_pdfs = 10,      ///< A document whose PDF would lack characters is mailed without it.
+  explained_debits = 10,   ///< A payout run waits until every debit is explained, and a debit can be an advance.
+  checked_refunds = 10,    ///< Refunds, repeated payments and reversals are checked and attributed by the ledger.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

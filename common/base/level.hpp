@@ -14,7 +14,7 @@ using Level = std::uint32_t;
 inline constexpr Level kFirstLevel = 1;
 /// Of this program. 2: identities of sessions and clusters, seats that change hands, outages, rest, sales and the shop.
 /// 3: more lot fields and currencies, disclosure, frozen invoices and their series, reasons for declined payments.
-/// 4 to 9: see features.hpp.
-inline constexpr Level kLevel = 9;
+/// 4 to 10: see features.hpp.
+inline constexpr Level kLevel = 10;
 
 }  // namespace gavel
