@@ -121,8 +121,6 @@ struct BidOptions;
 void place_bid(Context& context, const BidOptions& options);
 void send_like(Context& context, const std::string& thing);
 void send_chat_message(Context& context, const std::string& room, const std::string& text);
-/// If the user has no paddle in the sale, asks them to accept its terms and registers them.
-void register_if_needed(Context& context, const std::string& sale_id);
 
 /// If no node has accepted the client, adds to the message where the client looked for the cluster, and why.
 Failure with_search_note(const Context& context, Failure failure);

@@ -1,17 +1,74 @@
 """The bidding screen and the shell's short forms, in tmux against real nodes."""
 
 import os
+import select
 import signal
+import socket
+import socketserver
 import subprocess
+import threading
 
 from advice_test import FAKETIME
 from faults import inject
 from harness import ClusterTest, no_faults
 from live_files import write_atomically
+from local_cluster import programs_directory
 from patient_cluster import COMMAND_LIMIT
 from processes import wait_until
 from tmux import Tmux
-from zmtp import Gateway
+from zmtp import Gateway, _unpack, pack, unpack
+
+
+class RecordingProxy(socketserver.ThreadingTCPServer):
+    """Forwards connections to a node, and keeps what each client has sent."""
+    daemon_threads = True
+    block_on_close = False
+
+    def __init__(self, address):
+        host, _, port = address.rpartition(":")
+        self.target, self.sent = (host, int(port)), []
+        super().__init__(("127.0.0.1", 0), None)
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def finish_request(self, client, _address):
+        self.sent.append(sent := bytearray())
+        with socket.create_connection(self.target) as node:
+            while (ready := select.select([client, node], [], [], COMMAND_LIMIT)[0]) and (data := ready[0].recv(1 << 16)):
+                if ready[0] is client:
+                    sent.extend(data)
+                (node if ready[0] is client else client).sendall(data)
+
+    def calls(self, cluster):
+        """For each connection, the kind of each call and the kind of its request."""
+        head = b"\x97\x01" + pack(cluster.encode())
+        frames = [[_unpack(head + rest, 0)[0] for rest in bytes(sent).split(head)[1:]] for sent in self.sent]
+        return [[(frame[6][2], unpack(frame[6][5])[0]) for frame in each if frame[5] == 63 and frame[6][5]] for each in frames]
+
+
+class ReadsBeforeBid(ClusterTest):
+    LANE = "patient"
+    NODES = 1
+
+    @no_faults
+    def test_one_read(self):
+        """the bidding screen makes one linearizable read before a bid, also when it first registers the bidder"""
+        command, query = 2, 3
+        self.client.ask("sale", "add", "winter", "Winter")
+        self.client.ask("lot", "add", "winter/1", "--title", "A vase", "--start", "100")
+        self.client.ask("sale", "start", "winter", "--duration", "1h")
+        proxy = self.enterContext(RecordingProxy(self.cluster.node(1).address()))
+        self.addCleanup(proxy.shutdown)
+        screen = self.enterContext(Tmux([programs_directory() / "gavel", "--cluster", self.cluster.name, "--as", "ann", "--node",
+                                         f"127.0.0.1:{proxy.server_address[1]}", "bid", "--screen", "winter/1"],
+                                        {"XDG_STATE_HOME": str(self.directory / "ann")}))
+        screen.wait_for("A vase")
+        screen.type("100\r")
+        screen.wait_for("accept these terms")
+        screen.type("y\r")
+        screen.wait_for("accepted: ann is the high bidder")
+        calls = next(calls for calls in proxy.calls(self.cluster.name) if any(kind == command for kind, _ in calls))
+        ordered = [kind for kind, _ in calls if kind in (command, query)]
+        self.assertEqual(ordered[:3], [query, command, command], calls)
 
 
 class BiddingClient(ClusterTest):

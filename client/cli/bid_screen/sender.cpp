@@ -32,11 +32,12 @@ void send_request(Context& context, const Request& request, bool& attempted) {
   } catch (const Failure& failure) {
     fail_with(failure.code, failure.message + ". To chat, press Tab");
   }
-  if (names_lot(target)) register_if_needed(context, room);
   BidOptions options;
   options.auction = target;
   (is_maximum ? options.maximum : options.amount) = request.text;
-  attempted = true;
+  options.registers = true;
+  options.before_sending = [&attempted] { attempted = true; };
+  attempted = !names_lot(target);
   place_bid(context, options);
 }
 

@@ -227,19 +227,14 @@ void show_mine(Context& context, const TypedWords& typed) {
 
 }  // namespace
 
-void register_if_needed(Context& context, const std::string& sale_id) {
-  auto opened = open_sale(context, sale_id);
-  const std::string name = own_bidder(context);
-  if (need(opened.sale.call(sale::AskMine{name})).paddle != 0) return;
-  accept_terms(context, opened);
-  need(opened.sale.call(sale::Enrol{name, opened.view.revision}, Remedy::see_mine));
-}
-
 void bid_for_lot(Context& context, const BidOptions& options) {
   const LotAddress address = lot_named(options.auction);
   const std::string& amount = options.maximum.empty() ? options.amount : options.maximum;
   check_amount(amount, options.currency);
-  auto opened = open_sale(context, address.sale);
+  // A linearizable read waits for other bidders' disk syncs, so only the first one before the bid is linearizable.
+  OpenedSale opened{need(RemoteSale::open(context.cluster(), address.sale)), {}};
+  opened.sale.read_in_bulk();
+  opened.view = need(opened.sale.view());
   const bool is_own = options.absentee.empty();
   sale::Bid bid{address.lot,
                 is_own ? own_bidder(context) : options.absentee,
@@ -248,8 +243,12 @@ void bid_for_lot(Context& context, const BidOptions& options) {
                 options.meant,
                 is_own ? sale::Via::online : sale::Via::absentee};
   const bool asks = !options.meant && somebody_is_there(context);
+  const bool registers = options.registers && need(opened.sale.call(sale::AskMine{bid.bidder})).paddle == 0;
+  if (registers) accept_terms(context, opened);
   if (asks && is_own && !bid.maximum) ask_who_leads(context, opened, bid);
   if (asks) confirm_buy_now(context, opened, bid);
+  if (registers) need(opened.sale.call(sale::Enrol{bid.bidder, opened.view.revision}, Remedy::see_mine));
+  options.before_sending();
   auto reply = need(opened.sale.call(bid));
   if (asks && reply.verdict == sale::Verdict::far_above) {
     if (!agrees(context, harmless(opened.id() + "/" + bid.lot + ": " + reply.message) + "; bid " + format(bid.amount) +

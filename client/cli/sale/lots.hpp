@@ -1,6 +1,7 @@
 // Implements bid, show, result, history and watch for a sale or a lot, as opposed to a single auction.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,9 @@ struct BidOptions {
   // These apply only to lots.
   std::string maximum, absentee;
   bool meant = false;
+  /// If the user has no paddle, they are asked to accept the sale's terms, and are then registered.
+  bool registers = false;
+  std::function<void()> before_sending = [] {};
 };
 void bid_for_lot(Context& context, const BidOptions& options);
 /// If `ended` is set, it fails for a lot that has not ended.
