@@ -2,16 +2,18 @@
 
 namespace gavel::wire {
 
-bool has_arity(Value v, std::size_t least, std::size_t most, Fault& fault) {
+bool has_arity(Value v, std::size_t least, std::size_t most, Fault& fault, std::string_view names) {
   const auto elements = v.elements();
   if (!elements) return fault.expected("an array of " + std::to_string(most) + " fields", v);
   if (least <= *elements && *elements <= most) return true;
-  return fault.set(std::to_string(most) + " fields expected, " + std::to_string(*elements) + " found");
+  const std::string count = std::to_string(most) + " fields expected";
+  return fault.set(count + ", " + std::to_string(*elements) + " found",
+                   *elements > most ? "only " + count : "missing field " + std::string(field_name(names, *elements)));
 }
 
 bool get_fields(Value v, std::span<const FieldReader> fields, std::size_t least, std::size_t most,
                 std::string_view names, Fault& fault) {
-  if (!has_arity(v, least, most, fault)) return false;
+  if (!has_arity(v, least, most, fault, names)) return false;
   for (std::size_t i = 0; i < *v.elements(); ++i)
     if (!fields[i].get(v[i], fields[i].field, fault)) return fault.within(field_name(names, i));
   return true;

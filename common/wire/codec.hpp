@@ -100,6 +100,8 @@ void put(Writer& w, const std::vector<T>& values) {
 
 // ---- decoding ---------------------------------------------------------------------------------------------------
 
+inline constexpr std::string_view kBinType = "a byte string (bin)";
+
 inline bool get(Value v, bool& out, Fault& fault) {
   const auto value = v.boolean();
   if (!value) return fault.expected("true or false", v);
@@ -129,7 +131,7 @@ bool get(Value v, T& out, Fault& fault) {
   std::underlying_type_t<T> raw{};
   if (!get(v, raw, fault)) return false;
   if (!is_known(static_cast<T>(raw)))
-    return fault.set(std::to_string(raw) + " is no value of " + std::string(type_name<T>()));
+    return fault.set(std::to_string(raw) + " is no value of " + std::string(type_name<T>()), "a listed value expected");
   out = static_cast<T>(raw);
   return true;
 }
@@ -150,19 +152,19 @@ inline bool get(Value v, Duration& out, Fault& fault) {
 inline bool get(Value v, WallTime& out, Fault& fault) { return get(v, out.micros, fault); }
 inline bool get(Value v, Bytes& out, Fault& fault) {
   const auto value = v.bin();
-  if (!value) return fault.expected("a byte string", v);
+  if (!value) return fault.expected("a byte string", v, kBinType);
   out.assign(*value);
   return true;
 }
 inline bool get(Value v, BytesView& out, Fault& fault) {
   const auto value = v.bin();
-  if (!value) return fault.expected("a byte string", v);
+  if (!value) return fault.expected("a byte string", v, kBinType);
   out = *value;
   return true;
 }
 inline bool get(Value v, SharedBytes& out, Fault& fault) {
   const auto value = v.bin();
-  if (!value) return fault.expected("a byte string", v);
+  if (!value) return fault.expected("a byte string", v, kBinType);
   static const SharedBytes kEmpty = share({});
   out = value->empty() ? kEmpty : share(Bytes(*value));
   return true;
@@ -181,7 +183,7 @@ template <class T>
 bool get(Value v, std::vector<T>& out, Fault& fault);
 
 /// Strict: neither less than `least` nor more than `most` is accepted.
-bool has_arity(Value v, std::size_t least, std::size_t most, Fault& fault);
+bool has_arity(Value v, std::size_t least, std::size_t most, Fault& fault, std::string_view names = {});
 inline bool has_arity(Value v, std::size_t expected, Fault& fault) { return has_arity(v, expected, expected, fault); }
 
 /// A field that is to be read, whatever its type. A document decides seldom: what it takes is little code, not little

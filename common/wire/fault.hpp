@@ -19,23 +19,28 @@ class Fault {
   explicit Fault(Level level = kLevel) : level_(level) {}
   Level level() const { return level_; }
 
-  /// Each returns false, for the caller to return.
-  bool set(std::string what) {
+  /// Each returns false, for the caller to return. `rule` must contain nothing from the message.
+  bool set(std::string what, std::string rule) {
     what_ = std::move(what);
+    rule_ = std::move(rule);
     return false;
   }
-  bool expected(std::string_view what, Value found);
+  /// `type` replaces `what` in the rule.
+  bool expected(std::string_view what, Value found, std::string_view type = {});
   /// The surrounding field, or message.
   bool within(std::string_view name);
   /// The surrounding array's element.
   bool within(std::size_t index);
 
   std::string what() const;
+  /// The field's path and the rule that it breaks. Unlike what(), it never shows a value, which may be private.
+  std::string rule() const;
 
  private:
   Level level_;
   std::string place_;
   std::string what_;
+  std::string rule_;
 };
 
 }  // namespace gavel::wire

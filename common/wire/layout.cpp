@@ -44,7 +44,7 @@ bool take_record(Cursor& from, Erased self) {
 
 bool get_record(Value from, Erased self, Fault& fault) {
   const Fields fields(self, fault.level());
-  if (!has_arity(from, fields.least, fields.most, fault)) return false;
+  if (!has_arity(from, fields.least, fields.most, fault, self.layout->names)) return false;
   const std::size_t count = from.elements().value_or(0);
   for (std::size_t i = 0; i < count; ++i)
     if (!get(from[i], fields.all[i], fault)) return fault.within(field_name(self.layout->names, i));

@@ -13,13 +13,14 @@ inline void put(Writer& w, const Money& money) {
 }
 
 inline bool get(Value v, Money& out, Fault& fault) {
-  if (v.elements() != 2) return fault.expected("an amount [minor units, currency]", v);
+  if (v.elements() != 2) return fault.expected("an amount [minor units, currency]", v, "an amount");
   const auto minor = v[0].signed_number();
-  if (!minor) return fault.expected("an amount's minor units, a whole number within 64 bits,", v[0]);
+  if (!minor)
+    return fault.expected("an amount's minor units, a whole number within 64 bits,", v[0], "whole minor units");
   const auto code = v[1].bin();
-  if (!code) return fault.expected("an amount's currency, a byte string,", v[1]);
+  if (!code) return fault.expected("an amount's currency, a byte string,", v[1], "a currency as bin");
   const auto currency = Currency::parse(*code, fault.level());
-  if (!currency) return fault.set(currency.error().message);
+  if (!currency) return fault.set(currency.error().message, "a known currency expected");
   out = Money{*minor, *currency};
   return true;
 }
@@ -39,9 +40,9 @@ inline void put(Writer& w, const Currency& currency) { w.bin(currency.code()); }
 
 inline bool get(Value v, Currency& out, Fault& fault) {
   const auto code = v.bin();
-  if (!code) return fault.expected("a currency, a byte string,", v);
+  if (!code) return fault.expected("a currency, a byte string,", v, "a currency as bin");
   const auto currency = Currency::parse(*code, fault.level());
-  if (!currency) return fault.set(currency.error().message);
+  if (!currency) return fault.set(currency.error().message, "a known currency expected");
   out = *currency;
   return true;
 }

@@ -226,6 +226,20 @@ Result<Document> Document::parse(BytesView bytes, Limits limits) {
   return Document(std::move(parsed));
 }
 
+std::optional<Document> Document::parse_any_type(BytesView bytes) {
+  auto parsed = std::make_unique<Parsed>();
+  const std::size_t size = bytes.size();
+  const std::size_t elements = std::min(size, Limits{}.elements);
+  std::size_t offset = 0;
+  try {
+    parsed->root = msgpack::unpack(parsed->zone, bytes.data(), size, offset, nullptr, nullptr,
+                                   msgpack::unpack_limit(elements, elements, size, size, size, kMaxDepth));
+  } catch (const msgpack::unpack_error&) {
+    return std::nullopt;
+  }
+  return offset == size ? std::optional(Document(std::move(parsed))) : std::nullopt;
+}
+
 Document::Document(std::unique_ptr<Parsed> parsed) : parsed_(std::move(parsed)) {}
 Document::Document(Document&&) noexcept = default;
 Document& Document::operator=(Document&&) noexcept = default;

@@ -99,6 +99,9 @@ class Document {
   /// bytes; the error names the byte where reading stopped. What it costs is bounded before it is paid: a header that
   /// claims more elements than bytes are left costs nothing.
   static Result<Document> parse(BytesView bytes, Limits limits = {});
+  /// Also accepts the types that parse() refuses, so that a decoder can name the field that has one. No accessor of
+  /// Value returns them.
+  static std::optional<Document> parse_any_type(BytesView bytes);
 
   Document(Document&&) noexcept;
   Document& operator=(Document&&) noexcept;

@@ -47,7 +47,7 @@ struct TappedClient {
   RequestNumber number;
   std::optional<AnswerStatus> status;  ///< of answers
   Slot slot;                           ///< of answers and events
-  Bytes refusal{};            ///< of answers: why the service refused the command, in words; empty if it did not
+  Bytes refusal{};            ///< Why a request was refused, or what is wrong with a client's frame. Never a value.
   std::uint64_t request = 0;  ///< The kind of the request in a call, or 0.
   GAVEL_FIELDS(published, incoming, client, kind, size, group, id, session, number, status, slot, refusal, request);
   static constexpr std::size_t fields_at(Level level) {

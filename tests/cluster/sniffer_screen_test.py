@@ -1,18 +1,21 @@
 """The sniffer's screen in tmux, and `--diagnose`, on real nodes with injected faults."""
 
+import itertools
 import json
 import os
 import pathlib
+import re
 import signal
 import unittest
 
-from harness import ClusterTest
+from harness import ClusterTest, no_faults
 import faults
 from local_cluster import programs_directory
 from patient_cluster import PATIENCE
 from processes import wait_until
 from sniffer_test import Sniffer
 from tmux import Tmux
+from zmtp import Gateway, Peer, pack, sealed
 
 RECORDING = pathlib.Path(__file__).parents[1] / "released" / "format-1" / "bus.gsniff.xz"
 COLOUR = r"\x1b\[(\d+;)*3[1-7]m"
@@ -95,6 +98,51 @@ class LiveScreen(ClusterTest):
         self.assertEqual(replay.wait(60), 0, replay.said())
         self.assertEqual([(row["time"], row["request"], row["result"]) for row in replay.rows()],
                          [(row["time"], row["request"], row["result"]) for row in bids])
+
+    @no_faults
+    def test_malformed_requests(self) -> None:
+        """the screen explains each mistake of a hand-written client in one refused row, and shows no value of it"""
+        call, answer, open_session, command, query, bid = 63, 64, 1, 2, 3, 152
+        auction = self.auction()
+        group = next(row["group"] for row in self.client.auctions() if row["id"] == auction)
+        address, name = self.cluster.nodes[0].address(), self.cluster.name.encode()
+        printer = Sniffer(self, "rows", "--requests", "-o", "jsonl")
+        screen = self.open_screen()
+        gateway = self.enterContext(Gateway(address, self.cluster.name, timeout=PATIENCE))
+        session = gateway.ask(call, answer, group, open_session, 0, 0, b"")[4]
+        numbers = itertools.count(1)
+
+        def send(body: bytes, kind: int = command) -> None:
+            gateway.ask(call, answer, group, kind, session, next(numbers), body)
+
+        def is_listening() -> bool:
+            send(pack([bid, [b"ann", [1, b"EUR"]]]))
+            return "too low" in printer.output.read_text() and "too low" in screen.text()
+        wait_until("both sniffers show a request", is_listening, PATIENCE, interval=0.5)
+        stranger = self.enterContext(Peer(address))
+        amount = [987654, b"EUR"]
+        mistakes = {
+            "Bid.amount: an amount expected": lambda: send(pack([bid, [b"ann", 987654]])),
+            "Bid.bidder: a byte string (bin) expected": lambda: send(pack([bid, [b"ann", amount]]).replace(b"\xc4\x03ann", b"\xa3ann")),
+            "Bid: missing field amount": lambda: send(pack([bid, [b"ann"]])),
+            "Bid: only 2 fields expected": lambda: send(pack([bid, [b"ann", amount, 987654]])),
+            "unknown kind": lambda: send(pack([2499, []])),
+            "Call.body: msgpack expected": lambda: send(b"bid 987654", query),
+            "frame: msgpack expected": lambda: stranger.send(b'{"bid": 987654}'),
+            "Call: missing field body": lambda: stranger.send(sealed(call, [1, group, command, session, 987654], name)),
+        }
+        for why, make_mistake in mistakes.items():
+            make_mistake()
+            self.assertNotIn("9876", screen.wait_for(re.escape(why)))
+            wait_until("--requests prints the row", lambda: why in printer.output.read_text(), PATIENCE)
+        stranger.send(sealed(call, [1, group, open_session, 0, 0, b""], name, sender=2, incarnation=4))
+        screen.wait_for(r"open a session .* refused \(no Hello\)")
+        wait_until("--requests prints the call without a Hello", lambda: "Hello" in printer.output.read_text(), PATIENCE)
+        self.assertEqual(printer.end(), 0, printer.said())
+        results = [row["result"] for row in printer.rows() if row["result"].startswith(("refused", "no response", "waiting"))]
+        self.assertEqual([result for result in results if "too low" not in result],
+                         [f"refused (malformed: {why})" for why in mistakes] + ["refused (no Hello)"])
+        self.say(screen.text())
 
     def test_slow_replica_and_elections(self) -> None:
         """the sniffer's screen names a slow replica, follows a bid to its late ack, and names repeated elections"""

@@ -71,7 +71,7 @@ Result<void> Sniffing::record(const Capture& capture, const std::optional<Header
 /// What a recorder, or the part that hears the bus, has to say.
 void Sniffing::learn(const Capture& names) {
   if (names.topic.empty()) names_.learn_encoded(names.payload);
-  if (names.topic == kVotersTopic) names_.learn_encoded_voters(names.payload);
+  if (names.topic == kVotersTopic) names_.learn_encoded_voters(names.payload, names.at);
   if (names.topic == kBehindTopic && view_) view_->fell_behind();
   if (names.topic != kLeftOutTopic) return;
   const auto left_out = wire::decode<LeftOut>(names.payload);

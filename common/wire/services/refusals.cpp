@@ -108,7 +108,7 @@ std::string words_of_refusal(const Reply& reply) {
   else if constexpr (requires { words_for(reply.refusal); })
     return std::string(words_for(reply.refusal));
   else
-    return type_name<Reply>() == "Refused" ? "not understood" : code_of_verdict(reply);
+    return type_name<Reply>() == "Refused" ? code_of_reply(reply) : code_of_verdict(reply);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "node/gateway/malformed.hpp"
 #include "node/process/network/tap_identity.hpp"
 
 namespace gavel::node {
@@ -17,6 +18,7 @@ void Tap::on_subscribed(TimePoint now, BytesView prefix, bool wanted) {
   wanted_ = wanted;
   mark_at_ = wanted ? now : kNever;
   clients_.clear();
+  malformed_calls_.clear();
 }
 
 void Tap::tick(TimePoint now) {
@@ -37,6 +39,18 @@ void Tap::copy(Uid to, BytesView frame) {
   publish(std::move(tapped));
 }
 
+void Tap::explain(const wire::Call& call, wire::TappedClient& tapped) {
+  std::string explanation = gateway::explain_malformed_call(call);
+  if (explanation.empty()) return;
+  if (malformed_calls_.size() >= kMostClients) malformed_calls_.clear();
+  malformed_calls_.insert_or_assign({tapped.client, call.id}, std::move(explanation));
+}
+
+void Tap::explain(const wire::Answer& answer, wire::TappedClient& tapped) {
+  auto call = malformed_calls_.extract({tapped.client, answer.id});
+  if (call && is_refusal(answer)) tapped.refusal = std::move(call.mapped());
+}
+
 template <class Message>
 void Tap::publish_identities(const Message& message, const wire::TappedClient& frame) {
   const auto publish_one = [&](const auto& one, std::size_t share) {
@@ -44,6 +58,7 @@ void Tap::publish_identities(const Message& message, const wire::TappedClient& f
     tapped.kind = std::remove_cvref_t<decltype(one)>::kKind;
     tapped.size = frame.size / share;
     note_identity(one, tapped);
+    if constexpr (requires { explain(one, tapped); }) explain(one, tapped);
     if (!has(level_, Feature::named_calls)) tapped.request = 0;
     publish(std::move(tapped));
   };
@@ -63,13 +78,14 @@ void Tap::copy_client(BytesView routing_id, BytesView frame, bool incoming) {
   wire::TappedClient tapped;
   tapped.incoming = incoming;
   tapped.size = frame.size();
+  if (const auto known = clients_.find(routing_id); known != clients_.end()) tapped.client = known->second;
   if (const auto opened = wire::open(frame, self_.cluster)) {
     tapped.kind = opened->kind;
     if (incoming) {
+      tapped.client = ClientId{opened->envelope.from.value};
       if (clients_.size() >= kMostClients) clients_.clear();
-      clients_.insert_or_assign(Bytes(routing_id), ClientId{opened->envelope.from.value});
+      clients_.insert_or_assign(Bytes(routing_id), tapped.client);
     }
-    if (const auto known = clients_.find(routing_id); known != clients_.end()) tapped.client = known->second;
     const auto publish_each = [&](const auto& message) { publish_identities(message, tapped); };
     if (incoming) {
       if (const auto message = opened->body<wire::FromClient>()) return std::visit(publish_each, *message);
@@ -77,6 +93,7 @@ void Tap::copy_client(BytesView routing_id, BytesView frame, bool incoming) {
       return std::visit(publish_each, *message);
     }
   }
+  if (incoming) tapped.refusal = gateway::explain_malformed_frame(frame, self_.cluster);
   publish(std::move(tapped));
 }
 

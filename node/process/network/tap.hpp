@@ -47,6 +47,9 @@ class Tap {
   void copy_client(BytesView routing_id, BytesView frame, bool incoming);
   template <class Message>
   void publish(Message message);
+  /// Remembers what is wrong with a call, and adds that to the copy of its refusal.
+  void explain(const wire::Call& call, wire::TappedClient& tapped);
+  void explain(const wire::Answer& answer, wire::TappedClient& tapped);
   /// One for each call or answer that gathered in the frame.
   template <class Message>
   void publish_identities(const Message& message, const wire::TappedClient& frame);
@@ -57,6 +60,7 @@ class Tap {
   bool wanted_ = false;
   TimePoint mark_at_ = kNever;
   std::map<Bytes, ClientId, std::less<>> clients_;  ///< by routing id, as far as they were heard since the tap is open
+  std::map<std::pair<ClientId, std::uint64_t>, std::string> malformed_calls_;  ///< By client and call ID.
 };
 
 }  // namespace gavel::node

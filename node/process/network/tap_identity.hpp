@@ -6,6 +6,7 @@
 #include <string>
 
 #include "common/wire/kind_ranges.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "common/wire/services/replies.hpp"
 #include "common/wire/tap_messages.hpp"
 
@@ -20,6 +21,12 @@ inline std::string refusal_in(BytesView body) {
       service == "auction" || service == "sale" || service == "directory" || service == "chat" || service == "likes";
   const bool answers_query = kind == chat::NoRoom::kKind;
   return is_public && !answers_query ? wire::refusal_words_in(body) : std::string();
+}
+
+/// Whether the gateway or a service has finally refused the call.
+inline bool is_refusal(const wire::Answer& answer) {
+  return answer.status == wire::AnswerStatus::malformed || answer.status == wire::AnswerStatus::forbidden ||
+         (answer.status == wire::AnswerStatus::ok && !wire::refusal_code_in(answer.body).empty());
 }
 
 template <class Message>
@@ -41,6 +48,10 @@ inline void note_identity(const wire::Answer& answer, wire::TappedClient& out) {
   out.slot = answer.slot;
   out.status = answer.status;
   if (answer.status == wire::AnswerStatus::ok) out.refusal = refusal_in(answer.body);
+}
+inline void note_identity(const wire::Refused& refused, wire::TappedClient& out) {
+  if (refused.why == wire::RefusedFor::unknown_client) out.refusal = "no Hello";
+  if (refused.why == wire::RefusedFor::too_much) out.refusal = "over a limit";
 }
 
 }  // namespace gavel::node

@@ -211,7 +211,7 @@ std::optional<Seen> Decoder::decode(const Capture& capture) {
     seen.incoming = client->incoming;
     seen.group = client->group;
     seen.kind = client->kind;
-    seen.type = type_of(client->kind);
+    seen.type = client->kind == 0 ? "?" : type_of(client->kind);
     seen.size = client->size;
     if (client->slot) seen.slots = Slots{client->slot, client->slot};
     seen.published = client->published;

@@ -82,15 +82,25 @@ bool Names::learn_sniffer(ClientId client) {
   return news;
 }
 
-bool Names::learn_voters(GroupId group, std::vector<Uid> voters) {
+bool Names::learn_voters(GroupId group, std::vector<Uid> voters, WallTime since) {
+  constexpr std::size_t kMostSets = 32;
   if (voters.empty() || this->voters(group) == voters) return false;
-  voters_[group] = std::move(voters);
+  auto& sets = voters_[group];
+  if (sets.size() == kMostSets) sets.erase(sets.begin());
+  sets.emplace_back(since, std::move(voters));
   ++version_;
   return true;
 }
 std::vector<Uid> Names::voters(GroupId group) const {
   const auto at = voters_.find(group);
-  return at == voters_.end() ? std::vector<Uid>{} : at->second;
+  return at == voters_.end() ? std::vector<Uid>{} : at->second.back().second;
+}
+std::vector<Uid> Names::voters_at(GroupId group, WallTime time) const {
+  const auto sets = voters_.find(group);
+  if (sets == voters_.end()) return {};
+  auto set = std::prev(sets->second.end());
+  while (set != sets->second.begin() && set->first > time) --set;
+  return set->second;
 }
 
 std::string Names::node(Uid node) const {
@@ -135,14 +145,14 @@ Bytes Names::encode_news(const Names& known) const {
 
 Bytes Names::encode_voters_news(const Names& known) const {
   VotersRecord record;
-  for (const auto& [group, voters] : voters_)
-    if (known.voters(group) != voters) record.groups.push_back({group, voters});
+  for (const auto& [group, sets] : voters_)
+    if (known.voters(group) != sets.back().second) record.groups.push_back({group, sets.back().second});
   return record.groups.empty() ? Bytes() : wire::encode(record);
 }
-bool Names::learn_encoded_voters(BytesView bytes) {
+bool Names::learn_encoded_voters(BytesView bytes, WallTime since) {
   const auto record = wire::decode<VotersRecord>(bytes);
   if (!record) return false;
-  for (const auto& one : record->groups) learn_voters(one.group, one.voters);
+  for (const auto& one : record->groups) learn_voters(one.group, one.voters, since);
   return true;
 }
 

@@ -12,6 +12,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/ids.hpp"
+#include "common/base/time.hpp"
 
 namespace gavel::sniffer {
 
@@ -26,9 +27,11 @@ class Names {
 
   bool learn_sniffer(ClientId client);
   /// Whose acks count in a group, by word of the cluster's directory or of a node.
-  bool learn_voters(GroupId group, std::vector<Uid> voters);
+  bool learn_voters(GroupId group, std::vector<Uid> voters, WallTime since = {});
   /// None if nobody told them.
   std::vector<Uid> voters(GroupId group) const;
+  /// The voters at that time. Before the first that are known, it returns those.
+  std::vector<Uid> voters_at(GroupId group, WallTime time) const;
 
   /// Its name; its uid in hexadecimal if none is known; "*" for 0.
   std::string node(Uid node) const;
@@ -55,13 +58,14 @@ class Names {
   bool learn_encoded(BytesView bytes);
   /// The same for voters, which hold from then on, not from the beginning; empty if there is nothing new.
   Bytes encode_voters_news(const Names& known) const;
-  bool learn_encoded_voters(BytesView bytes);
+  bool learn_encoded_voters(BytesView bytes, WallTime since = {});
 
  private:
   std::map<Uid, std::string> nodes_;
   std::map<GroupId, std::string> groups_;
   std::set<ClientId> sniffers_;
-  std::map<GroupId, std::vector<Uid>> voters_;
+  /// Each group's latest sets of voters, with the time at which the sniffer learned of them.
+  std::map<GroupId, std::vector<std::pair<WallTime, std::vector<Uid>>>> voters_;
   std::uint64_t version_ = 1;
 };
 

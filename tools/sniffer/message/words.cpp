@@ -158,6 +158,7 @@ std::string told(const wire::TappedClient& m, const Names& /*names*/) {
   std::string said;
   const auto add = [&said](const std::string& more) { said += (said.empty() ? "" : ", ") + more; };
   if (m.status) add(shown_outcome(m) + (m.slot ? " at index " + shown_slot(m.slot) : std::string()));
+  if (!m.status && !m.refusal.empty()) add(m.refusal);
   if (const auto name = requests::row_of(m.request).name; !name.empty()) add(std::string(name));
   if (m.id != 0) add("request " + std::to_string(m.id));
   if (m.session || m.number) add("session " + std::to_string(m.session.value) + " #" + std::to_string(m.number.value));

@@ -20,7 +20,7 @@ constexpr Duration kDeclinedRowPatience = 3s;
 constexpr Duration kLatestRetry = 2min;
 constexpr std::size_t kTrackedAttempts = 8;
 constexpr std::size_t kLongestKeptCommand = 256;
-constexpr std::size_t kLongestKeptRefusal = 64;
+constexpr std::size_t kLongestKeptRefusal = 160;
 
 /// These are the services whose replies refusal_in() reads in node/process/network/tap_identity.hpp.
 bool tap_has_verdict_for(std::uint64_t type) {
@@ -52,7 +52,9 @@ bool has_begun(const RequestRow& row) { return row.place.second != 0; }
 
 void RequestTracker::take(const Seen& seen) {
   if (const auto* frame = seen.as<wire::TappedClient>()) {
+    if (frame->incoming && !frame->refusal.empty()) return on_malformed_frame(seen, *frame);
     if (frame->incoming && frame->kind == wire::Call::kKind) on_call(seen, *frame);
+    if (frame->kind == wire::Refused::kKind && !frame->refusal.empty()) on_refused_frame(seen, *frame);
     if (!frame->incoming && frame->status) on_response(seen, *frame);
     return;
   }
@@ -113,12 +115,39 @@ void RequestTracker::on_response(const Seen& seen, const wire::TappedClient& res
   row->is_slow = row->is_slow || seen.at - row->at >= kRowIsSlowAfter;
   if (!invites_retry(response.status)) {
     row->refusal = response.refusal.substr(0, kLongestKeptRefusal);
+    if (row->is_malformed() && row->kind == RequestRow::Kind::session) row->kind = RequestRow::Kind::read;
     if (!row->index) row->index = response.slot;
     row->took = std::max(seen.at - row->at, Duration{});
     forget_calls(*row);
     stop_waiting(row, RequestRow::State::settled);
   }
   consumer_(row);
+}
+
+/// A gateway refuses such a frame as a whole, and its response names no call.
+void RequestTracker::on_malformed_frame(const Seen& seen, const wire::TappedClient& frame) {
+  const auto row = std::make_shared<RequestRow>();
+  row->kind = RequestRow::Kind::frame;
+  row->state = RequestRow::State::settled;
+  row->status = wire::AnswerStatus::malformed;
+  row->refusal = frame.refusal.substr(0, kLongestKeptRefusal);
+  row->place = {seen.number, ++serial_};
+  row->at = row->last_at = seen.at;
+  row->client = frame.client;
+  row->via = seen.from;
+  row->attempts = 1;
+  row->summary = std::make_unique<CommandSummary>(CommandSummary{.text = frame.kind == 0 ? "frame" : seen.type});
+  consumer_(row);
+}
+
+/// The refusal concerns the client's latest call. That row keeps waiting, because most clients then retry.
+void RequestTracker::on_refused_frame(const Seen& seen, const wire::TappedClient& refusal) {
+  const auto after = calls_.upper_bound({refusal.client, UINT64_MAX});
+  if (after == calls_.begin()) return;
+  const SharedRow row = std::prev(after)->second;
+  if (row->client != refusal.client || row->via != seen.from || row->status) return;
+  row->status = wire::AnswerStatus::malformed;
+  row->refusal = refusal.refusal.substr(0, kLongestKeptRefusal);
 }
 
 void RequestTracker::on_command(const Seen& seen, wire::Request& command) {
@@ -204,6 +233,7 @@ void RequestTracker::start_waiting(const SharedRow& row, const Seen& seen) {
   }
   row->state = RequestRow::State::waiting;
   row->status.reset();
+  row->refusal.clear();
   row->took.reset();
   waiting_.emplace_hint(waiting_.end(), row->place.second, row);
   if (waiting_.size() <= kCapacity) return;

@@ -41,6 +41,8 @@ class RequestTracker {
 
   void on_call(const Seen& seen, const wire::TappedClient& call);
   void on_response(const Seen& seen, const wire::TappedClient& response);
+  void on_malformed_frame(const Seen& seen, const wire::TappedClient& frame);
+  void on_refused_frame(const Seen& seen, const wire::TappedClient& refusal);
   void on_command(const Seen& seen, wire::Request& command);
   void on_proposal(const Seen& seen, const Bytes& proposal);
   void on_mark(GroupId group);

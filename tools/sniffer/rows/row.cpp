@@ -7,7 +7,7 @@
 namespace gavel::sniffer {
 
 bool is_routine(const RequestRow& row) {
-  if (row.is_slow || row.is_group_event()) return false;
+  if (row.is_slow || row.is_group_event() || row.is_malformed()) return false;
   switch (row.type) {
     case auction::Join::kKind:
     case auction::Leave::kKind:

@@ -30,7 +30,7 @@ struct MemberChange {
 };
 
 struct RequestRow {
-  enum class Kind : std::uint8_t { command, read, session, election, members, close };
+  enum class Kind : std::uint8_t { command, read, session, election, members, close, frame };
   enum class State : std::uint8_t { waiting, settled, timed_out };
   /// The number of the row's first message, and a number that separates the rows of one message.
   using Place = std::pair<std::uint64_t, std::uint64_t>;
@@ -69,6 +69,7 @@ struct RequestRow {
   Uid previous_leader = {};
   std::vector<MemberChange> changes = {};
 
+  bool is_malformed() const { return status == wire::AnswerStatus::malformed || refusal.starts_with("malformed"); }
   bool is_group_event() const { return kind == Kind::election || kind == Kind::members || kind == Kind::close; }
 };
 

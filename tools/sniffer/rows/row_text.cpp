@@ -143,6 +143,7 @@ std::string request_cell(const RequestRow& row, const Names& names) {
   if (row.type == auction::Bid::kKind || row.type == sale::Bid::kKind) return "bid";
   if (std::string phrase = row_phrase(row.type, {}); !phrase.empty()) return phrase;
   const Schema* schema = schema_of_kind(row.type);
+  if (schema == nullptr && row.type != 0) return "kind " + std::to_string(row.type);
   if (schema == nullptr) return row.kind == RequestRow::Kind::command ? "command" : "request";
   return (requests::row_of(row.type).mode == requests::Mode::query ? "read " : "") + std::string(schema->short_name());
 }
@@ -155,6 +156,7 @@ std::string result_cell(const RequestRow& row) {
     return row.state == RequestRow::State::settled ? "committed" : "no commit seen";
   if (!row.status) return "no response seen";
   if (row.is_in_doubt && row.status != wire::AnswerStatus::ok) return "outcome unknown";
+  if (!row.refusal.empty()) return "refused (" + cli::harmless(row.refusal) + ")";
   switch (*row.status) {
     case wire::AnswerStatus::ok:
       break;
@@ -174,7 +176,6 @@ std::string result_cell(const RequestRow& row) {
     case wire::AnswerStatus::needs_log_in:
       return "refused (no login)";
   }
-  if (!row.refusal.empty()) return "refused (" + cli::harmless(row.refusal) + ")";
   return row.has_verdict ? "accepted" : "answered";
 }
 
@@ -254,7 +255,7 @@ std::string searchable_text(const RequestRow& row, const Names& names) {
 }
 
 cli::Row row_as_json(const RequestRow& row, const Names& names) {
-  constexpr std::array kKindNames{"command", "read", "session", "election", "members", "close"};
+  constexpr std::array kKindNames{"command", "read", "session", "election", "members", "close", "frame"};
   const auto text = [](const std::string& value) { return value.empty() ? cli::Row() : cli::Row(value); };
   const auto number = [](std::uint64_t value) { return value == 0 ? cli::Row() : cli::Row(value); };
   const RowCells cells = cells_of(row, names);

@@ -188,7 +188,8 @@ ScreenLines election_page(const ScreenState& state, std::size_t columns) {
   if (elections.empty()) return titled_text("ELECTION\nThe sniffer has seen no complete election.");
   const std::size_t age = state.choices().election;
   ScreenLines lines = titled_text(draw_text(elections.at(age), state.names(), columns, false));
-  lines.front().add(" (" + std::to_string(elections.size() - age) + " of " + std::to_string(elections.size()) + ")");
+  lines.front().add(" (election " + std::to_string(elections.size() - age) + " of " + std::to_string(elections.size()) +
+                    ")");
   lines.erase(lines.begin() + 1);  // The nodes' names follow the title directly, as a second heading.
   return lines;
 }

@@ -10,7 +10,7 @@ constexpr std::size_t kMostChangedRows = 512;
 bool row_precedes(const SharedRow& a, const SharedRow& b) { return a->place < b->place; }
 
 bool is_read_or_session(const SharedRow& row) {
-  return row->kind == RequestRow::Kind::read || row->kind == RequestRow::Kind::session;
+  return (row->kind == RequestRow::Kind::read || row->kind == RequestRow::Kind::session) && !row->is_malformed();
 }
 
 /// Searches the reads at the start of the range for one that repeats `row`. Returns `end` if there is none.

@@ -135,6 +135,26 @@ RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns
   return widths;
 }
 
+constexpr std::string_view kExplanationIndent = "  ";
+
+/// Shortens each result such as "refused (malformed: WHY)" that exceeds `width`, and returns each row's WHY.
+std::vector<std::string> take_long_explanations(std::vector<RowCells>& table, std::size_t width) {
+  constexpr std::string_view kStart = "refused (malformed: ";
+  std::vector<std::string> explanations;
+  for (RowCells& cells : table) {
+    std::string& result = cells[row_column::result];
+    const bool moves = result.starts_with(kStart) && screen::width_of(result) > width;
+    explanations.push_back(moves ? result.substr(kStart.size(), result.size() - kStart.size() - 1) : "");
+    if (moves) result = "refused (malformed)";
+  }
+  return explanations;
+}
+
+void append_explanation(ScreenLines& table, const std::string& explanation, std::size_t columns) {
+  for (const std::string& part : screen::wrap("└ " + explanation, columns - kExplanationIndent.size()))
+    table.push_back(screen::line(std::string(kExplanationIndent) + part, Ink::bad));
+}
+
 }  // namespace
 
 ScreenLines node_table(const ClusterState& cluster, screen::Size room) {
@@ -233,17 +253,29 @@ ScreenLines request_table(const ScreenState& state, screen::Size room) {
       longest_election = std::max(longest_election, screen::width_of(cells.back()[row_column::request]));
   }
   const std::size_t gap = room.columns < kWideScreen ? 1 : 2;
-  const RowWidths widths = request_widths(cells, room.columns, gap, longest_election);
-  ScreenLines table(cells.size());
-  for (std::size_t line = 0; line < table.size(); ++line) {
+  RowWidths widths = request_widths(cells, room.columns, gap, longest_election);
+  const std::vector<std::string> explanations = take_long_explanations(cells, widths[row_column::result]);
+  widths = request_widths(cells, room.columns, gap, longest_election);
+  ScreenLines table;
+  std::size_t selected_line = 0;
+  for (std::size_t i = 0; i < cells.size(); ++i) {
+    const bool is_selected = i > 0 && first + i + selected == rows.size();
+    if (is_selected) selected_line = table.size();
+    screen::Line& line = table.emplace_back();
     for (std::size_t column = 0; column < widths.size(); ++column) {
       if (widths[column] == 0) continue;
       const auto fit = row_column::is_numeric(column) ? screen::fit_right : screen::fit;
-      table[line].add(std::string(table[line].spans.empty() ? 0 : gap, ' ') + fit(cells[line][column], widths[column]),
-                      line == 0 ? Ink::strong : ink_of_cell(*rows[first + line - 1], column));
+      line.add(std::string(line.spans.empty() ? 0 : gap, ' ') + fit(cells[i][column], widths[column]),
+               i == 0 ? Ink::strong : ink_of_cell(*rows[first + i - 1], column));
     }
-    table[line].highlighted = state.is_paused() && line > 0 && first + line + selected == rows.size();
+    line.highlighted = state.is_paused() && is_selected;
+    if (!explanations[i].empty()) append_explanation(table, explanations[i], room.columns);
   }
+  // Explanations take the lines of older rows, but never that of the selected one.
+  for (; selected_line > 1 && (table.size() > room.rows || table[1].text().starts_with(kExplanationIndent));
+       --selected_line)
+    table.erase(table.begin() + 1);
+  table.resize(std::min(table.size(), room.rows));
   if (rows.empty())
     table.push_back(screen::line(state.choices().filter.empty()
                                      ? "No requests so far. Press h to include reads, or m for the messages."

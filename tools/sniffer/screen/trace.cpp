@@ -20,6 +20,13 @@ bool is_bid_call(const Seen& seen) {
          (call->request == auction::Bid::kKind || call->request == sale::Bid::kKind || call->request == 0);
 }
 
+/// The sniffer queries the voters only every few seconds, so a trace also reads the earlier changes.
+bool changes_members(const Seen& seen, GroupId group) {
+  const auto* order = seen.group == group ? seen.as<wire::Order>() : nullptr;
+  return order != nullptr &&
+         std::ranges::any_of(order->entries, [](const wire::Entry& entry) { return entry.config.has_value(); });
+}
+
 const Seen* call_answered_by(const Seen& response, const std::vector<SharedSeen>& kept) {
   auto earlier = std::ranges::lower_bound(kept, response.number, {}, [](const SharedSeen& one) { return one->number; });
   while (earlier != kept.begin()) {
@@ -62,7 +69,7 @@ Trace::Trace(const Names& names, const TraceStart& start, const std::vector<Shar
     : way_(names, start.request, kTracePatience,
            [group = start.group](const Seen& seen) { return seen.group == group; }) {
   for (const SharedSeen& seen : kept)
-    if (start.at - seen->at < kTraceLookBack) unread_.push_back(seen);
+    if (start.at - seen->at < kTraceLookBack || changes_members(*seen, start.group)) unread_.push_back(seen);
 }
 
 void Trace::take(const SharedSeen& seen) {

@@ -271,6 +271,8 @@ void RequestWay::ordered(const Ordered& ordered) {
   hop.again = slot_.has_value();
   slot_ = ordered.slot;
   term_ = ordered.term;
+  voters_.clear();
+  voters_ = known_voters();
   acked_.clear();
   brought_to_.clear();
   if (receiver) brought_to_.insert(receiver);
@@ -322,8 +324,9 @@ void RequestWay::count_ack(Uid member) {
 // The voters of a group are told in tokens and configurations. Before one was seen, the directory's word counts, and
 // without that, whoever acks.
 std::set<Uid> RequestWay::known_voters() const {
+  if (!voters_.empty()) return voters_;
   if (const auto ring = ring_.find(group_); ring != ring_.end() && !ring->second.empty()) return ring->second;
-  const auto told = names_.voters(group_);
+  const auto told = names_.voters_at(group_, hop_at_);
   return {told.begin(), told.end()};
 }
 std::set<Uid> RequestWay::missing_acks() const {

@@ -136,6 +136,7 @@ class RequestWay {
   wire::Term term_;
   std::map<Uid, bool> acked_;              ///< reached the slot; whether that counts
   std::map<GroupId, std::set<Uid>> ring_;  ///< voters, where a token or a configuration told them
+  std::set<Uid> voters_;                   ///< The voters when the request was ordered.
   struct LastAck {
     WallTime at;
     std::uint64_t number = 0;

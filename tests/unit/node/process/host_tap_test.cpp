@@ -1,7 +1,9 @@
 // What a node's tap tells of the client lane: enough to tell one request from another.
 #include <catch2/catch.hpp>
 
+#include "common/wire/envelope.hpp"
 #include "common/wire/family.hpp"
+#include "node/gateway/malformed.hpp"
 #include "node/process/network/tap_identity.hpp"
 
 namespace gavel::node {
@@ -57,9 +59,43 @@ TEST_CASE("the tap tells why a service refused a command, and nothing else of th
   CHECK(told_of_reply(wire::encode_any(auction::Reply{bid}), wire::AnswerStatus::busy).empty());
   CHECK(told_of_reply(wire::encode_any(directory::Reply{
             directory::Refused{directory::Refusal::conflict, "a secret"}})) == words_for(directory::Refusal::conflict));
-  CHECK(told_of_reply(wire::encode_any(chat::Reply{chat::Refused{"a secret"}})) == "not understood");
+  CHECK(told_of_reply(wire::encode_any(chat::Reply{chat::Refused{"a secret"}})) == "malformed");
   CHECK(told_of_reply("").empty());
   CHECK(told_of_reply("no message at all").empty());
+}
+
+TEST_CASE("the explanation of a malformed call names the field, and never a value") {
+  using namespace std::string_literals;
+  const auto explained = [](const Bytes& body, wire::CallKind kind = wire::CallKind::command) {
+    return gateway::explain_malformed_call(
+        {.kind = kind, .session = SessionId{1}, .number = RequestNumber{1}, .body = body});
+  };
+  const Bytes bid = "\x92\xcc\x98\x92\xc4\x01z";
+  CHECK(explained(bid + "\x92\x4d\xc4\x03" + "EUR").empty());
+  CHECK(explained(bid + "\x92\x4d\xc4\x03" + "EUR", wire::CallKind::query) ==
+        "malformed: Call.kind: 2 (command) expected");
+  CHECK(explained(bid + "\x4d") == "malformed: Bid.amount: an amount expected");
+  CHECK(explained(bid + "\x92\x4d\xc4\x03XQZ") == "malformed: Bid.amount: a known currency expected");
+  CHECK(explained(bid + "\x92\xca\x42\x9a\0\0\xc4\x03"s + "EUR") ==
+        "malformed: Bid.amount: whole minor units expected");
+  CHECK(explained("\x92\xcc\x98\x81\x01\x4d") == "malformed: Bid: an array of 2 fields expected");
+  CHECK(explained("\x92\xcc\x98\xdd\xff\xff\xff\xff") == "malformed: Call.body: msgpack expected");
+  CHECK(explained("\x4d") == "malformed: Call.body: [kind, fields] expected");
+}
+
+TEST_CASE("every corruption of a frame that the gateway refuses has an explanation") {
+  const Bytes valid = wire::seal({.cluster = "lab"}, wire::Call{.id = 7, .group = GroupId{9}, .body = "body"});
+  std::size_t refused = 0;
+  for (std::size_t at = 0; at < valid.size(); ++at)
+    for (int byte = 0; byte < 256; ++byte) {
+      Bytes frame = valid;
+      frame[at] = static_cast<char>(byte);
+      if (const auto opened = wire::open(frame, "lab"); opened && opened->body<wire::FromClient>()) continue;
+      ++refused;
+      const std::string why = gateway::explain_malformed_frame(frame, "lab");
+      if (!why.starts_with("malformed: ") || why.ends_with("too many values")) FAIL(at << " " << byte << " " << why);
+    }
+  CHECK(refused > 1000);
 }
 
 TEST_CASE("the tap shows the refusals of commands to five services, and no others") {
@@ -69,7 +105,7 @@ TEST_CASE("the tap shows the refusals of commands to five services, and no other
   sale::Done unknown_lot;
   unknown_lot.verdict = sale::Verdict::unknown_lot;
   CHECK(refusal_in(wire::encode_as<sale::Reply>(unknown_lot)) == words_for(sale::Verdict::unknown_lot));
-  CHECK(refusal_in(wire::encode_as<sale::Reply>(sale::Refused{"a secret", "a_code"})) == "not understood");
+  CHECK(refusal_in(wire::encode_as<sale::Reply>(sale::Refused{"a secret", "a_code"})) == "a_code");
   CHECK(refusal_in(wire::encode_as<likes::Reply>(likes::Liked{likes::Verdict::bad_count, 0, "a secret"})) ==
         words_for(likes::Verdict::bad_count));
   CHECK(refusal_in(wire::encode_as<auction::Reply>(auction::CloseReply{})).empty());

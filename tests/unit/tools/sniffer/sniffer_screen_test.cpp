@@ -177,8 +177,8 @@ TEST_CASE_METHOD(Screen, "e opens the last failover, and not a later transfer or
   elect(kLot, term(3, 2), false);
   elect(kLot, term(4, 3), true);
   elect(GroupId{20}, term(1, 3), false);
-  CHECK_THAT(text(), Contains("won by n2 for term 3.n2 (2 of 4)"));
-  CHECK_THAT(type("ee"), Contains("won by n2 for term 3.n2 (2 of 4)"));
+  CHECK_THAT(text(), Contains("won by n2 for term 3.n2 (election 2 of 4)"));
+  CHECK_THAT(type("ee"), Contains("won by n2 for term 3.n2 (election 2 of 4)"));
   size.rows = 7;
   CHECK_THAT(press({Code::end}), Contains(" n2\n") && Contains("ms since the first step"));
   press({Code::right});
@@ -225,6 +225,29 @@ TEST_CASE_METHOD(Screen, "Enter and f trace the listed bid, and not a later one"
       GENERATE("kk\n", "kkf", "/bidder=ann\nf", "/ann refused\n\n", "m/bidder=ann\nf", "m/refused\nf");
   CAPTURE(keys);
   CHECK_THAT(type(keys), Contains("TRACE of request 21/1") && Contains("response refused (too low)"));
+}
+
+TEST_CASE_METHOD(Screen, "a trace counts the voters of its own time") {
+  names.learn_voters(kLot, {Uid{1}, Uid{2}, Uid{3}}, now);
+  bid(1, "ann", 25);
+  listener.take(heard(3, order(term(1, 3), 28, term(1, 3), {entry(term(1, 3), {ref(1, 1)})}, 28)));
+  for (const std::uint64_t voter : {3, 2, 1}) listener.take(heard(voter, ack(term(1, 3), 29, 29)));
+  names.learn_voters(kLot, {Uid{1}, Uid{2}, Uid{4}}, now + 6s);
+  CHECK_THAT(type("k\n"), Contains("committed by 2 of 3") && !Contains("not a voter") && !Contains("an ack from"));
+}
+
+TEST_CASE_METHOD(Screen, "the screen shows the whole reason of a malformed request at any width") {
+  const std::string why = "Bid.amount: an amount expected";
+  for (std::uint64_t number = 1; number <= 30; ++number) bid(number, "ann", 25, "malformed: " + why);
+  bid(31, "ben", 26);
+  for (const screen::Size each : {screen::Size{40, 7}, {80, 10}, {80, 24}}) {
+    size = each;
+    CHECK(draw().frame.lines.size() == each.rows);
+    CHECK_THAT(text(), Contains("└ " + why) && Contains("accepted"));
+  }
+  CHECK_THAT(press({Code::home}), Contains("└ " + why) && Contains(" 29 "));
+  size = {140, 24};
+  CHECK_THAT(text(), Contains("refused (malformed: " + why + ")") && !Contains("└"));
 }
 
 TEST_CASE_METHOD(Screen, "in a batch of several bids, f traces the one that matches the filter") {

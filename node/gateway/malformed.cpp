@@ -1,0 +1,74 @@
+#include "node/gateway/malformed.hpp"
+
+#include <memory>
+
+#include "common/requests/row.hpp"
+#include "common/wire/envelope.hpp"
+#include "common/wire/family.hpp"
+
+namespace gavel::gateway {
+namespace {
+
+std::string malformed_because(const std::string& rule) { return "malformed: " + rule; }
+
+std::string explain_fields(wire::AnyVariant family, std::uint64_t kind, wire::Value fields) {
+  const wire::Alternative message = family.emplace(kind, kLevel, family.variant);
+  if (message.message.value == nullptr) return malformed_because("unknown kind");
+  wire::Fault fault;
+  if (get(fields, message.message, fault)) return malformed_because("too many values");
+  fault.within(message.name);
+  return malformed_because(fault.rule());
+}
+
+std::string explain_request(BytesView request, const requests::Row& row) {
+  const auto document = wire::Document::parse_any_type(request);
+  if (!document) return malformed_because("Call.body: msgpack expected");
+  const wire::Value root = document->root();
+  if (root.elements() != 2 || !root[0].number()) return malformed_because("Call.body: [kind, fields] expected");
+  if (row.family == nullptr) return malformed_because("unknown kind");
+  const wire::FamilyTable& family = row.family();
+  const std::unique_ptr<void, void (*)(void*)> variant(family.create(), family.destroy);
+  return explain_fields({variant.get(), family.emplace}, row.kind, root[1]);
+}
+
+}  // namespace
+
+std::string explain_malformed_frame(BytesView frame, const std::string& cluster) {
+  constexpr std::string_view kFields = "version, cluster, group, from, incarnation, kind, body";
+  constexpr std::size_t kCount = 7;
+  const auto document = wire::Document::parse_any_type(frame);
+  if (!document) return malformed_because("frame: msgpack expected");
+  const wire::Value root = document->root();
+  wire::Fault fault;
+  const auto in_frame = [&fault](std::string_view field) {
+    if (!field.empty()) fault.within(field);
+    fault.within("frame");
+    return malformed_because(fault.rule());
+  };
+  if (!wire::has_arity(root, kCount, kCount, fault, kFields)) return in_frame({});
+  BytesView name;
+  std::uint64_t kind = 0;  // It is the last of the numbers.
+  for (std::size_t i = 0; i + 1 < kCount; ++i)
+    if (!(i == 1 ? get(root[i], name, fault) : get(root[i], kind, fault)))
+      return in_frame(wire::field_name(kFields, i));
+  if (root[0].number() != wire::kProtocolVersion)
+    return malformed_because("frame.version: " + std::to_string(wire::kProtocolVersion) + " expected");
+  if (name != cluster) return malformed_because("frame.cluster: " + cluster + " expected");
+  wire::FromClient message;
+  return explain_fields({&message, wire::emplace_erased<wire::FromClient>}, kind, root[kCount - 1]);
+}
+
+std::string explain_malformed_call(const wire::Call& call) {
+  if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark) return {};
+  const bool is_command = call.kind == wire::CallKind::command;
+  if (is_command && !call.session) return malformed_because("Call.session: 1 or more expected");
+  if (is_command && !call.number) return malformed_because("Call.number: 1 or more expected");
+  const requests::Row& row = requests::row_of(wire::claimed_kind(call.body).value_or(0));
+  if (row.family == nullptr || !wire::DecodedMessage(row.family(), call.body, kLevel))
+    return explain_request(call.body, row);
+  if (row.mode == requests::Mode::command && !is_command) return malformed_because("Call.kind: 2 (command) expected");
+  if (row.mode == requests::Mode::query && is_command) return malformed_because("Call.kind: 3 (query) expected");
+  return {};
+}
+
+}  // namespace gavel::gateway
