@@ -33,7 +33,7 @@ class LedgerUpgrade(SaleTest, upgrade_test.MixedClusterTest):
 
     def test_invoices_move(self) -> None:
         """invoices of 1.0.0 move to the ledger once with a pending charge, and the client of 1.0.0 bills and pays as before"""
-        self.winter()
+        self.winter(picture="")  # 1.0.0 has no file store.
         self.typed("sale start winter --for 1h")
         for line in ("bid winter/7.10 50 --as ann", "bid winter/12A 1200 --as bob", "bid winter/7.1 300 --as ann",
                      "lot end winter/7.10 --reason due", "lot end winter/12A --reason due"):

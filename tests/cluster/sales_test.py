@@ -68,8 +68,8 @@ class SaleTest(ClusterTest):
         self.addCleanup(process.kill)
         return process, self.directory / name
 
-    def winter(self, options: str = "") -> None:
-        (self.directory / "lots.csv").write_bytes(CATALOGUE.encode("utf-16"))
+    def winter(self, options: str = "", picture: str = "vase.png") -> None:
+        (self.directory / "lots.csv").write_bytes(CATALOGUE.replace("vase.png", picture).encode("utf-16"))
         (self.directory / "vase.png").write_bytes(PICTURE)
         self.typed(f"sale add winter 'Winter sale' --steps '10 1000:100' --premium '25 1000:20' --tax 19 --commission 15 {options}")
         self.typed("sale import winter lots.csv")

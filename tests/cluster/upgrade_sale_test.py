@@ -32,7 +32,7 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
 
     def test_node_by_node(self) -> None:
         """nodes of 1.0.0 are upgraded one by one during a sale, replicas agree throughout, and new fields wait for the last node"""
-        self.winter()
+        self.winter(picture="")  # 1.0.0 has no file store.
         self.office_work(1)
         self.typed("sale paid winter-0001 5 --by cash")
         past = past_sale.PastSale(self, self.data)

@@ -39,6 +39,10 @@ set(name "install: examples, alerts, man pages and completions of the packages w
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/package_files_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 120 RESOURCE_LOCK cluster-patient)
 
+set(name "install: a package upgrade stops before it would leave a service down")
+add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/package_upgrade_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 300)
+
 set(name "install: builds estimate their time, release checks resume, and skipped tests are reported")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/build_scripts_test.py)
 set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 120)
