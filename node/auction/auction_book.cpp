@@ -5,6 +5,7 @@
 
 #include "common/base/check.hpp"
 #include "common/wire/services/auction_chain.hpp"
+#include "node/services/outages.hpp"
 #include "node/services/records.hpp"
 
 namespace gavel {
@@ -68,15 +69,20 @@ void AuctionBook::take(const auction::BidRecord& bid) {
   end_ = rules_->end_after(terms_, bid, end_);
 }
 
-std::optional<WallTime> AuctionBook::end_after(WallTime now, Duration outage) const {
-  constexpr Duration kMost = std::chrono::hours(24 * 365);  // what is longer is a mistake of a clock
-  if (outcome_ || outage <= Duration{} || outage > kMost || !has_started(now)) return {};
+std::optional<WallTime> AuctionBook::end_after(WallTime now, Duration outage, Level level) const {
+  if (outcome_ || !outage_counts(outage, std::chrono::days(365), level) || !has_started(now)) return {};
   const bool was_over = end_ <= now + -outage;
   const bool ended_by_a_bid = !bids_.empty() && end_ <= bids_.last()->time;
-  const Duration grace = std::min(kGrace, length_of(terms_) / 4);
-  if (was_over || ended_by_a_bid || end_ >= now + grace) return {};
-  return end_ + outage + grace;
+  if (was_over || ended_by_a_bid || end_ >= now + grace()) return {};
+  return end_ + outage + grace();
 }
+
+std::optional<WallTime> AuctionBook::end_after_restore(WallTime backup, WallTime now) const {
+  if (has_ended(backup) || end_ >= now + grace()) return {};
+  return now + std::max(end_ - backup, grace());
+}
+
+Duration AuctionBook::grace() const { return std::min(kGrace, length_of(terms_) / 4); }
 
 void AuctionBook::put_off(WallTime end) {
   GAVEL_CHECK(!outcome_ && end > end_, "an open auction is only put off to a later time");

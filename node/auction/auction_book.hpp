@@ -62,7 +62,10 @@ class AuctionBook {
   bool has_ended(WallTime now) const { return outcome_ || now >= end_; }
   /// When it is to end if nobody could bid for `outage`, until now: bidders get back what the outage took from them,
   /// and a grace, if its end fell into it or comes close after it. Nothing: as before.
-  std::optional<WallTime> end_after(WallTime now, Duration outage) const;
+  std::optional<WallTime> end_after(WallTime now, Duration outage, Level level) const;
+  /// The new end if the state of the time `backup` is restored when the auction is overdue or about to close. It gets
+  /// the time that it had left, and at least the grace period. Returns nothing if the end stays.
+  std::optional<WallTime> end_after_restore(WallTime backup, WallTime now) const;
   /// It ends later than its terms say, or than it was put off to before.
   void put_off(WallTime end);
 
@@ -82,6 +85,7 @@ class AuctionBook {
 
  private:
   void take(const auction::BidRecord& bid);
+  Duration grace() const;
 
   const auction::Rules* rules_;
   auction::Terms terms_;

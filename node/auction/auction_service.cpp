@@ -200,7 +200,7 @@ Bytes AuctionService::on(const Context& context, const auction::Close& /*close*/
 }
 
 Duration AuctionService::make_up_for(Duration outage, const Context& context, Events& events) {
-  const auto end = book_.end_after(context.time, outage);
+  const auto end = book_.end_after(context.time, outage, context.level);
   if (!end || broken(Mistake::outage_counts)) return {};
   const Duration delay = *end - book_.end();
   extend(delay, outage, events);

@@ -142,6 +142,18 @@ void FloorService::extend_after(const BiddingOutage& outage, const Context& cont
   room_.announce(context, chat::LineKind::notice, words_for_delay(outage.owed, delay), events);
 }
 
+bool FloorService::reopen_overdue(Slot slot, WallTime backup, WallTime now) {
+  const auto end = book().end_after_restore(backup, now);
+  if (!end) return false;
+  Events unsent;
+  auction_.extend(*end - book().end(), {}, unsent);
+  calls_ = 0;
+  room_.announce({.slot = slot, .time = now, .session = {}, .number = {}}, chat::LineKind::notice,
+                 "the auction was restored from a backup and is open again; if your bid is missing, place it again",
+                 unsent);
+  return true;
+}
+
 bool FloorService::is_here(const std::string& room) const { return room.empty() || room == room_.book().name; }
 
 chat::RoomReply FloorService::reply(chat::Verdict verdict, std::string message) const {

@@ -28,6 +28,9 @@ class FloorService {
   Bytes apply(const Context& context, BytesView command, Events& events);
   void on_view(const Context& context, const GroupView& view, Events& events);
   void on_outage(const Context& context, Duration length, Events& events);
+  /// A backup lacks the latest bids, so a restored auction must not close before its bidders can repeat them. `backup`
+  /// is the time of its last entry. Returns true if the closing time has moved.
+  bool reopen_overdue(Slot slot, WallTime backup, WallTime now);
   Bytes query(BytesView question) const;
 
   /// The next call or the end, until the auction is closed, and who lapses next in the room; the earliest of these.

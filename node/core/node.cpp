@@ -332,7 +332,8 @@ std::string Node::unready_reason(Now now) const {
   if (parts_->replicas.storage_failed()) return "the disk failed";
   if (parts_->drain_until != kNever || parts_->gateway.leaving()) return "draining";
   if (!parts_->member() || !parts_->restart_check.takes_part()) return leaderless(now);
-  if (!parts_->placement.settled(now.at)) return "directory has no leader";
+  if (!parts_->placement.settled(now.at))
+    return parts_->date_check.trouble().empty() ? "directory has no leader" : parts_->date_check.trouble();
   return parts_->startup.obstacle();
 }
 

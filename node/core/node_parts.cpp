@@ -333,6 +333,7 @@ void Node::Parts::keep_time(Now now, NodeEffects& effects) {
       if (!other.observer && other.replica->config().is_voter(setup.self.uid))
         keepers.other_voters.push_back(other.replica->config().voters);
   clock.run(now.at, keepers, effects);
+  date_check.run(now.at, clock.known(), effects);
   if (const Duration step = clock.take_false_downtime(now.at); step > Duration{})
     replicas.step_all(now, order::RetractDowntime{step}, effects);
 }
@@ -454,6 +455,7 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
                        "gavel sale resume or gavel lot end",
                    id});
   }
+  add(finding::kClockUnconfirmed, date_check.trouble());
   add(finding::kClockOffset, clock.trouble());
   add(finding::kFaultsInjected, faults.summary());
   return out;

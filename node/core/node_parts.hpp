@@ -14,6 +14,7 @@
 #include "node/host/backup_export.hpp"
 #include "node/host/backup_import.hpp"
 #include "node/host/cluster_clock.hpp"
+#include "node/host/date_check.hpp"
 #include "node/host/delay_meter.hpp"
 #include "node/host/erasure.hpp"
 #include "node/host/faults.hpp"
@@ -38,7 +39,7 @@ struct Node::Parts {
         started(now.at),
         replicas(setup, counters),
         mesh(setup, counters),
-        clock(setup, mesh, now),
+        clock(setup, mesh, now, [this](TimePoint at, const auto& time) { return date_check.accepts(at, time); }),
         restart_check(setup, replicas, mesh),
         placement(setup, replicas, counters),
         proposals(replicas, counters),
@@ -102,6 +103,7 @@ struct Node::Parts {
   Erasure erasure{replicas};
   IntegrityWatch integrity_watch{setup, replicas, counters, [this](GroupId group) { return name_of(group); }};
   Mesh mesh;
+  DateCheck date_check{setup};
   ClusterClock clock;
   RestartCheck restart_check;
   Placement placement;

@@ -40,6 +40,9 @@ class AuctionMachine final : public MachineOf<FloorService> {
     const auto verdict = verdict_in(reply);
     return verdict ? std::optional(static_cast<std::uint8_t>(*verdict)) : std::nullopt;
   }
+  bool reopen_overdue(Slot slot, WallTime backup, WallTime now) override {
+    return state().reopen_overdue(slot, backup, now);
+  }
 };
 
 class SaleMachine final : public MachineOf<sale::SaleService> {

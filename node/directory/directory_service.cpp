@@ -56,6 +56,7 @@ Bytes DirectoryService::apply(const Context& context, BytesView command, Events&
   if (context.level > (state_.rises.empty() ? kFirstLevel : state_.rises.back().level)) {
     state_.rises.push_back({context.level, state_.groups});
     state_.count_seats();
+    if (drops_lost_members(state_)) staff(events);  // A member may have been lost before the upgrade.
   }
   Bytes reply = wire::encode_any(execute(context, command, events));
   sale_index_.reset();
@@ -148,7 +149,8 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::RemoveNo
   forget(remove.uid, events);
   staff(events);
   for (const auto& id : shrink(state_, remove.uid)) push(events, directory::AuctionChanged{state_.auctions.at(id)});
-  if (!state_.placement.domains.empty()) staff(events);  // A smaller group may call for a different placement.
+  // A smaller group may call for a different placement.
+  if (!state_.placement.domains.empty() || drops_lost_members(state_)) staff(events);
   return Done{true};
 }
 

@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "common/base/check.hpp"
+#include "common/base/features.hpp"
 #include "node/directory/domain_plan.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -95,6 +96,8 @@ class Plan {
     replace([this](Uid uid) { return is_lost(uid); });
     replace([this](Uid uid) { return is_draining(uid); });
     fill_up();
+    // Removing a node that is not lost yet still needs the operator's consent to a smaller group.
+    if (!gone_ && drops_lost_members(state_)) drop_lost_fourth();
     return std::move(due_);
   }
 
@@ -139,6 +142,18 @@ class Plan {
         due_[id] = std::move(after);
       }
       if (pool_.empty()) return;
+    }
+  }
+
+  /// Four members tolerate one failure, as three do, so a lost fourth uses up that tolerance. If a second member is
+  /// down, the group has no quorum for a change, and needs whichever of the two returns.
+  void drop_lost_fourth() {
+    const auto is_up = [this](Uid uid) { return state_.nodes.at(uid).life == directory::Life::up; };
+    for (const auto& [id, present] : present_) {
+      if (members(id).size() != kMaxMembers) continue;
+      auto after = members(id);
+      if (std::erase_if(after, [this](Uid uid) { return is_lost(uid); }) == 1 && std::ranges::all_of(after, is_up))
+        due_[id] = std::move(after);
     }
   }
 
@@ -207,6 +222,10 @@ std::vector<Uid> picked_for(const DirectoryState& state, Served served, std::uin
 }
 
 }  // namespace
+
+bool drops_lost_members(const DirectoryState& state) {
+  return has(state.level_of_new({state.groups + 1}), Feature::shrinking_groups);
+}
 
 std::vector<Uid> pick_members(const DirectoryState& state) {
   return picked_for(state, Served::auctions, state.placement.replicas);

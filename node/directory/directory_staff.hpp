@@ -1,9 +1,9 @@
 // Who serves which auction. Seats are given by load, deterministically, as part of the command that made it necessary:
 // nothing is ever under way that the manager's death could lose (PROTOCOL.md §6 is for the groups, which follow). A
 // seat moves when its node is lost, gone or draining and another is fit and free; without such a node it stays where it
-// is, so that no auction shrinks by itself. A node's `used` always equals its seats in running auctions. Sales are
-// seated by the same rules, but counted apart and without slots. Where nodes have failure domains, domain_plan.hpp
-// assigns the replicas instead.
+// is, except that a group of four drops a lost member. A node's `used` always equals its seats in running auctions.
+// Sales are seated by the same rules, but counted apart and without slots. Where nodes have failure domains,
+// domain_plan.hpp assigns the replicas instead.
 #pragma once
 
 #include <map>
@@ -13,6 +13,9 @@
 #include "node/directory/directory_state.hpp"
 
 namespace gavel {
+
+/// Whether the cluster's feature level lets a group of four drop a lost member that no node can replace.
+bool drops_lost_members(const DirectoryState& state);
 
 /// Who is to serve a new auction: up to kMaxMembers (or the chosen number of) fit nodes with a free slot, those with
 /// the fewest auctions first, then those with the higher uid. Ascending by uid; empty when no node has a free slot.

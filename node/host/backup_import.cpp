@@ -27,6 +27,8 @@ constexpr wire::Limits kFromOutside{1U << 20U, 1U << 24U};
 constexpr std::uint64_t kMostRounds = std::uint64_t{1} << 48U;
 constexpr Slot kLastSlot{std::uint64_t{1} << 43U};
 constexpr Duration kYear = 366 * 24h;
+/// The year 2300, which no system clock can reach. The restoring machine's clock says nothing about a backup.
+constexpr WallTime kLastStamp{10'413'792'000'000'000};
 
 template <class T>
 bool is_ascending(const std::vector<T>& all) {  // and none twice
@@ -55,11 +57,11 @@ bool is_sound(const wire::SnapshotRecord& snapshot, const order::SessionList& li
 }
 
 /// What the core relies on, and bytes from outside may not keep to.
-bool is_sound(const wire::SnapshotRecord& snapshot, WallTime now) {
+bool is_sound(const wire::SnapshotRecord& snapshot) {
   const auto& marks = snapshot.last_ordered;
   const auto out_of_order = [](const auto& a, const auto& b) { return a.publisher >= b.publisher; };
   return snapshot.slot < kLastSlot && snapshot.view.slot <= snapshot.slot && snapshot.term.round < kMostRounds &&
-         snapshot.view.term <= snapshot.term && snapshot.stamp >= WallTime{} && snapshot.stamp <= now + kYear &&
+         snapshot.view.term <= snapshot.term && snapshot.stamp >= WallTime{} && snapshot.stamp < kLastStamp &&
          std::adjacent_find(marks.begin(), marks.end(), out_of_order) == marks.end() &&
          std::all_of(marks.begin(), marks.end(), [](const auto& mark) { return mark.number.value < kMostRounds; }) &&
          is_sound(snapshot.config);
@@ -75,9 +77,9 @@ Result<void> refuse_newer_level(const wire::SnapshotRecord& snapshot) {
               "); upgrade the nodes, then retry");
 }
 
-Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, ServiceKind kind, WallTime now) {
+Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, ServiceKind kind) {
   if (snapshot.service != static_cast<std::uint16_t>(kind)) return fail("it belongs to another service");
-  if (!is_sound(snapshot, now)) return fail("its parts are inconsistent");
+  if (!is_sound(snapshot)) return fail("its parts are inconsistent");
   if (auto form = wire::Document::parse(*snapshot.state.joined(), kFromOutside); !form)
     return tl::unexpected<Error>(form.error());
   auto state = wire::decode<order::AppliedState>(*snapshot.state.joined());
@@ -91,11 +93,11 @@ Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, Se
   return Opened{std::move(snapshot), *std::move(state)};
 }
 
-Result<Opened> open(const Catalogue& services, const wire::ArchivedGroup& group, ServiceKind kind, WallTime now) {
+Result<Opened> open(const Catalogue& services, const wire::ArchivedGroup& group, ServiceKind kind) {
   auto snapshot = wire::snapshot_in(group);
   if (!snapshot) return tl::unexpected<Error>(snapshot.error());
   if (const auto known = refuse_newer_level(*snapshot); !known) return tl::unexpected<Error>(known.error());
-  auto opened = open(services, *std::move(snapshot), kind, now);
+  auto opened = open(services, *std::move(snapshot), kind);
   if (!opened) return fail("is corrupt: the state of group " + print(group.group) + ": " + opened.error().message);
   return opened;
 }
@@ -109,7 +111,9 @@ void mark_restored(const Catalogue& services, Opened& opened, std::uint64_t iden
   if (machine->keeps_file()) return;
   const auto readable = machine->restore(*opened.state.machine.joined());
   GAVEL_CHECK(readable, "what was read once can be read again");
-  if (!machine->mark_restored(identity, opened.snapshot.slot, now)) return;
+  const bool reopened = has(level, Feature::restored_auctions) &&
+                        machine->reopen_overdue(opened.snapshot.slot, opened.snapshot.stamp, now);
+  if (!machine->mark_restored(identity, opened.snapshot.slot, now) && !reopened) return;
   opened.state.level = std::max({opened.state.level, kMarksRestores, level});
   if (has(opened.state.level, Feature::restore_warnings))
     machine->note_backup(opened.snapshot.slot, opened.snapshot.stamp);
@@ -147,7 +151,7 @@ Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind ki
   auto snapshot = wire::decode<wire::SnapshotRecord>(state);
   if (!snapshot) return fail("is corrupt: " + snapshot.error().message);
   if (const auto known = refuse_newer_level(*snapshot); !known) return tl::unexpected<Error>(known.error());
-  auto opened = open(services, *std::move(snapshot), kind, now);
+  auto opened = open(services, *std::move(snapshot), kind);
   if (!opened) return fail("is corrupt: " + opened.error().message);
   const auto machine = services.blank(opened->snapshot.service, {});
   const auto readable = machine->restore(*opened->state.machine.joined());
@@ -174,12 +178,14 @@ Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::
   const auto* kept = archive.find(kDirectoryGroup);
   if (!kept)
     return fail("has no cluster metadata. Restore a cluster from a full backup, not from the archive of one auction");
-  auto opened = open(services, *kept, ServiceKind::directory, now);
+  auto opened = open(services, *kept, ServiceKind::directory);
   if (!opened) return tl::unexpected<Error>(opened.error());
   DirectoryService directory;
   if (auto read = directory.restore(*opened->state.machine.joined()); !read)
     return fail("is corrupt: the cluster metadata: " + read.error().message);
 
+  // The cluster's time never goes back, so it continues from a backup that is ahead of this machine's clock.
+  const WallTime cluster_time = std::max(now, opened->snapshot.stamp);
   RestoredCluster out;
   std::set<GroupId> kept_groups;
   for (const auto& group : archive.groups) {
@@ -190,9 +196,9 @@ Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::
       out.notes.push_back(listed->title + " is not restored: its database is not in the backup");
       continue;
     }
-    auto opened_group = open(services, group, listed->service, now);
+    auto opened_group = open(services, group, listed->service);
     if (!opened_group) return tl::unexpected<Error>(opened_group.error());
-    mark_restored(services, *opened_group, cluster.value, now, node_level);
+    mark_restored(services, *opened_group, cluster.value, cluster_time, node_level);
     kept_groups.insert(group.group);
     out.groups.push_back(alone(group.group, *std::move(opened_group), self, now));
     out.notes.push_back((listed->service == ServiceKind::auction ? "auction " : "") + listed->title +

@@ -42,9 +42,10 @@ Duration towards(Duration from, Duration aim, Duration most) { return from + std
 
 }  // namespace
 
-ClusterClock::ClusterClock(const NodeSetup& setup, const Mesh& mesh, Now machine)
+ClusterClock::ClusterClock(const NodeSetup& setup, const Mesh& mesh, Now machine, Approval approves)
     : setup_(setup),
       mesh_(mesh),
+      approves_(std::move(approves)),
       started_(machine.at),
       machine_(offset(machine.wall, machine.at)),
       least_(offset(setup.served, machine.at)),
@@ -162,6 +163,14 @@ std::optional<std::pair<ClusterClock::Offset, ClusterClock::Offset>> ClusterCloc
   return is_majority(static_cast<std::size_t>(most)) ? std::optional(best) : std::nullopt;
 }
 
+bool ClusterClock::take_estimate(TimePoint now, Offset time) {
+  const auto at = [now](Offset clock) { return WallTime{(now.time_since_epoch() + clock).count()}; };
+  if (approves_ && !approves_(now, {.time = at(time), .machine = at(machine_), .downtime = time - least_}))
+    return false;
+  take(time);
+  return true;
+}
+
 void ClusterClock::take(Offset time) {
   time_ = time;
   known_ = true;
@@ -211,7 +220,7 @@ bool ClusterClock::lives_among_released(TimePoint now, const Keepers& keepers) c
 bool ClusterClock::find_out_from(TimePoint now, Clocks clocks) {
   if (!clocks.is_majority(clocks.heard.size())) return false;
   if (const auto agreed = clocks.agreement()) {
-    take(std::max(least_, (agreed->first + agreed->second) / 2));
+    if (!take_estimate(now, std::max(least_, (agreed->first + agreed->second) / 2))) return false;
     assumed_ = time_;
     if (clocks.count == 1) assumed_downtime_ = time_ - least_;
     return true;
@@ -221,8 +230,7 @@ bool ClusterClock::find_out_from(TimePoint now, Clocks clocks) {
   std::sort(clocks.heard.begin(), clocks.heard.end(), [](auto a, auto b) { return a.offset < b.offset; });
   const auto possible =
       std::find_if(clocks.heard.begin(), clocks.heard.end(), [this](auto clock) { return clock.offset >= least_; });
-  take(possible == clocks.heard.end() ? least_ : possible->offset);
-  return true;
+  return take_estimate(now, possible == clocks.heard.end() ? least_ : possible->offset);
 }
 
 /// Whoever keeps the time from now on is asked at once; and if that is this node, it asks the others.

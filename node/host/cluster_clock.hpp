@@ -5,6 +5,7 @@
 // When nobody is left who knows it, as after an outage of all nodes, a majority's clocks say how late it has become.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -20,7 +21,17 @@ struct NodeSetup;
 
 class ClusterClock {
  public:
-  ClusterClock(const NodeSetup& setup, const Mesh& mesh, Now machine);
+  /// A time that rests on system clocks alone, because no running node knows the cluster's time.
+  struct Estimate {
+    WallTime time;
+    WallTime machine;     ///< This machine's clock at the same moment.
+    Duration downtime{};  ///< How long this node was down if `time` is right.
+  };
+  /// The time stays unknown for as long as this returns false.
+  using Approval = std::function<bool(TimePoint now, const Estimate& estimate)>;
+
+  /// Without `approves`, the clock takes every estimate.
+  ClusterClock(const NodeSetup& setup, const Mesh& mesh, Now machine, Approval approves = {});
 
   /// What the parts of the node are told instead of what the machine's clock says.
   Now tell(Now machine);
@@ -97,6 +108,7 @@ class ClusterClock {
   void find_out(TimePoint now, const Keepers& keepers);
   bool lives_among_released(TimePoint now, const Keepers& keepers) const;
   bool find_out_from(TimePoint now, Clocks clocks);
+  bool take_estimate(TimePoint now, Offset time);
   void take(Offset time);
   void take_own();
   void leave_own(TimePoint now, const Keepers& keepers);
@@ -108,6 +120,7 @@ class ClusterClock {
 
   const NodeSetup& setup_;
   const Mesh& mesh_;
+  const Approval approves_;
   const TimePoint started_;
   std::map<Uid, Heard> heard_;
   Offset machine_;

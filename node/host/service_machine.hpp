@@ -48,6 +48,9 @@ class ServiceMachine : public order::StateMachine {
   virtual void hold_overdue(Slot /*slot*/, WallTime /*now*/) {}
   /// Precedes hold_overdue(). Records the time of the backup's last entry.
   virtual void note_backup(Slot /*slot*/, WallTime /*time*/) {}
+  /// Moves a closing time that has passed since a backup, whose last entry has the time `backup`. Returns true if the
+  /// state changed.
+  virtual bool reopen_overdue(Slot /*slot*/, WallTime /*backup*/, WallTime /*now*/) { return false; }
   /// Lets an archived state that is being restored accept commands again.
   virtual void reopen(Slot /*slot*/, WallTime /*now*/) {}
   /// Returns nothing unless this is an archived sale.

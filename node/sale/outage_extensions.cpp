@@ -7,6 +7,7 @@
 #include "common/text/wording.hpp"
 #include "node/auction/auctioneer.hpp"
 #include "node/sale/sale_service.hpp"
+#include "node/services/outages.hpp"
 #include "node/services/serving.hpp"
 
 namespace gavel::sale {
@@ -90,7 +91,7 @@ void SaleService::on_outage(const Context& context, Duration length, Events& eve
 }
 
 void SaleService::extend_after_outage(const Context& context, Duration length, bool by_new_leader, Events& events) {
-  if (length <= Duration{} || length > kMaxSpan) return;
+  if (!outage_counts(length, kMaxSpan, context.level)) return;
   const BiddingOutage outage = book_->record().outage.declare(context, length, by_new_leader);
   if (book_->is_paused()) return book_->record().outage.mark_compensated();
   const auto notices = book_->notices().last();
@@ -184,7 +185,7 @@ void SaleService::put_off(const Context& context, const BiddingOutage& outage, W
 
 // Open Dutch lots, offers and paused lots have lost no time, because the assumed downtime does not count for them.
 void SaleService::extend_after_clock_step(const Context& context, Duration step, Events& events) {
-  if (step > kMaxSpan || book_->is_paused()) return;
+  if (!outage_counts(step, kMaxSpan, context.level) || book_->is_paused()) return;
   bool moved = false;
   for (LotIndex i = 0; i < book_->size(); ++i) {
     const auto& lot = book_->lot(i).record();

@@ -8,7 +8,7 @@ namespace gavel::cluster {
 #define GAVEL_CLUSTER_MISTAKES(X)                                                                            \
   X(seats_twice, "a node without a free slot is given a seat")                                               \
   X(staffs_draining, "a draining node is given seats")                                                       \
-  X(shrinks_quietly, "a lost member is dropped although nobody can take its seat")                           \
+  X(shrinks_quietly, "a group of any size drops a member that no node can replace")                          \
   X(crowds_a_domain, "one failure domain gets half of a group's replicas")                                   \
   X(never_moves_back, "replicas do not move to a failure domain that has returned")                          \
   X(keeps_forerunner, "a node stays listed as up when a new one has come to its address")                    \

@@ -9,6 +9,12 @@
 
 namespace gavel {
 
+/// Returns false for an outage that extends nothing. Older feature levels take one of more than `former_limit` for a
+/// clock error. No system clock spans three centuries, and that limit keeps every sum within 64 bits.
+inline bool outage_counts(Duration length, Duration former_limit, Level level) {
+  return length > Duration{} && length <= (has(level, Feature::long_outages) ? std::chrono::years(300) : former_limit);
+}
+
 /// An outage that has lasted until the entry that is being applied.
 struct BiddingOutage {
   WallTime began;

@@ -29,8 +29,8 @@ class RandomFaults(ClusterTest):
 
 class SecondFault(ClusterTest):
     LANE = "patient"
-    NODES = 4  # No spare node can replace the dead one.
-    OPTIONS = OPTIONS
+    NODES = 4
+    OPTIONS = (*OPTIONS[:OPTIONS.index("--replace-after")], "--replace-after", "600")  # A dead node stays a member.
 
     def test_slow_nodes_stay_slow(self) -> None:
         """a lasting slow disk and link outlast short faults and restarts, until chaos heals the cluster"""

@@ -1,5 +1,6 @@
 """Machines whose clocks are wrong, and a lot that nobody can bid for when it is to end."""
 
+import datetime
 import pathlib
 import threading
 import time
@@ -11,6 +12,7 @@ from live_files import write_atomically
 from local_cluster import Node
 from patient_cluster import PATIENCE, PatientCluster
 from processes import Process, wait_until
+from shifted_clock import ShiftedClock
 
 LIBRARY = "/usr/$LIB/faketime/libfaketime.so.1"  # the loader knows where
 LENGTH = 7  # seconds that a lot is open
@@ -65,6 +67,72 @@ class WrongClocks(ClusterTest):
             self.wait_for_health_report(rf"{auctioneer.name}.*\[clock_offset\]")
             self.assertEqual([bid_of(row)["bidder"] for row in self.client.ask("history", auction)], ["ann", "ben"])
             self.set_clock(auctioneer, "+0s")
+
+
+class LongDowntime(ClusterTest):
+    LANE = "idle"
+    NODES = 1
+    RECORDS = False
+
+    def make_cluster(self) -> PatientCluster:
+        self.clock = ShiftedClock(self.directory)
+        self.prefix = ["env", "-u", "GAVEL_TRUST_CLOCK", f"LD_PRELOAD={self.clock.env['LD_PRELOAD']}"]
+        return PatientCluster(self.directory, tied=True, options=self.OPTIONS, prefix=lambda _: self.prefix)
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.node = self.cluster.node(1)
+        self.lamp = self.auction()
+        for words in ("sale add winter Winter", "lot add winter/1 --title Vase --start 100", "sale start winter --duration 1h",
+                      "sale register winter --accept --as ann", "bid winter/1 100 --as ann --yes", f"bid {self.lamp} 11 --as ann"):
+            self.client.ask(*words.split())
+        self.kill(self.node)
+        self.clock.set(days=400)
+
+    def start_waiting(self) -> None:
+        self.restart(self.node)
+        self.wait_for_health_report(r"400 days after the node last ran.*--trust-clock.*\[clock_unconfirmed\]")
+        self.assertRegex(self.node.log.read_text(), r"400 days after the node last ran.*\[clock_unconfirmed\]")
+        self.assertNotEqual(self.client.run("--timeout", 1, "bid", self.lamp, "12.00", "--as", "ben")[0], 0)
+
+    def assert_bidding_continues(self, days_ahead: int, cluster: PatientCluster | None = None) -> None:
+        client = (cluster or self.cluster).client()
+        client.ask("bid", "winter/1", 200, "--as", "ann", "--yes")
+        client.ask("bid", self.lamp, "20.00", "--as", "cleo")
+        self.assertEqual(client.ask("lot", "show", "winter/1")["state"], "open")
+        stamped = datetime.datetime.fromisoformat(client.ask("history", self.lamp)[-1]["time"])
+        self.assertEqual(round((stamped.timestamp() - time.time()) / 86400), days_ahead)
+
+    def test_corrected(self) -> None:
+        """a node whose clock is 400 days ahead waits, also after a restart, and keeps today's date once the clock is corrected"""
+        self.start_waiting()
+        self.assertTrue(self.node.process.end(PATIENCE))
+        self.start_waiting()
+        self.clock.set(days=0)
+        self.assert_bidding_continues(0)
+
+    def test_synchronized(self) -> None:
+        """a waiting node continues when the kernel reports a synchronized clock, and 400 days of downtime close nothing"""
+        self.start_waiting()
+        self.clock.set(days=400, synchronized=True)
+        self.assert_bidding_continues(400)
+
+    def test_trusted(self) -> None:
+        """--trust-clock confirms the date, and a backup that is 400 days ahead restores on a machine with today's date"""
+        self.cluster.launch(self.node, ["--trust-clock"])
+        self.cluster.wait_serving([self.node])
+        self.client.ask("cluster", "backup", "--to", self.directory / "ahead.gavel")
+        self.kill(self.node)
+        restored = PatientCluster(self.directory / "restored", tied=True, options=self.OPTIONS)
+        self.addCleanup(restored.kill_all)
+        restored.start_from(self.directory / "ahead.gavel", 1)
+        self.assert_bidding_continues(400, restored)
+
+    def test_local_cluster(self) -> None:
+        """the local cluster of make up never waits"""
+        del self.prefix[1:3]
+        self.restart(self.node)
+        self.assert_bidding_continues(400)
 
 
 class OutageOverTheEnd(ClusterTest):

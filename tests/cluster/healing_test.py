@@ -111,18 +111,24 @@ class NobodyFree(ClusterTest):
     OPTIONS = ("--hold-down", "600000", "--replace-after", REPLACE_AFTER)
 
     def test_no_free_node(self):
-        """with no free node a group does not shrink, goes on with the majority, and takes its member back"""
+        """with no free node a group of four drops its lost member, survives another failure, and grows back"""
         auction = self.auction()
         load = self.load(auction)
         names = sorted(self.member_names(auction))
         dead = self.followers(auction)[0]
         self.kill(dead)
         wait_until(f"{dead.name} is lost", lambda: self.life(dead) == "lost", REPLACE_AFTER + 15, 0.1)
-        self.bids(load, 50)
-        self.assertEqual(sorted(self.member_names(auction)), names)
-        rows = self.replica_statuses(auction, 3)
-        self.assertEqual([sorted(row["voters"]) for row in rows.values()], [names] * 3)
-        self.restart(dead)
+        others = [name for name in names if name != dead.name]
+        for group in (auction, DIRECTORY):
+            self.client.wait_for_voters(group, others)
+        self.assertEqual(sorted(self.member_names(auction)), others)
+        self.wait_for_health_report(rf"{dead.name} .*\[node_down\]")
+        self.assertNotIn("no_spare_node", self.client.run("health")[1])
+        self.bids(load, 20)
+        second = self.leader(auction)
+        self.kill(second)
+        self.bids(load, 30)
+        self.restart(dead, second)
         self.client.wait_for_voters(auction, names)
         self.bids(load, 20)
         wait_until("it is a follower again", lambda: dead.name in self.client.members(auction), PATIENCE)

@@ -72,6 +72,11 @@ class Operations(ClusterTest):
         wait_until(f"{spare.name} is removed",
                    lambda: self.client.run("remove", spare.name)[0] == 0, PATIENCE, 0.2)  # when it is not up any more
         self.kill(dead)
+        for group in (auction, DIRECTORY):  # A group of four drops its lost member, so this removal shrinks nothing.
+            self.client.wait_for_voters(group, [node.name for node in self.cluster.live()])
+        wait_until(f"{dead.name} is removed", lambda: self.client.run("remove", dead.name)[0] == 0, PATIENCE, 0.2)
+        dead = self.followers(auction)[0]
+        self.kill(dead)
         wait_until(f"{dead.name} counts as down", lambda: "shrink" in self.gavel("remove", dead.name, code=EXIT_REJECTED).lower(), PATIENCE,
                    0.2)
         self.assertIn(dead.name, self.member_names(auction))

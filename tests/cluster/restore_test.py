@@ -118,7 +118,7 @@ class Restore(ClusterTest):
         self.assertIn("final", self.gavel("restore", file, auction, code=EXIT_REJECTED))
 
     def test_overdue(self):
-        """an auction that is restored after its end closes at once, with the bids of the backup"""
+        """an auction that is restored after its end reopens, so that a bidder can repeat a lost bid"""
         item = self.client.add_item("a vase", "10.00", "0.50")
         auction = self.client.start_with_bid(item, SET_UP + 8, "12.00", "ann")
         file = self.directory / "vase.gavel"
@@ -131,9 +131,10 @@ class Restore(ClusterTest):
         def restored():
             code, output, restored.problem = self.client.run("restore", file, auction)
             return output if code == 0 else None
-        self.say(wait_until(f"{auction} is restored", restored, PATIENCE, 0.2))
-        result = wait_until("it is closed", lambda: self.client.result(auction), 20, 0.2)
-        self.assertEqual((result["winner"], result["bids"]), ("ann", 1))
+        self.assertIn("it runs until", wait_until(f"{auction} is restored", restored, PATIENCE, 0.2))
+        self.gavel("bid", auction, "20.00", "--as", "bob")
+        result = wait_until("it is closed", lambda: self.client.result(auction), PATIENCE, 0.2)
+        self.assertEqual((result["winner"], result["bids"]), ("bob", 2))
 
     @no_faults
     def test_large(self) -> None:

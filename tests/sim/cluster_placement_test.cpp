@@ -2,6 +2,7 @@
 // on the same ones unbroken.
 #include <catch2/catch.hpp>
 
+#include "common/base/features.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/cluster/directory_history.hpp"
 #include "tests/sim/cluster/kept_replicas.hpp"
@@ -191,6 +192,29 @@ TEST_CASE("an auction shrinks at the operator's word only, or a checker fires") 
   told.follow(Slot{5}, sound());
   told.may_shrink(Uid{1});
   told.follow(Slot{6}, shrunk);
+}
+
+TEST_CASE("from level 10, a group of four drops a lost member and no other, or a checker fires") {
+  auto before = sound();
+  before.nodes.erase(Uid{5});
+  before.rises = {{level_of(Feature::shrinking_groups), 0}};
+  breaks(Invariant::placement, before, [](auto& state) { state.nodes.at(Uid{1}).life = directory::Life::lost; });
+
+  const auto without = [](DirectoryState state, Uid uid, directory::Life life) {
+    std::erase(state.auctions.at("lot-1").members, uid);
+    state.nodes.at(uid).used = 0;
+    state.nodes.at(uid).life = life;
+    return state;
+  };
+  const auto follow = [](const DirectoryState& first, const DirectoryState& second) {
+    DirectoryHistory history;
+    history.follow(Slot{5}, first);
+    history.follow(Slot{6}, second);
+  };
+  const auto three = without(before, Uid{1}, directory::Life::lost);
+  follow(before, three);
+  fires(Invariant::placement, [&] { follow(before, without(before, Uid{1}, directory::Life::down)); });
+  fires(Invariant::placement, [&] { follow(three, without(three, Uid{2}, directory::Life::lost)); });
 }
 
 TEST_CASE("what a node promised stays on its disk while the group lives, or a checker fires") {

@@ -255,9 +255,9 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
                    "\nBefore anyone bills, repeat later cancellations and changed results. Check with: gavel sale "
                    "bill " +
                        id + " --preview"));
-  need(cluster.show(need(cluster.auction(now.id))));
+  const WallTime end = end_of(need(cluster.show(need(cluster.auction(now.id)))).value);
   const auto& unpacked = *task.unpacked.auction;
-  const bool over = need(context.cluster().now()) >= unpacked.terms.end;
+  const bool over = need(context.cluster().now()) >= end;
   Row all{{"auction", now.id},
           {"node", node.name},
           {"uid", gavel::print(node.uid)},
@@ -267,7 +267,7 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
           {"time", iso(task.unpacked.stamp)},
           {"bids", unpacked.bids.size()},
           {"price", unpacked.bids.empty() ? Row() : Row(format(unpacked.bids.back().amount))},
-          {"ends", iso(unpacked.terms.end)},
+          {"ends", iso(end)},
           {"over", over}};
   std::string text = "restored " + id + " on " + harmless(node.name) + " with " + plural(unpacked.bids.size(), "bid") +
                      ", as of " + exact_moment(task.unpacked.stamp) + " (log index " +
@@ -278,7 +278,7 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
         "result " +
         id;
   else
-    text += "\nit runs until " + until(unpacked.terms.end, need(context.cluster().now())) +
+    text += "\nit runs until " + until(end, need(context.cluster().now())) +
             "; to see its new replicas, run: gavel cluster members " + id;
   context.output().record(all, text);
 }

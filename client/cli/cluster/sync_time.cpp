@@ -73,7 +73,8 @@ void sync_time(Context& context) {
     const bool forwards = reading.clocks.offset > Duration{};
     std::cerr << "gavel: " << harmless(reading.clocks.describe()) << '\n';
     const bool extends =
-        has(need(context.cluster().level()), Feature::stall_outages) && reading.clocks.offset < std::chrono::days(365);
+        has(need(context.cluster().level()),
+            reading.clocks.offset < std::chrono::days(365) ? Feature::stall_outages : Feature::long_outages);
     const std::string overdue = extends ? "be extended, as after an outage" : "close immediately";
     confirm(context, forwards
                          ? "Lots whose announced closing time has passed will " + overdue + ".\nmove the time forward?"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "common/base/features.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/cluster/domain_checks.hpp"
 #include "tests/sim/print.hpp"
@@ -20,6 +21,23 @@ bool ascends(const std::vector<Uid>& uids) {
 /// The number of members that a running auction should have in a cluster without labels.
 std::size_t auction_size(const DirectoryState& state) {
   return state.placement.replicas == 0 ? directory::kMaxMembers : state.placement.replicas;
+}
+
+bool groups_shrink(const DirectoryState& state) {
+  return !state.rises.empty() && has(state.rises.back().level, Feature::shrinking_groups);
+}
+
+std::size_t lost_among(const std::vector<Uid>& members, const DirectoryState& state) {
+  return static_cast<std::size_t>(std::ranges::count_if(members, [&](Uid uid) {
+    return !state.nodes.contains(uid) || state.nodes.at(uid).life == directory::Life::lost;
+  }));
+}
+
+void check_no_lost_fourth(const DirectoryState& state, const std::string& id, const std::vector<Uid>& members) {
+  const auto up = std::ranges::count_if(
+      members, [&](Uid uid) { return state.nodes.contains(uid) && state.nodes.at(uid).life == directory::Life::up; });
+  if (groups_shrink(state) && members.size() == 4 && up == 3 && lost_among(members, state) == 1)
+    misplaced(id + " keeps a lost member among " + show(members) + ", so it survives no further failure");
 }
 
 void check_seats(const DirectoryState& state) {
@@ -51,8 +69,11 @@ Uid candidate(const DirectoryState& state, const directory::Auction& auction) {
 
 void check_staff(const DirectoryState& state) {
   if (!state.placement.domains.empty()) return check_domains(state);
+  for (const auto& [id, sale] : state.sales)
+    if (!sale.archived) check_no_lost_fourth(state, id, sale.members);
   for (const auto& [id, auction] : state.auctions) {
     if (auction.outcome) continue;
+    check_no_lost_fourth(state, id, auction.members);
     const auto free = candidate(state, auction);
     if (!free) continue;
     if (auction.members.size() < auction_size(state))
@@ -152,7 +173,9 @@ void DirectoryHistory::check_members(const directory::Auction& before, const dir
                                    [&](Uid uid) { return !contains(after.members, uid) && shrinkable_.contains(uid); });
   const bool by_placement = !next.placement.domains.empty() ||
                             (before.members.size() > auction_size(next) && after.members.size() == auction_size(next));
-  if (after.members.size() < before.members.size() && !allowed && !by_placement)
+  const bool drops_lost = groups_shrink(next) && after.members.size() == 3 &&
+                          lost_among(after.members, next) < lost_among(before.members, next);
+  if (after.members.size() < before.members.size() && !allowed && !by_placement && !drops_lost)
     misplaced(before.id + " shrinks from " + show(before.members) + " to " + show(after.members));
 }
 

@@ -2,7 +2,8 @@
 // a node's used slots are its seats, and no more than it has; nobody unfit keeps a seat that a fit node could take; an
 // item is in one running auction at most and is never offered again once sold. And each must follow from the one
 // before: nothing is forgotten, an outcome is final, a standing service keeps its group and its founders, seats go to
-// fit nodes only, no auction shrinks but at the operator's word.
+// fit nodes only, and an auction shrinks only at the operator's request, or from four members to three after it has
+// lost one.
 #pragma once
 
 #include <set>

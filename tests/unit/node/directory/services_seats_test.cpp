@@ -70,19 +70,70 @@ TEST_CASE("a node that comes back from being lost is idle, and joined anew") {
 }
 
 TEST_CASE("without anybody to take a seat it stays where it is, until somebody comes") {
-  DirectoryDriver service(4);
+  DirectoryDriver service(3);
   service.start(service.add());
-  service.seen(4, Life::lost);
   service.seen(3, Life::lost);
-  CHECK(service.auction("lot-1").members == uids({1, 2, 3, 4}));
-  CHECK(service.record(4).used == 1);
+  service.seen(2, Life::lost);
+  CHECK(service.auction("lot-1").members == uids({1, 2, 3}));
+  CHECK(service.record(3).used == 1);
   service.expect<Done>(node_record(9));
-  CHECK(service.auction("lot-1").members == uids({1, 2, 4, 9}));
-  CHECK(service.seen(3, Life::up));
-  CHECK(service.auction("lot-1").members == uids({1, 2, 3, 9}));
+  CHECK(service.auction("lot-1").members == uids({1, 3, 9}));
+  CHECK(service.seen(2, Life::up));
+  CHECK(service.auction("lot-1").members == uids({1, 2, 9}));
   service.seen(2, Life::lost);
   service.seen(2, Life::up);
-  CHECK(service.auction("lot-1").members == uids({1, 2, 3, 9}));
+  CHECK(service.auction("lot-1").members == uids({1, 2, 9}));
+}
+
+TEST_CASE("a group of four drops a lost member if no spare exists, and grows again when a node comes") {
+  DirectoryDriver service(4);
+  service.start(service.add());
+  service.seen(4, Life::down);
+  CHECK(service.auction("lot-1").members == uids({1, 2, 3, 4}));
+  service.seen(4, Life::lost);
+  CHECK(service.auction("lot-1").members == uids({1, 2, 3}));
+  CHECK(std::get<AuctionChanged>(service.events.back()).auction.members == uids({1, 2, 3}));
+  CHECK(service.record(4).used == 0);
+  SECTION("the lost node returns") {
+    service.seen(4, Life::up);
+    CHECK(service.auction("lot-1").members == uids({1, 2, 3, 4}));
+  }
+  SECTION("a spare joins, and the lost node is removed without --shrink") {
+    CHECK(service.remove(4));
+    service.expect<Done>(node_record(9));
+    CHECK(service.auction("lot-1").members == uids({1, 2, 3, 9}));
+  }
+  SECTION("a second node is lost") {
+    service.seen(3, Life::lost);
+    CHECK(service.auction("lot-1").members == uids({1, 2, 3}));
+  }
+}
+
+TEST_CASE("a group of four keeps a lost member while a second one is down") {
+  DirectoryDriver service(4);
+  service.start(service.add());
+  service.seen(3, Life::down);
+  service.seen(4, Life::lost);
+  CHECK(service.auction("lot-1").members == uids({1, 2, 3, 4}));
+  service.seen(3, Life::lost);
+  CHECK(service.auction("lot-1").members == uids({1, 2, 3, 4}));
+  service.seen(4, Life::up);
+  CHECK(service.auction("lot-1").members == uids({1, 2, 4}));
+}
+
+TEST_CASE("entries before level 10 keep a lost fourth member, and the first one of level 10 drops it") {
+  DirectoryService metadata;
+  Events events;
+  std::uint64_t slot = 0;
+  const auto members_after = [&](const Command& command, Level level) {
+    metadata.apply({Slot{++slot}, at_seconds(100), {}, {}, level}, wire::encode_any(command), events);
+    return metadata.auctions().empty() ? std::vector<Uid>() : metadata.auctions().at("lamp").members;
+  };
+  for (const std::uint64_t uid : {1, 2, 3, 4}) members_after(node_record(uid), 9);
+  members_after(AddItem{"lamp", "A lamp", "selma", eur(100), eur(100)}, 9);
+  members_after(StartAuction{"lamp", std::chrono::seconds(60), {}, ""}, 9);
+  CHECK(members_after(NodeState{Uid{4}, Incarnation{1}, Life::lost}, 9) == uids({1, 2, 3, 4}));
+  CHECK(members_after(RecordBackup{}, 10) == uids({1, 2, 3}));
 }
 
 TEST_CASE("an auction with few members gets more as nodes come, after those that lost one") {
@@ -136,17 +187,17 @@ TEST_CASE("a draining node keeps no seat that another can take, and gets none un
 }
 
 TEST_CASE("lost seats are given before those of draining nodes, and those before new ones") {
-  DirectoryDriver service(4, 2);
+  DirectoryDriver service(3, 2);
   service.start(service.add("lot-1"));
   service.start(service.add("lot-2"));
   service.drain(1);
   service.seen(2, Life::lost);
   service.expect<Done>(node_record(9, 2));
-  CHECK(service.auction("lot-1").members == uids({1, 3, 4, 9}));
-  CHECK(service.auction("lot-2").members == uids({1, 3, 4, 9}));
+  CHECK(service.auction("lot-1").members == uids({1, 3, 9}));
+  CHECK(service.auction("lot-2").members == uids({1, 3, 9}));
   service.expect<Done>(node_record(8, 1));
-  CHECK(service.auction("lot-1").members == uids({3, 4, 8, 9}));
-  CHECK(service.auction("lot-2").members == uids({1, 3, 4, 9}));
+  CHECK(service.auction("lot-1").members == uids({3, 8, 9}));
+  CHECK(service.auction("lot-2").members == uids({1, 3, 9}));
 }
 
 TEST_CASE("only a node that is not up is removed, and nobody's auction shrinks by that") {

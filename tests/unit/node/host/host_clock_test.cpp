@@ -1,6 +1,8 @@
 // One time for all: no single machine's clock moves it, and who starts is told it.
 #include <catch2/catch.hpp>
+#include <set>
 
+#include "common/wire/finding_codes.hpp"
 #include "node/auction/auction_service.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
@@ -40,7 +42,98 @@ bool requests_sync(SmallWorld& world, std::uint64_t uid) {
   return world.next<wire::Operated>("ops").value().done;
 }
 
+/// A cluster with an open auction, whose nodes have all stopped.
+struct Stopped {
+  SmallWorld world;
+  std::uint64_t nodes;
+  directory::Auction lot;
+  std::set<std::uint64_t> confirmed;
+
+  explicit Stopped(std::uint64_t count) : nodes(count) {
+    found(world, nodes);
+    lot = start_auction(world, 1, 1h);
+    world.run(1s);
+    for (std::uint64_t uid = 1; uid <= nodes; ++uid) world.kill(uid);
+  }
+  void set_clocks(Duration ahead) {
+    for (std::uint64_t uid = 1; uid <= nodes; ++uid) world.at(uid).off = ahead;
+  }
+  void start(std::uint64_t uid) {
+    world.start(uid, false, [this, uid](NodeSetup& setup) {
+      setup.clock_is_confirmed = [this, uid] { return confirmed.contains(uid); };
+    });
+  }
+  void start_all() {
+    for (std::uint64_t uid = 1; uid <= nodes; ++uid) start(uid);
+  }
+  bool serves() {
+    return world.run_until([&] { return world.node(1).leaderless(world.now()).empty(); }, 15s);
+  }
+  std::string reason_to_wait(std::uint64_t uid) {
+    for (const auto& alarm : world.node(uid).overview(world.now()).coded_alarms)
+      if (alarm.code == wire::finding::kClockUnconfirmed) return alarm.text;
+    return {};
+  }
+};
+
 }  // namespace
+
+TEST_CASE("after more than 30 days of downtime, nodes wait until a clock is corrected or its date is confirmed") {
+  Stopped cluster(GENERATE(1U, 3U));
+  auto& world = cluster.world;
+  const Duration ahead = GENERATE(Duration(31 * 24h), Duration(400 * 24h));
+  cluster.set_clocks(ahead);
+  cluster.start_all();
+  CHECK_FALSE(cluster.serves());
+  CHECK_FALSE(world.node(1).time(world.now().at));
+  CHECK_THAT(cluster.reason_to_wait(1), Catch::Contains(std::to_string(ahead / 24h) + " days after the node last ran"));
+  CHECK(std::ranges::count_if(world.at(1).notes,
+                              [](const auto& note) { return note.ends_with("[clock_unconfirmed]"); }) == 1);
+
+  const bool is_right = GENERATE(false, true);
+  if (is_right)
+    cluster.confirmed.insert(cluster.nodes);
+  else
+    cluster.set_clocks({});
+  REQUIRE(cluster.serves());
+  world.run(2s);
+  CHECK(cluster.reason_to_wait(1).empty());
+  CHECK(std::chrono::abs(off(world, 1) - (is_right ? ahead : Duration{})) < 1s);
+  const auto& book = world.node(1).auction(cluster.lot.group)->book();
+  CHECK_FALSE(book.outcome());
+  CHECK(book.end() - *world.node(1).time(world.now().at) > 59min);
+}
+
+TEST_CASE("a downtime of under 30 days needs no confirmation") {
+  Stopped cluster(1);
+  cluster.set_clocks(30 * 24h - 1min);
+  cluster.start_all();
+  CHECK(cluster.serves());
+}
+
+TEST_CASE("a synchronized clock does not confirm the later date of the other nodes") {
+  Stopped cluster(3);
+  cluster.set_clocks(400 * 24h);
+  cluster.world.at(1).off = {};
+  cluster.confirmed.insert(1);
+  cluster.start_all();
+  CHECK_FALSE(cluster.serves());
+  CHECK_THAT(cluster.reason_to_wait(1), Catch::Contains("the other nodes' clocks say 2024-12-18 (UTC)"));
+  cluster.world.at(2).off = {};
+  REQUIRE(cluster.serves());
+  check_all_right(cluster.world);
+}
+
+TEST_CASE("a node that returns to a running cluster after months takes its time, and does not wait") {
+  Stopped cluster(3);
+  cluster.set_clocks(100 * 24h);
+  cluster.confirmed.insert(2);
+  for (const std::uint64_t uid : {2U, 3U}) cluster.start(uid);
+  cluster.world.run(5s);
+  cluster.start(1);
+  CHECK(cluster.serves());
+  for (const auto& note : cluster.world.at(1).notes) CHECK_THAT(note, !Catch::Contains("clock_unconfirmed"));
+}
 
 TEST_CASE("one wrong clock moves nobody's time, whoever leads, and its node says that it is off") {
   SmallWorld world;

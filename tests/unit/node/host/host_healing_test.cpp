@@ -72,6 +72,34 @@ TEST_CASE("the directory outlives two deaths among three nodes if the first had 
   start_auction(world, 1, 60s);
 }
 
+TEST_CASE("an auction on three nodes survives a failure after one of them was replaced at a new address") {
+  SmallWorld world;
+  found(world, 3, quickly);
+  const auto auction = start_auction(world, 1, 600s);
+  const auto voters_become = [&](std::initializer_list<std::uint64_t> expected) {
+    return world.run_until(
+        [&] {
+          const auto* replica = world.node(1).replica(auction.group);
+          return replica && replica->config() == wire::Config{uids(expected), {}} &&
+                 replica->commit() == replica->last();
+        },
+        30s);
+  };
+  REQUIRE(voters_become({1, 2, 3}));
+  world.kill(3);
+  world.start(4, false, quickly);
+  REQUIRE(voters_become({1, 2, 4}));
+  world.run(1s);
+  world.kill(2);
+  world.client_sends(1, "ann", wire::Hello{{8}, "ann"});
+  const auto session = world.open_session(1, "ann", auction.group);
+  CHECK(verdict_of(world.call(1, "ann", command(auction.group, session, 1, bid_of(1100)))).verdict ==
+        auction::Verdict::accepted);
+
+  for (const std::uint64_t uid : {2, 3}) world.start(uid, false, quickly);
+  CHECK(voters_become({1, 2, 3, 4}));
+}
+
 TEST_CASE("the active auctioneer that dies for good is replaced too") {
   Running cluster;
   auto& world = cluster.world;

@@ -129,6 +129,19 @@ TEST_CASE("an auction that lost its majority goes on from a backup, with its bid
   }));
 }
 
+TEST_CASE("an auction that is restored after its closing time reopens with the time that it had left") {
+  Lost cluster;
+  auto& world = cluster.world;
+  const Duration left = cluster.lamp.terms.end - wire::decode<wire::SnapshotRecord>(cluster.backup)->stamp;
+  for (const std::uint64_t uid : {1, 2, 3, 4}) world.node(uid).skip(1h);
+  REQUIRE(Sender(world, 4, cluster.lamp.group, cluster.backup).send_all().done);
+  const WallTime restored = *world.node(4).time(world.now().at);
+  REQUIRE(world.run_until([&] { return cluster.leads(4); }));
+  const GroupId group = cluster.now().group;
+  CHECK(std::chrono::abs(world.node(4).auction(group)->book().end() - restored - left) < 1s);
+  CHECK(verdict_of(world.call(1, "ann", command(group, cluster.session, 6, bid_of(9000)))).ordinal == 6);
+}
+
 TEST_CASE("a founder that dies before it has founded founds nothing afterwards, and the operator begins again") {
   Lost cluster({6, 7});
   auto& world = cluster.world;
@@ -274,7 +287,7 @@ TEST_CASE("a state whose numbers leave no room to go on is refused") {
   CHECK_THAT(message([](auto& s) { s.slot = Slot{kMost - 1}; }), refused);
   CHECK_THAT(message([](auto& s) { s.slot = Slot{std::uint64_t{1} << 43U}; }), refused);
   CHECK_THAT(message([](auto& s) { s.view.slot = s.slot.next(); }), refused);
-  CHECK_THAT(message([&](auto& s) { s.stamp = world.now().wall + 367 * 24h; }), refused);
+  CHECK_THAT(message([](auto& s) { s.stamp = WallTime{INT64_MAX}; }), refused);
   CHECK_THAT(message([](auto& s) { s.stamp = WallTime{-1}; }), refused);
   CHECK_THAT(message([](auto& s) { s.config.voters.clear(); }), refused);
   CHECK_THAT(message([](auto& s) { s.config.voters = {{2}, {2}}; }), refused);

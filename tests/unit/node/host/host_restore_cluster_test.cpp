@@ -80,6 +80,29 @@ TEST_CASE("a cluster goes on from a backup on new nodes, with every bid, and tak
   CHECK(start_auction(world, 12, 600s, "stool").group > former.vase.group);
 }
 
+TEST_CASE("a restore gives an overdue auction the time that it had left, whatever the new machine's clock says") {
+  Former former(GENERATE(kFirstLevel, kLevel));
+  const auto backup = former.backup({kDirectoryGroup, former.lamp.group});
+  const WallTime announced = former.lamp.terms.end;
+  const Duration left = announced - wire::snapshot_in(*backup.find(former.lamp.group))->stamp;
+  const auto [later, reopens] = GENERATE(
+      table<Duration, bool>({{-400 * 24h, false}, {1min, false}, {595s, true}, {1h, true}, {400 * 24h, true}}));
+  CAPTURE(later.count());
+
+  SmallWorld world;
+  world.start(11, true, [&, off = later](NodeSetup& s) {
+    world.at(11).off = off;
+    s.restore = backup;
+    s.clock_is_confirmed = [] { return false; };
+  });
+  const WallTime restored = world.true_time() + later;
+  world.run(10s);
+  REQUIRE(world.node(11).replica(former.lamp.group)->leads());
+  const auto& book = world.node(11).auction(former.lamp.group)->book();
+  CHECK_FALSE(book.outcome());
+  CHECK(book.end() == (reopens ? restored + left : announced));
+}
+
 TEST_CASE("a restored node goes on from its own disk after it died") {
   Former former;
   const auto backup = former.backup({kDirectoryGroup, former.lamp.group, former.vase.group});

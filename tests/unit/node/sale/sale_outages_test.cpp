@@ -101,6 +101,22 @@ TEST_CASE_METHOD(TwoLots, "from level 7, a long outage postpones the lots by who
   CHECK(sale.book().record().schedule_mail.next == (postpones ? 1 : 0));
 }
 
+TEST_CASE_METHOD(TwoLots, "from level 10, an outage of years postpones the lots instead of closing them") {
+  level = GENERATE(Level{9}, kLevel);
+  const Duration length = GENERATE(Duration(367 * 24h), Duration(20'000 * 24h));
+  const WallTime end = view("1").end;
+  stay_down(length, length);
+  CHECK((view("1").state == State::open) == (level == kLevel));
+  CHECK(view("1").end == (level == kLevel ? end + length + 24h : end));
+}
+
+TEST_CASE_METHOD(TwoLots, "from level 10, a retracted downtime of over a year extends the lots too") {
+  level = GENERATE(Level{9}, kLevel);
+  const WallTime end = view("1").end;
+  declare(-400 * 24h);
+  CHECK(view("1").end - end == (level == kLevel ? 400 * 24h : 0h));
+}
+
 /// Checks by the test's own record that the way in which an outage is declared does not change its result.
 bool closes_at_announced_time_of_day(Duration due_in, Duration interval, int outages) {
   TwoLots room;
