@@ -57,8 +57,8 @@ void add_machine_gaps(std::vector<directory::MachineSetup> machines, const std::
     gaps.push_back(
         {wire::finding::kMailNotSent, "no gavel-mail has connected, so no e-mail is sent. Start it with --smtp"});
   if (!with_folder.empty())
-    gaps.push_back({wire::finding::kMailNotSent, "e-mail is written to a folder on " + cli::joined(with_folder) +
-                                                     " and never sent. Set an SMTP server"});
+    gaps.push_back({wire::finding::kMailNotSent, "no e-mail is sent from " + cli::joined(with_folder) +
+                                                     ". It waits, or is written to a folder. Set an SMTP server"});
   if (!with_one_user.empty())
     gaps.push_back({wire::finding::kOneUser,
                     "the programs share one user on " + cli::joined(with_one_user) +

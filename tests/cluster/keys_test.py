@@ -174,6 +174,70 @@ class KeyedPayment(KeyedClusterTest):
         self.assertIn("done", self.typed("ann", "-o", "json", "buyer", "purchase"))
 
 
+@no_faults
+class PublicKeyTest(KeyedClusterTest):
+    NODES = 1
+
+    def typed(self, who: str, line: str, code: int = 0) -> str:
+        """Everybody but "ops" has only the public key."""
+        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", PATIENCE, *line.split())
+        done = subprocess.run(command, input="correct horse\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
+                              env={**plain_environment(), "XDG_STATE_HOME": str(self.path(who))})
+        self.assertEqual(done.returncode, code, f"{who}: {line}: {done.stderr}")
+        return done.stdout + done.stderr
+
+
+class AnyName(PublicKeyTest):
+    def test_staff_rights(self) -> None:
+        """without required accounts, the public key bids under any name, and only the operator key or a login gives staff rights"""
+        for line in ("sale add s Sale", "lot add s/1 --title Vase --start 100 --reserve 777", "sale start s --duration 1h",
+                     "sale add hidden Hidden --draft", "account add office --role house", "account add desk --role clerk",
+                     "account add sue --role seller"):
+            self.typed("ops", line)
+        for who in ("office", "desk", "sue"):
+            self.typed(who, f"login {who}")
+        self.typed("dan", "sale register s --as dan --yes")
+        self.typed("dan", "bid s/1 --max 640 --as dan --yes")
+        self.assertIn("640", self.typed("sue", "sale mine s --as dan"))
+        for who in ("dan", "sue"):
+            for line in ("sale export s catalogue", "lot void s/1 1 --reason none", "sale end s --reason none --yes", "sale add t T",
+                         "sale register s --bidder Jones", "lot bids s/1"):
+                self.assertIn("--key ops.key", self.typed(who, line, EXIT_NOT_AUTHORISED))
+            self.assertNotIn("640.00", self.typed(who, "history s/1"))
+            self.assertNotIn("hidden", self.typed(who, "sale list"))
+        for who in ("ops", "office", "desk"):
+            self.assertIn("777", self.typed(who, "sale export s catalogue"))
+            self.assertIn("640.00", self.typed(who, "lot bids s/1"))
+        for who in ("ops", "office"):
+            self.assertIn("hidden", self.typed(who, "sale list"))
+        self.typed("desk", "sale register s --bidder Jones")
+        self.typed("desk", "sale end s --reason none --yes", EXIT_NOT_AUTHORISED)
+        self.typed("office", "lot void s/1 1 --reason none")
+
+
+class DefaultBootstrap(PublicKeyTest):
+    RECORDS = False  # The node ends without its key.
+
+    def make_cluster(self) -> PatientCluster:
+        cluster = super().make_cluster()
+        cluster.allows_any_name = False
+        return cluster
+
+    def test_accounts_and_key_stay(self) -> None:
+        """a cluster that is bootstrapped with a key requires accounts, and its node does not restart without the key"""
+        self.assertIn("gavel login", self.typed("dan", "auction item add Lamp --start 10 --as dan", EXIT_NOT_AUTHORISED))
+        [node] = self.cluster.nodes
+        self.assertTrue(node.process.end(PATIENCE))
+        with_key = self.cluster.options
+        self.cluster.options = list(self.OPTIONS)
+        self.cluster.launch(node)
+        wait_until("the node exits", lambda: node.process.exit_code() == 1, PATIENCE)
+        self.assertIn("Restart it with --key FILE", node.log_tail())
+        self.cluster.options = with_key
+        self.restart(node)
+        self.assertIn("accounts  required", self.typed("ops", "cluster settings -o table"))
+
+
 class FirstKey(KeyTest):
     RECORDS = False  # a sniffer has one key, or none
 

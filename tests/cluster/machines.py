@@ -97,7 +97,7 @@ class Machines:
     def start(self, number: int, *options: object, prefix: tuple[str, ...] = ()) -> Process:
         command = ["ip", "netns", "exec", self.namespace(number), *prefix, self.programs / "gavel-node", "--data-dir",
                    self.directory / f"n{number}", "--name", f"n{number}", "--cluster", self.cluster,
-                   "--beacon-port", self.beacon_port, *options]
+                   "--beacon-port", self.beacon_port, "--allow-plaintext", *options]
         self.nodes[number] = Process.start([str(word) for word in command], self.directory / f"n{number}.log", tied=True)
         return self.nodes[number]
 

@@ -37,12 +37,13 @@ class SwitchedCluster(PatientCluster):
         super().__init__(*arguments, prefix=self.enter, **keywords)
         self.base = f"gavel{os.getpid()}"
         self.made = []
+        self.variables = ["GAVEL_ALLOW_PLAINTEXT=1"]  # The nodes' environment
 
     def namespace(self, number):
         return f"{self.base}-{number}"
 
     def enter(self, node):
-        return ["ip", "netns", "exec", self.namespace(node.number)]
+        return ["ip", "netns", "exec", self.namespace(node.number), "env", *self.variables]
 
     def reachable(self):
         """A test can cut the client off from any node."""

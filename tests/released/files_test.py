@@ -44,7 +44,7 @@ class Files(unittest.TestCase):
                 self.assertEqual(released.lost(released.answer("desk"), bids), [])
 
     def test_a_configuration_means_what_it_meant(self):
-        printed = self.run_program(NODE, "--config", "gavel.toml", "--check-config")
+        printed = self.run_program(NODE, "--config", "gavel.toml", "--check-config", "--allow-plaintext")
         was = tomllib.loads((released.FORMAT_1 / "answers" / "settings.toml").read_text())
         self.assertEqual(len(was), 26)
         self.assertEqual(released.lost(was, tomllib.loads(printed)), [])

@@ -137,6 +137,27 @@ class Configuration(unittest.TestCase):
         self.assertIn("# --bootstrap", self.output)
         self.assertIn('# --restore "house.gavel"', self.output)
 
+    def test_a_network_address_needs_a_key_or_the_choice_of_plaintext(self):
+        for address in ("0.0.0.0", "10.0.0.7:7400", "[::]:7400", "[2001:db8::7]"):
+            for environment in ({}, {"GAVEL_ALLOW_PLAINTEXT": "0"}):
+                done = self.run_node("--data-dir", "nowhere", "--bootstrap", "--listen", address, "--check-config", **environment)
+                self.assertEqual((done.returncode, done.stdout), (2, ""), address)
+                self.assertRegex(done.stderr, "without encryption.*--key cluster.key.*--allow-plaintext")
+        network = 'listen = "10.0.0.7:7400"\n'
+        self.check(network, "--allow-plaintext")
+        self.check(network, GAVEL_ALLOW_PLAINTEXT="1")
+        self.check(network + "allow-plaintext = true\n")
+        for address in ("127.0.0.9", "[::1]:7400", "lo", "localhost:7400"):
+            self.check("", "--listen", address)
+
+    def test_a_file_may_be_utf_16_and_a_code_page_is_refused(self):
+        for encoding, code, words in (("utf-16", 0, 'data-dir = "Łódź"'), ("utf-8-sig", 0, 'data-dir = "Łódź"'),
+                                      ("cp1250", 2, "gavel.toml: line 1 is not UTF-8")):
+            self.file.write_text('data-dir = "Łódź"\r\n', encoding)
+            done = self.run_node("--config", "gavel.toml", "--check-config")
+            self.assertEqual(done.returncode, code, done.stderr)
+            self.assertIn(words, done.stdout + done.stderr)
+
     def test_every_mistake_is_named_with_its_line(self):
         for text, line, words in WRONG:
             with self.subTest(text):

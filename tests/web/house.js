@@ -71,7 +71,7 @@ export class House {
       ...paymentOptions);
     this.paymentAddress = (await this.card('pay/payment.json')).endpoint.slice('tcp://'.length);
     for (let n = 1; n <= nodes; ++n) {
-      this.startNode(n, ...n === 1 ? ['--bootstrap'] : [], ...nodeOptions);
+      this.startNode(n, ...n === 1 ? ['--bootstrap', '--allow-any-name'] : [], ...nodeOptions);
       await this.card(`n${n}/node.json`);
     }
     await this.allVoteIn('directory');

@@ -5,7 +5,7 @@ import { inHouse, until } from './house.js';
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const server = await house.web();
   // No interface has this address, so the node waits and opens no socket.
-  const waiting = house.start('gavel-node', '--data-dir', 'waiting', '--listen', '203.0.113.77', '--no-beacon');
+  const waiting = house.start('gavel-node', '--data-dir', 'waiting', '--listen', '203.0.113.77', '--no-beacon', '--allow-plaintext');
   await until(() => waiting.said.includes('waiting to listen'));
 
   for (const [name, program] of Object.entries({ 'a node': house.nodes.n1, 'a node without a network': waiting, 'a web server': server })) {

@@ -123,6 +123,7 @@ class LocalCluster:
         self.host = host
         self.prefix = prefix or (lambda node: [])
         self.operators_key = None  # a file, if the nodes have a key: for clients and the sniffer
+        self.allows_any_name = True  # With a key, a new cluster would require accounts, which the scripts' bidders lack.
         self.nodes = []
         self.started = 0  # When its first running node started, in clock ticks since boot
         self.payment = None  # a PaymentService, of a cluster that is a shop
@@ -257,6 +258,8 @@ class LocalCluster:
                    "--name", node.name, "--listen", self.listen_address(node), "--beacon-port", self.beacon_port,
                    "--allow-faults", "--allow-restore", *(["--bootstrap"] if founds else []), *self.options,
                    *node.options, *extra]
+        if founds and self.allows_any_name and "--key" in command:
+            command.append("--allow-any-name")
         node.faults = Faults()
         # A cluster for experiments never waits for the date. Older programs would reject --trust-clock.
         node.process = Process.start([str(word) for word in command], node.log, self.tied, {"GAVEL_TRUST_CLOCK": "1"})

@@ -14,6 +14,7 @@
 #include <string_view>
 #include <thread>
 
+#include "client/print/advice.hpp"
 #include "client/print/failure.hpp"
 #include "client/remote/cluster.hpp"
 #include "client/remote/connection.hpp"

@@ -1,6 +1,7 @@
 // Real sockets and disks, three members in one thread. A member dies when its host is destroyed without a word.
 #include <algorithm>
 #include <catch2/catch.hpp>
+#include <cstdlib>
 #include <filesystem>
 
 #include "common/bus/bus.hpp"
@@ -363,6 +364,27 @@ TEST_CASE("a machine of another kind does not take over a member's data") {
                                std::make_unique<Other>());
   REQUIRE_FALSE(host);
   CHECK(host.error().message.find("of kind 4711") != std::string::npos);
+}
+
+TEST_CASE("a member without a key listens on a network only if plaintext was chosen") {
+  store::Directory directory;
+  // No machine has this address, so a member that may listen there fails later, and opens no port.
+  const auto is_refused = [&](Settings settings) {
+    settings.data = directory.path() + "/data";
+    const auto host = Host::open(settings, std::make_unique<order::ListMachine>());
+    REQUIRE_FALSE(host);
+    return host.error().message.find("without encryption") != std::string::npos;
+  };
+  const std::string network = "203.0.113.77:7500";
+  ::unsetenv("GAVEL_ALLOW_PLAINTEXT");
+  CHECK(is_refused({.data = {}, .members = {}, .self = network}));
+  CHECK(is_refused({.data = {}, .members = {}, .self = "127.0.0.1:7500", .listen = network}));
+  CHECK_FALSE(is_refused({.data = {}, .members = {}, .self = network, .allow_plaintext = true}));
+  for (const std::string value : {"0", "1"}) {
+    ::setenv("GAVEL_ALLOW_PLAINTEXT", value.c_str(), 1);
+    CHECK(is_refused({.data = {}, .members = {}, .self = network}) == (value == "0"));
+  }
+  ::unsetenv("GAVEL_ALLOW_PLAINTEXT");
 }
 
 TEST_CASE("settings that cannot be are refused with what is wrong") {
