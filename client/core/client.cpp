@@ -94,6 +94,10 @@ CallId Client::report_site_down(TimePoint now, Uid node, Duration timeout) {
   return operate(now, wire::ReportSiteDown{0, node}, timeout);
 }
 
+CallId Client::report_missing_font(TimePoint now, wire::ReportMissingFont report, Duration timeout) {
+  return operate(now, std::move(report), timeout);
+}
+
 CallId Client::sync_time(TimePoint now, Duration timeout) { return operate(now, wire::SyncTime{}, timeout); }
 
 CallId Client::begin(TimePoint now, wire::CallKind kind, GroupId group, Bytes body, Duration timeout) {

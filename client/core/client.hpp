@@ -52,12 +52,13 @@ class Client {
   CallId transfer(TimePoint now, GroupId group, Uid to, Duration timeout);
   CallId set_faults(TimePoint now, wire::SetFaults faults, Duration timeout);  ///< wire::Operated
 
-  CallId backup(TimePoint now, const wire::BackupQuery& query, Duration timeout);      ///< wire::BackupPiece
-  CallId recover(TimePoint now, const wire::RecoverGroup& request, Duration timeout);  ///< wire::Operated
-  CallId restore(TimePoint now, wire::RestorePiece piece, Duration timeout);           ///< wire::Operated
-  CallId sync_time(TimePoint now, Duration timeout);                                   ///< wire::Operated
-  CallId report_site_down(TimePoint now, Uid node, Duration timeout);                  ///< wire::Operated
-  CallId set_log_level(TimePoint now, const std::string& level, Duration timeout);     ///< wire::Operated
+  CallId backup(TimePoint now, const wire::BackupQuery& query, Duration timeout);               ///< wire::BackupPiece
+  CallId recover(TimePoint now, const wire::RecoverGroup& request, Duration timeout);           ///< wire::Operated
+  CallId restore(TimePoint now, wire::RestorePiece piece, Duration timeout);                    ///< wire::Operated
+  CallId sync_time(TimePoint now, Duration timeout);                                            ///< wire::Operated
+  CallId report_site_down(TimePoint now, Uid node, Duration timeout);                           ///< wire::Operated
+  CallId set_log_level(TimePoint now, const std::string& level, Duration timeout);              ///< wire::Operated
+  CallId report_missing_font(TimePoint now, wire::ReportMissingFont report, Duration timeout);  ///< wire::Operated
 
   /// Completes the call as cancelled if it is still open.
   void cancel(TimePoint now, CallId call);
@@ -147,7 +148,7 @@ class Client {
   void on(TimePoint, const wire::BackupPiece& piece) { on_operated<wire::BackupQuery>(piece); }
   void on(TimePoint, const wire::Operated& operated) {
     on_operated<wire::TransferLead, wire::SetFaults, wire::RestorePiece, wire::SetLogLevel, wire::RecoverGroup,
-                wire::SyncTime, wire::ReportSiteDown>(operated);
+                wire::SyncTime, wire::ReportSiteDown, wire::ReportMissingFont>(operated);
   }
   /// An answer of the gateway itself, if it is to one of these.
   template <class... Operation, class Message>

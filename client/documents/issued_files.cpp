@@ -28,6 +28,12 @@ ClusterResult<Wanted> ledger_response(const client::Outcome& outcome) {
 
 bool is_lost_file(const ClusterResult<Bytes>& read) { return !read && read.error().code == "file_lost"; }
 
+ClusterResult<Bytes> if_complete(ClusterResult<Pdf> pdf) {
+  if (!pdf) return fail(pdf.error());
+  if (!pdf->missing_font.empty()) return fail("font_missing"_code, ErrorKind::rejected, pdf->missing_font);
+  return std::move(pdf->file);
+}
+
 }  // namespace
 
 std::string file_name_of(const std::string& number) {
@@ -73,18 +79,18 @@ class IssuedFiles::Impl {
   bool has_feature(Feature feature) { return !cluster_ || has(cluster_->level().value_or(kLevel), feature); }
 
   using LayOut = std::function<office::Document(office::PrintOptions&)>;
-  ClusterResult<Bytes> render(const ledger::Document& source, const LayOut& lay_out) {
+  ClusterResult<Pdf> render(const ledger::Document& source, const LayOut& lay_out) {
     if (const auto connected = connect(); !connected) return fail(connected.error());
     auto options = artwork_->options_for(source);
     if (!options) return fail(options.error());
     const office::Document document = lay_out(*options);
-    auto file = renderer_.render(document.title(), {document});
+    auto file = renderer_.render_checked(document.title(), office::parts_of(std::vector{document}));
     if (file) return *std::move(file);
     return fail(file.error().code == ErrorCode::unspecified ? ErrorKind::rejected : ErrorKind::internal,
                 file.error().message);
   }
 
-  ClusterResult<Bytes> render_as_issued(const ledger::Statement& statement) {
+  ClusterResult<Pdf> render_as_issued(const ledger::Statement& statement) {
     return render(statement.document, [&](office::PrintOptions& options) {
       options.as_issued = true;
       return office::ledger_document(statement, options);
@@ -115,6 +121,27 @@ class IssuedFiles::Impl {
     auto contents = files.get({group, file.token}, file.hash);
     if (!contents) group = {};
     return contents;
+  }
+
+  ClusterResult<Pdf> pdf_of(const ledger::DocumentView& view) {
+    const auto stored_pdf = [](ClusterResult<Bytes> file) -> ClusterResult<Pdf> {
+      if (!file) return fail(file.error());
+      return Pdf{.file = *std::move(file)};
+    };
+    if (view.file) {
+      auto stored = read(*view.file);
+      return is_lost_file(stored) ? render_as_issued(view.statement) : stored_pdf(std::move(stored));
+    }
+    auto pdf = render_as_issued(view.statement);
+    if (!pdf || !pdf->missing_font.empty() || access == Access::recipient) return pdf;
+    const auto file = attach(view.statement.document.number, pdf->file);
+    if (!file) return fail(file.error());
+    return file->hash == cli::hash_of_file(pdf->file) ? pdf : stored_pdf(read(*file));
+  }
+
+  void report(const wire::ReportMissingFont& report) {
+    if (connect() && cluster_->require_level(wire::ReportMissingFont::kSince))
+      cluster_->connection().report_missing_font(report);
   }
 
   const Access access;
@@ -155,15 +182,13 @@ ClusterResult<ledger::DocumentView> IssuedFiles::find(const std::string& number)
 }
 
 ClusterResult<Bytes> IssuedFiles::pdf_of(const ledger::DocumentView& view) {
-  if (view.file) {
-    auto stored = impl_->read(*view.file);
-    return is_lost_file(stored) ? impl_->render_as_issued(view.statement) : stored;
-  }
-  auto pdf = impl_->render_as_issued(view.statement);
-  if (!pdf || impl_->access == Access::recipient) return pdf;
-  const auto file = impl_->attach(view.statement.document.number, *pdf);
-  if (!file) return fail(file.error());
-  return file->hash == cli::hash_of_file(*pdf) ? pdf : impl_->read(*file);
+  auto pdf = impl_->pdf_of(view);
+  if (!pdf) return fail(pdf.error());
+  return with_warning(*std::move(pdf));
+}
+
+ClusterResult<Bytes> IssuedFiles::complete_pdf_of(const ledger::DocumentView& view) {
+  return if_complete(impl_->pdf_of(view));
 }
 
 ClusterResult<Bytes> IssuedFiles::receipt_for(const ledger::Statement& invoice, WallTime now) {
@@ -176,14 +201,15 @@ ClusterResult<Bytes> IssuedFiles::receipt_for(const ledger::Statement& invoice, 
     else if (impl_->has_feature(Feature::gala_corrections))
       return fail(found.error());
   }
-  return impl_->render(invoice.document, [&](office::PrintOptions& options) {
+  return if_complete(impl_->render(invoice.document, [&](office::PrintOptions& options) {
     return office::payment_receipt({&invoice, 1}, now, options, corrections);
-  });
+  }));
 }
 
 ClusterResult<Bytes> IssuedFiles::reminder_for(const ledger::Statement& invoice, WallTime now) {
-  return impl_->render(invoice.document,
-                       [&](office::PrintOptions& options) { return office::reminder_document(invoice, now, options); });
+  return if_complete(impl_->render(invoice.document, [&](office::PrintOptions& options) {
+    return office::reminder_document(invoice, now, options);
+  }));
 }
 
 ClusterResult<std::vector<std::string>> IssuedFiles::unfiled(const std::optional<std::string>& sale) {
@@ -207,7 +233,7 @@ ClusterResult<void> IssuedFiles::store(const std::string& number) {
   const auto view = find(number);
   if (!view) return fail(view.error());
   if (view->file) return {};
-  if (const auto pdf = pdf_of(*view); !pdf) return fail(pdf.error());
+  if (const auto pdf = complete_pdf_of(*view); !pdf) return fail(pdf.error());
   return {};
 }
 
@@ -216,7 +242,7 @@ ClusterResult<bool> IssuedFiles::replace_if_lost(const ledger::DocumentView& vie
   const auto stored = impl_->read(*view.file);
   if (stored) return false;
   if (!is_lost_file(stored)) return fail(stored.error());
-  const auto pdf = impl_->render_as_issued(view.statement);
+  const auto pdf = if_complete(impl_->render_as_issued(view.statement));
   if (!pdf) return fail(pdf.error());
   if (const auto file = impl_->attach(view.statement.document.number, *pdf, view.file->hash); !file)
     return fail(file.error());
@@ -228,6 +254,10 @@ ClusterResult<ledger::Documents> IssuedFiles::documents_after(ledger::DocumentId
       wire::encode_as<ledger::Question>(ledger::AskDocuments{.after = after}));
   if (!page && page.error().kind == ErrorKind::not_found) return ledger::Documents{};
   return page;
+}
+
+void IssuedFiles::report_missing_font(const std::string& text, Duration valid_for) {
+  impl_->report({.text = text, .valid_for = valid_for});
 }
 
 FilingReport store_missing_files(const cli::Settings& settings, Access access, const FilingOptions& options) {

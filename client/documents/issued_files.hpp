@@ -25,6 +25,12 @@ enum class Access : std::uint8_t {
 /// "winter-0007.pdf". Characters that are unsafe in a path or a header become "_".
 std::string file_name_of(const std::string& number);
 
+/// Whether a PDF was withheld, because no installed font has one of its characters. The error's message names it.
+template <class T>
+bool lacks_font(const cli::ClusterResult<T>& result) {
+  return !result && result.error().code == "font_missing";
+}
+
 class IssuedFiles {
  public:
   /// Connects on first use.
@@ -37,8 +43,11 @@ class IssuedFiles {
   cli::ClusterResult<ledger::DocumentView> find(const std::string& number);
   /// Returns the stored file. If there is none, this renders the document as it was issued, and stores and records the
   /// file unless the access is `recipient`. Of two callers that do so at once, both return the file of the first.
-  /// A lost file is rendered but not recorded, because a backup may still bring back the original.
+  /// A lost file is rendered but not recorded, because a backup may still bring back the original. A file that
+  /// lacks characters is returned but not stored, because a stored file never changes.
   cli::ClusterResult<Bytes> pdf_of(const ledger::DocumentView& view);
+  /// The same, but it fails instead of returning a file that lacks characters. So do all the functions below.
+  cli::ClusterResult<Bytes> complete_pdf_of(const ledger::DocumentView& view);
   /// Reminders and payment receipts have no numbers of their own, and are not stored. A receipt needs the operator key.
   cli::ClusterResult<Bytes> receipt_for(const ledger::Statement& invoice, WallTime now);
   cli::ClusterResult<Bytes> reminder_for(const ledger::Statement& invoice, WallTime now);
@@ -51,6 +60,8 @@ class IssuedFiles {
   cli::ClusterResult<bool> replace_if_lost(const ledger::DocumentView& view);
   /// A page of all documents. For staff.
   cli::ClusterResult<ledger::Documents> documents_after(ledger::DocumentId after);
+  /// Has a node show `text` as the finding font_missing, if the cluster can. It needs the operator key.
+  void report_missing_font(const std::string& text, Duration valid_for);
 
  private:
   class Impl;

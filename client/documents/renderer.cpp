@@ -12,6 +12,7 @@
 
 #include "client/pdf/protocol.hpp"
 #include "client/print/output.hpp"
+#include "common/bus/clock.hpp"
 #include "common/bus/watchdog.hpp"
 #include "common/wire/codec.hpp"
 
@@ -20,6 +21,8 @@ namespace {
 
 constexpr const char* kRendererName = "gavel-pdf";
 constexpr timeval kRenderTimeout{300, 0};
+/// A child's list of fonts counts as current for this long, so that a missing font does not cost a start per document.
+constexpr Duration kFontsAreCurrent = 1s;
 
 /// Prefers the program beside this one, which is of the same version. Otherwise the PATH is searched.
 std::string renderer_program() {
@@ -29,6 +32,12 @@ std::string renderer_program() {
 }
 
 }  // namespace
+
+Bytes with_warning(Pdf pdf) {
+  if (!pdf.missing_font.empty())
+    std::cerr << "gavel-pdf: the PDF shows \ufffd, because " + cli::harmless(pdf.missing_font) + "\n";
+  return std::move(pdf.file);
+}
 
 Result<void> Renderer::start() {
   const auto cannot_start = [](int error) {
@@ -55,6 +64,7 @@ Result<void> Renderer::start() {
   const int error = ::posix_spawnp(&child_, program.c_str(), &actions, nullptr, arguments.data(), environ);
   ::posix_spawn_file_actions_destroy(&actions);
   ::close(ends[1]);
+  started_ = bus::steady_now();
   if (error == 0) return {};
   child_ = -1;
   stop();
@@ -75,6 +85,10 @@ Result<Bytes> Renderer::render(std::string title, std::vector<office::Document> 
 }
 
 Result<Bytes> Renderer::render_parts(std::string title, const office::Parts<office::Document>& documents) {
+  return render_checked(std::move(title), documents).map(with_warning);
+}
+
+Result<Pdf> Renderer::render_checked(std::string title, const office::Parts<office::Document>& documents) {
   const Bytes request = wire::encode(pdf::Request{std::move(title), documents.count});
   const auto send = [&] {
     try {
@@ -93,10 +107,9 @@ Result<Bytes> Renderer::render_parts(std::string title, const office::Parts<offi
     if (const auto started = is_new ? start() : Result<void>(); !started) return tl::unexpected(started.error());
     const auto message = send() ? pdf::receive_message(socket_) : std::nullopt;
     auto response = wire::decode<pdf::Response>(message ? BytesView(*message) : BytesView());
-    if (response && response->error.empty() && (is_new || response->warning.empty())) {
-      if (!response->warning.empty()) std::cerr << "gavel-pdf: " + cli::harmless(response->warning) + "\n";
-      return std::move(response->file);
-    }
+    const bool knows_all_fonts = is_new || bus::steady_now() < started_ + kFontsAreCurrent;
+    if (response && response->error.empty() && (knows_all_fonts || response->warning.empty()))
+      return Pdf{.file = std::move(response->file), .missing_font = std::move(response->warning)};
     stop();
     if (!is_new) continue;
     if (response) return fail(std::move(response->error));

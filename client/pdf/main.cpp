@@ -44,9 +44,8 @@ std::string missing_font_warning(const std::string& first_document, const std::s
   std::array<char, 16> code{};
   std::snprintf(code.data(), code.size(), "U+%04X", *characters.begin());
   std::string text = std::string("no installed font has the character ") + code.data();
-  if (characters.size() > 1) text += " and " + std::to_string(characters.size() - 1) + " more";
-  text += ", so the PDF shows \ufffd instead, first in \"" + first_document +
-          "\". Install a font, for example with: sudo apt install";
+  if (characters.size() > 1) text += " (and " + std::to_string(characters.size() - 1) + " more)";
+  text += " of \"" + first_document + "\". Install a font, for example with: sudo apt install";
   std::set<std::string> packages;
   for (const gunichar character : characters) packages.insert(font_package_for(character));
   for (const std::string& package : packages) text.append(" ").append(package);
@@ -96,7 +95,7 @@ Response render(const Request& request) {
     cairo_destroy(cairo);
   }
   if (first_incomplete) response.warning = missing_font_warning(*first_incomplete, typesetter.missing_characters());
-  // Without any font, the pages would be unreadable, and an issued document would be stored that way.
+  // Without any font, even a download would be unreadable.
   if (typesetter.missing_characters().contains('e'))
     response.error =
         "cannot write the PDF file: no font is installed. Run: sudo apt install fonts-liberation fonts-dejavu-core";

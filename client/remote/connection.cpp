@@ -191,6 +191,9 @@ client::Outcome Connection::sync_time() { return wait(client_.sync_time(bus::ste
 client::Outcome Connection::report_site_down(Uid node) {
   return wait(client_.report_site_down(bus::steady_now(), node, settings_.timeout));
 }
+client::Outcome Connection::report_missing_font(const wire::ReportMissingFont& report) {
+  return wait(client_.report_missing_font(bus::steady_now(), report, settings_.timeout));
+}
 client::Outcome Connection::set_log_level(const std::string& level) {
   return wait(client_.set_log_level(bus::steady_now(), level, settings_.timeout));
 }

@@ -55,6 +55,7 @@ class Connection final : private bus::ClientSink {
   client::Outcome clients();
   client::Outcome sync_time();
   client::Outcome report_site_down(Uid node);
+  client::Outcome report_missing_font(const wire::ReportMissingFont& report);
   client::Outcome transfer(GroupId group, Uid to);
   client::Outcome set_faults(const wire::SetFaults& faults);
   client::Outcome backup(const wire::BackupQuery& query);

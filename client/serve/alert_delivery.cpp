@@ -38,7 +38,7 @@ Program alert_mail_program(const House& house) {
   Program mail = mail_program(own);
   mail.user.reset();
   std::ranges::replace(mail.command, (house.run() / "mail.key").string(), house.operator_settings().key);
-  std::ranges::replace(mail.command, (house.root / "mail").string(), alert_folder(house).string());
+  std::ranges::replace(mail.command, (house.root / house.config.mail_folder()).string(), alert_folder(house).string());
   std::ranges::replace(mail.command, (house.run() / "smtp-password").string(), std::string("/dev/stdin"));
   mail.input = house.config["mail.password"];
   return mail;
@@ -61,11 +61,12 @@ AlertRecipients read_alert_recipients(cli::Cluster& cluster) {
 }
 
 fs::path alert_folder(const House& house) {
-  const fs::path usual = house.root / "mail";
+  const fs::path usual = house.root / house.config.mail_folder();
   return ::access(usual.c_str(), W_OK) == 0 ? usual : house.data() / "mail";
 }
 
 void send_alert(const House& house, const std::string& address, const Alert& alert) {
+  if (house.config.holds_mail()) fail_with(Exit::usage, "this house has no SMTP server; set mail.smtp in house.toml");
   Program mail = alert_mail_program(house);
   const std::string site = house.config.site_url();
   mail.add({"alert"});

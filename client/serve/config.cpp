@@ -11,6 +11,7 @@
 #include "client/print/output.hpp"
 #include "common/base/duration_text.hpp"
 #include "common/base/nearest.hpp"
+#include "common/unicode/decoding.hpp"
 #include "common/wire/file_setting.hpp"
 
 namespace gavel::serve {
@@ -45,19 +46,21 @@ constexpr auto kSettings = std::to_array<Setting>({
     {"site.url", Type::url, "The address in links. Set it if you use your own certificate or proxy.",
      "https://bid.example.org"},
     {"site.options", Type::list, "More options for gavel-web.", "--proxy 10.0.0.0/8"},
-    {"mail.smtp", Type::text,
-     "Send e-mail through this server. Without one, messages are written to the folder \"mail\".",
+    {"mail.smtp", Type::text, "Send e-mail through this server. Without one, the messages of a public house wait.",
      "smtp://mail.example.org:587"},
     {"mail.from", Type::text, "", "bids@example.org"},
     {"mail.user", Type::text, "", "bids"},
     {"mail.password", Type::text, "", "..."},
+    {"mail.folder", Type::text,
+     "For tests without a server: write messages to this folder, where they count as sent. A local house uses "
+     "\"mail\".",
+     "mail"},
     {"mail.options", Type::list, "More options for gavel-mail.", "--language de"},
     {"payment.stripe-key", Type::text,
      "Take card payments through Stripe. Send its webhooks to /stripe/webhook on your site.", "sk_live_..."},
     {"payment.webhook-secret", Type::text, "", "whsec_..."},
     {"payment.provider", Type::text,
-     "Without Stripe, a local site uses \"simulator\" and a public site uses \"none\".\n# The simulator marks invoices "
-     "as paid without moving money.",
+     "Without Stripe, the default is \"none\". For tests, \"simulator\" marks invoices as paid without moving money.",
      "simulator"},
     {"payment.options", Type::list, "More options for gavel-payment.", "--checkout-time 1h"},
     {"files.store", Type::text,
@@ -262,6 +265,9 @@ Config::Config()
 }
 
 Config::Config(std::string text, std::string source) : text_(std::move(text)), source_(std::move(source)) {
+  auto decoded = unicode::decode_text(text_);
+  if (!decoded) fail_with(Exit::usage, source_ + ": " + decoded.error().message);
+  text_ = *std::move(decoded);
   const auto place_of = [this](const toml::source_region& at) {
     return source_ + ":" + std::to_string(at.begin.line) + ": ";
   };
@@ -468,10 +474,27 @@ std::string Config::payment_mode() const {
   if (has("payment.stripe-key"))
     return (*this)["payment.stripe-key"].find("_test_") == 2 ? "stripe-test" : "stripe-live";
   if (has("payment.provider")) return (*this)["payment.provider"];
-  // Another machine may be public even if this one is not, and all of them share one payment service.
-  const bool is_public = !list("machine.address").empty() || has("site.domain") || has("site.url") ||
-                         !bus::is_loopback(web_address().host);
-  return is_public ? "none" : "simulator";
+  for (const char* option : {"--approve", "--checkout", "--allow-faults"})
+    if (has_option("payment.options", option)) return "simulator";
+  return "none";
 }
+
+bool Config::has_option(const std::string& name, const std::string& option) const {
+  return std::ranges::any_of(list(name),
+                             [&option](const std::string& word) { return word.substr(0, word.find('=')) == option; });
+}
+
+bool Config::is_public() const {
+  // Another machine may be public even if this one is not, and all of them share one mail queue.
+  return !list("machine.address").empty() || has("site.domain") || has("site.url") ||
+         has_option("site.options", "--proxy") || !bus::is_loopback(web_address().host);
+}
+
+std::string Config::mail_folder() const {
+  if (has_smtp()) return {};
+  return has("mail.folder") || is_public() ? (*this)["mail.folder"] : "mail";
+}
+
+bool Config::holds_mail() const { return !has_smtp() && mail_folder().empty(); }
 
 }  // namespace gavel::serve

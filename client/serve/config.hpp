@@ -48,10 +48,18 @@ class Config {
   std::string site_url() const;
   /// "none", "simulator", "stripe-test" or "stripe-live".
   std::string payment_mode() const;
+  /// Where messages are written, relative to the house. Empty if they are sent, or if they wait.
+  std::string mail_folder() const;
+  /// Whether the house is public, and names neither an SMTP server nor a folder.
+  bool holds_mail() const;
+  /// Whether a list of options, such as site.options, contains this one.
+  bool has_option(const std::string& name, const std::string& option) const;
 
  private:
   /// Returns the text without the lines for alerts or the monitor that are not valid TOML.
   std::string without_broken_alert_lines();
+  bool is_public() const;
+  bool has_smtp() const { return has("mail.smtp") || has_option("mail.options", "--smtp"); }
   void write_line(const std::string& name, const std::string& line);
   void require(bool holds, const std::string& rule) const;
   void require_with(const std::string& one, const std::string& other) const;

@@ -11,6 +11,7 @@ struct House {
   fs::path root;
   Config config = {};
   std::string run_folder = "run";
+  bool allow_plaintext = false;  ///< From the command line. It is not saved.
 
   // Only the user who starts gavel serve can read these.
   fs::path settings_file() const { return root / "house.toml"; }

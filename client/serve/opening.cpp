@@ -17,7 +17,9 @@
 #include "client/serve/supervisor.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/plaintext.hpp"
 #include "common/keys/key_text.hpp"
+#include "common/unicode/decoding.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -123,6 +125,18 @@ void check_admission(const House& house, const Invitation& invitation) {
                                   "; choose another --name. If that node is lost, run: gavel cluster remove " + name);
 }
 
+/// gavel-web would refuse too, but only after the node has started, and in terms of its own options.
+void refuse_plaintext_site(const House& house) {
+  const Config& config = house.config;
+  bool is_allowed = house.allow_plaintext || config.has("site.certificate");
+  for (const char* option : {"--certificate", "--proxy", "--allow-plaintext"})
+    is_allowed = is_allowed || config.has_option("site.options", option);
+  or_fail(bus::check_plaintext(config.web_address().host, is_allowed,
+                               "Passwords would cross the network unprotected. Keep site.listen on loopback and set "
+                               "site.domain, or set site.certificate, or add --proxy ADDRESS to site.options"),
+          Exit::usage);
+}
+
 /// Applies the command line, and checks the result.
 void configure(House& house, const Opening& opening) {
   house.config = Config(house.config.text(), house.settings_file());
@@ -134,11 +148,12 @@ void configure(House& house, const Opening& opening) {
   }
   if (!house.config.has("machine.name")) house.config.set("machine.name", new_node_name());
   house.config.validate();
+  // A restore saves the old machine's site settings, so that the operator can then edit them.
+  const bool needs_site = !(opening.restore && opening.check);
+  if (needs_site) refuse_plaintext_site(house);
   if (!opening.check && changed.empty()) return;
   // Mail, payment, files and backups must not delay a start or a recovery, unless this command has changed them.
   const bool is_strict = opening.check && !opening.restore && opening.invitation.empty();
-  // A restore saves the old machine's site settings, so that the operator can then edit them.
-  const bool needs_site = !(opening.restore && opening.check);
   std::string errors;
   for (const auto& [section, text] : check_settings(house)) {
     if (is_strict || section == "machine" || (section == "site" ? needs_site : changed.contains(section)))
@@ -151,7 +166,8 @@ void configure(House& house, const Opening& opening) {
 
 void save_settings(const House& house) {
   const fs::path file = house.settings_file();
-  if (!fs::exists(file) || read_file(file) != house.config.text()) write_file(file, house.config.text());
+  if (!fs::exists(file) || unicode::decode_text(read_file(file)) != house.config.text())
+    write_file(file, house.config.text());
   fs::permissions(file, fs::perms::owner_read | fs::perms::owner_write);
 }
 
@@ -237,12 +253,15 @@ fs::path place_to_restore(const House& house, const std::string& source) {
 }
 
 void restore_house(House& house, const Opening& opening) {
+  if (opening.rehearse && fs::exists(house.settings_file()))
+    fail_with(Exit::rejected, "cannot rehearse in " + house.root.string() +
+                                  ", because its house.toml may name your real accounts; name a new folder");
   if (has_data(house) && !fs::exists(house.bootstrap_file())) refuse_to_replace_data(house, opening);
   const fs::path backup = find_backup(place_to_restore(house, opening.backup));
   refuse_links_in(backup);
   report_chosen_backup(backup);
   const bool has_settings = fs::exists(house.settings_file());
-  if (!has_settings && fs::exists(backup / "house.toml")) {
+  if (!has_settings && !opening.rehearse && fs::exists(backup / "house.toml")) {
     house.config = settings_in_backup(house, backup / "house.toml");
     if (opening.check) leave_shared_backups(house);
   }
@@ -252,9 +271,10 @@ void restore_house(House& house, const Opening& opening) {
   for (const auto& setting : opening.settings) chosen.push_back(setting.first);
   if (has_settings) report_kept_settings(house, backup, chosen);
   report_kept_key(house, backup);
-  log("serve",
-      "unless this is a rehearsal, make sure that the old server stays off. If you cannot stop it, change the SMTP "
-      "password and the Stripe key at their providers, so that it sends no e-mail and charges no card");
+  if (!opening.rehearse)
+    log("serve",
+        "unless this is a rehearsal, make sure that the old server stays off. If you cannot stop it, change the SMTP "
+        "password and the Stripe key at their providers, so that it sends no e-mail and charges no card");
   warn_of_unmounted_backups(house);
   plan_bootstrap(house, backup);
 }
@@ -290,6 +310,7 @@ void remove_unused_folder(const House& house) {
 OpenHouse open_house(const Opening& opening) {
   House house{fs::weakly_canonical(fs::absolute(opening.folder))};
   if (!house.root.has_filename()) house.root = house.root.parent_path();
+  house.allow_plaintext = opening.allow_plaintext;
   check_folder(house);
   refuse_broken_data_link(house, opening.restore ? Exit::internal : Exit::usage);
   const bool is_new = !fs::exists(house.root);

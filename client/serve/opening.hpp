@@ -10,8 +10,11 @@ struct Opening {
   std::vector<std::pair<std::string, std::string>> settings;  ///< To be saved in house.toml.
   std::string invitation;
   bool restore = false;
-  std::string backup;  ///< A path or restic:ID. Empty for the house's own backups, or else restic's latest.
-  bool check = false;  ///< The house will not be started, so it may be running.
+  std::string backup;     ///< A path or restic:ID. Empty for the house's own backups, or else restic's latest.
+  bool check = false;     ///< The house will not be started, so it may be running.
+  bool rehearse = false;  ///< The restore uses default settings, so that it reaches nothing of the real house.
+  bool allow_plaintext = false;
+  bool trust_clock = false;
 };
 
 struct OpenHouse {

@@ -7,6 +7,7 @@
 #include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
 #include "client/serve/store_setting.hpp"
+#include "common/bus/plaintext.hpp"
 #include "common/keys/key_file.hpp"
 #include "common/keys/key_text.hpp"
 
@@ -53,7 +54,8 @@ void create_folders(const House& house) {
   create_folder_for(house, "node", house.data());
   create_folder_for(house, "web", house.root / "search");
   // Mail reports a missing user or folder when it starts.
-  failure_of([&] { create_folder_for(house, "mail", house.root / "mail"); });
+  if (const std::string folder = house.config.mail_folder(); !folder.empty())
+    failure_of([&] { create_folder_for(house, "mail", house.root / folder); });
   const std::string trouble = failure_of([&] {
     house.config.validate("backups");
     if (disk_responds(house.backups())) create_folder_for(house, "node", house.backups());
@@ -145,7 +147,8 @@ void start_optional(const House& house, Supervisor& supervisor, const std::strin
   };
   program.on_line = [&house, name](const std::string& line) {
     log(name, line);
-    for (const char* greeting : {"gavel-mail sends through ", "gavel-mail writes messages ", "serving cluster '"})
+    for (const char* greeting :
+         {"gavel-mail sends through ", "gavel-mail writes messages ", "gavel-mail stores ", "serving cluster '"})
       if (line.find(greeting) != std::string::npos) clear_finding(house, wire::finding::kCannotStart, name);
   };
   supervisor.start(std::move(program));
@@ -185,6 +188,7 @@ Program web_program(const House& house) {
   if (config.has("site.domain")) web.add({"--proxy", address_towards(config.web_address())});
   if (config.has("site.certificate")) web.add({"--certificate", house.root / config["site.certificate"]});
   if (config.has("site.certificate-key")) web.add({"--certificate-key", house.root / config["site.certificate-key"]});
+  if (house.allow_plaintext) web.environment.push_back(std::string(bus::kAllowPlaintextVariable) + "=1");
   web.add(config.list("site.options"));
   return web;
 }
@@ -195,11 +199,13 @@ Program mail_program(const House& house) {
   Program mail{"mail", {find_program("gavel-mail", "gavel-mail")}, house.user("mail")};
   mail.add({"--key", house.run() / "mail.key", "--site", config.site_url()});
   add_nodes(house, mail);
-  mail.add(config.has("mail.smtp") ? Words{"--smtp", config["mail.smtp"]} : Words{"--folder", house.root / "mail"});
+  if (config.has("mail.smtp")) mail.add({"--smtp", config["mail.smtp"]});
+  if (const std::string folder = config.mail_folder(); !folder.empty()) mail.add({"--folder", house.root / folder});
   if (config.has("mail.from")) mail.add({"--from", config["mail.from"]});
   if (config.has("mail.user"))
     mail.add({"--smtp-user", config["mail.user"], "--smtp-password-file", house.run() / "smtp-password"});
   mail.add(config.list("mail.options"));
+  if (config.holds_mail()) mail.add({"store-pdfs"});
   return mail;
 }
 
@@ -231,7 +237,8 @@ Program payment_program(const House& house) {
   if (mode.starts_with("stripe"))
     payment.add({"--provider", "stripe", "--stripe-key", house.run() / "stripe.key"});
   else
-    payment.add({"--provider", mode, "--approve", "100"});
+    payment.add({"--provider", mode});
+  if (mode == "simulator" && !config.has_option("payment.options", "--approve")) payment.add({"--approve", "100"});
   if (config.has("payment.webhook-secret")) payment.add({"--stripe-webhook-secret", house.run() / "webhook.secret"});
   payment.add(config.list("payment.options"));
   return payment;

@@ -6,9 +6,11 @@
 #include <cstdlib>
 #include <utility>
 
+#include "client/print/output.hpp"
 #include "client/remote/interrupts.hpp"
 #include "client/serve/agent.hpp"
 #include "client/serve/backups.hpp"
+#include "client/serve/date_question.hpp"
 #include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
 #include "client/serve/off_site_copy.hpp"
@@ -100,6 +102,22 @@ void report_missing_safeguards(const House& house) {
     raise_finding(house, wire::finding::kOneUser, "the programs share the user of their container", "container");
 }
 
+/// The folder has the messages from the time when the house was local, or from a release up to 1.8.0.
+void report_unsent_mail(const House& house) {
+  if (house.config.holds_mail())
+    log("serve", "e-mail waits in the cluster until you set mail.smtp in " + house.settings_file().string());
+  if (!house.config.mail_folder().empty()) return;
+  const fs::path folder = house.root / "mail";
+  std::size_t count = 0;
+  std::error_code error;
+  for (fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error))
+    if (entry->path().extension() == ".eml") ++count;
+  if (count > 0)
+    log_warning("serve", folder.string() + " has " + cli::plural(count, "message") +
+                             " that Gavel never sent, and will not send. Send invoices and settlements again with "
+                             "gavel ledger send, and then delete the folder");
+}
+
 bool accepts_visitors(const Config& config) {
   return connect_to(config.web_address()) &&
          (!config.has("site.domain") || connect_to(config.caddy_address("site.http-port")));
@@ -107,7 +125,7 @@ bool accepts_visitors(const Config& config) {
 
 }  // namespace
 
-void run_house(const House& house, const std::function<void(const std::string&)>& on_ready) {
+void run_house(const House& house, bool trusts_clock, const std::function<void(const std::string&)>& on_ready) {
   ServiceManager manager;
   std::string agent_state;
   Program agent = agent_program(house);
@@ -123,12 +141,21 @@ void run_house(const House& house, const std::function<void(const std::string&)>
       write_log_line(line);  // The agent names the sources of its lines itself.
     }
   };
-  std::vector<Program> programs{node_program(house), agent, web_program(house)};
+  DateQuestion date;
+  Program node = node_program(house);
+  node.on_line = [&date](const std::string& line) {
+    log("node", line);
+    date.on_node_line(line);
+  };
+  // A later restart of the node may find another date, which the operator has not confirmed.
+  if (trusts_clock) node.first_run_options = {"--trust-clock"};
+  std::vector<Program> programs{node, agent, web_program(house)};
   if (house.config.has("site.domain")) programs.push_back(caddy_program(house));
   check_ports(house.config);
   prepare_findings(house);
   report_alert_settings(house);
   report_missing_safeguards(house);
+  report_unsent_mail(house);
   prepare_programs(house);
   fs::current_path(house.root);
   if (fs::exists(house.bootstrap_file())) {
@@ -154,8 +181,12 @@ void run_house(const House& house, const std::function<void(const std::string&)>
       const std::string trouble = failure_of([&] { start_optional(house, supervisor, "mail", mail_program); });
       if (!trouble.empty()) log("serve", trouble);
     }
+    if (!agent_state.empty()) date.close();
+    if (date.is_confirmed()) supervisor.restart("node", {"--trust-clock"});
     if (!is_ready)
-      manager.set_status(agent_state.empty() ? "waiting for the node and a quorum" : "waiting for the web server");
+      manager.set_status(date.is_open()        ? "waiting for a synchronized clock, or for --trust-clock"
+                         : agent_state.empty() ? "waiting for the node and a quorum"
+                                               : "waiting for the web server");
     supervisor.turn(is_ready ? 250ms : 50ms);
     if (is_ready || agent_state.empty() || !accepts_visitors(house.config)) continue;
     is_ready = true;

@@ -14,6 +14,7 @@
 #include <array>
 #include <csignal>
 #include <cstdio>
+#include <utility>
 
 #include "client/print/times.hpp"
 #include "client/serve/findings.hpp"
@@ -119,10 +120,20 @@ void Supervisor::stop(const std::string& name) {
   children_.erase(child);
 }
 
+void Supervisor::restart(const std::string& name, Words options) {
+  const auto child = std::ranges::find_if(children_, [&](const Child& one) { return one.program.name == name; });
+  if (child == children_.end()) return;
+  terminate(*child);
+  child->program.first_run_options = std::move(options);
+  spawn(*child);
+}
+
 void Supervisor::spawn(Child& child) {
   Program& program = child.program;
   Words variables = environment_for(program);
-  const auto arguments = pointers_to(program.command);
+  Words command = program.command;
+  for (std::string& option : std::exchange(program.first_run_options, {})) command.push_back(std::move(option));
+  const auto arguments = pointers_to(command);
   const auto environment = pointers_to(variables);
   const std::string complaint = "cannot run " + program.command.front() + "; check that its user may run it\n";
   const pid_t parent = ::getpid();

@@ -30,7 +30,8 @@ struct Program {
   std::string input = {};  ///< Its standard input.
   /// For a program without a bus::Watchdog: where it responds to HTTP unless it hangs.
   std::optional<bus::Address> http_probe = {};
-  fs::path folder = {};  ///< Its working directory, if that differs from this process's.
+  fs::path folder = {};          ///< Its working directory, if that differs from this process's.
+  Words first_run_options = {};  ///< Added to the command, but not for a restart.
 
   void add(const Words& words) { command.insert(command.end(), words.begin(), words.end()); }
 };
@@ -51,6 +52,8 @@ class Supervisor {
   bool has(const std::string& name) const;
   /// Returns when the program has ended.
   void stop(const std::string& name);
+  /// Stops the program, and runs it once with these further options.
+  void restart(const std::string& name, Words options);
   /// Waits for output for at most this long, and then handles exits and restarts.
   void turn(Duration wait);
 

@@ -48,6 +48,8 @@ GAVEL_REQUEST(wire::VisitorCalls, wire::Answers, Group::gateway, needs(Role::eve
               kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::SyncTime, wire::Operated, Group::gateway, needs(Role::operators, "correcting the cluster's time"),
               kNoSubject, log_as("correct_time"), kAllSecret, kNoRoute);
+GAVEL_REQUEST(wire::ReportMissingFont, wire::Operated, Group::gateway,
+              needs(Role::operators, "reporting a missing font"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::ReportSiteDown, wire::Operated, Group::gateway, needs(Role::operators, "reporting a site's outage"),
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::RecoverGroup, wire::Operated, Group::gateway, needs(Role::operators, "recovering a group"),

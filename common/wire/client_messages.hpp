@@ -396,6 +396,18 @@ struct ReportSiteDown {
   Uid node = {};
   GAVEL_FIELDS(id, node);
 };
+/// From gavel-mail to its node: a PDF was withheld, because no font has one of its characters. The node reports `text`
+/// as a notice until `valid_for` has passed or the next report replaces it. The response is Operated.
+struct ReportMissingFont {
+  static constexpr std::uint64_t kKind = 1022;
+  static constexpr Level kSince = level_of(Feature::complete_pdfs);
+  static constexpr std::size_t kLongestText = 1000;
+  static constexpr Duration kLongestValidity = std::chrono::hours(24);
+  std::uint64_t id = 0;
+  std::string text = {};  ///< Empty to end the notice.
+  Duration valid_for = {};
+  GAVEL_FIELDS(id, text, valid_for);
+};
 /// Faults to inject from now on, all others end; only a node that was started with --allow-faults takes it.
 struct SetFaults {
   static constexpr std::uint64_t kKind = 78;
@@ -487,7 +499,7 @@ struct SetLogLevel {
 
 using FromClient = std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead,
                                 SetFaults, BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall,
-                                SyncTime, RecoverGroup, VisitorCalls, ReportSiteDown>;
+                                SyncTime, RecoverGroup, VisitorCalls, ReportSiteDown, ReportMissingFont>;
 using ToClient = std::variant<Welcome, Refused, Answer, Pushed, PushedGap, Pong, StatusReport, Redirect, ClientList,
                               Operated, BackupPiece, Answers, WatchStalled>;
 

@@ -92,11 +92,13 @@ void add_mail_alarms(const order::Replica& replica, Now now, std::vector<wire::A
                       "house/people"});
   if (is_mail_late(replica, *status, pause.paused, time) || status->waiting >= kMailMany) {
     const bool has_adapter = time - status->last_taken < kMailLate;
-    alarms.push_back({wire::finding::kMailBacklog,
-                      has_adapter ? "e-mail is delayed: gavel-mail cannot deliver it, or cannot keep up. For the "
-                                    "reasons, run: gavel mail list"
-                                  : "e-mail is waiting, but no gavel-mail is sending it. Start gavel-mail",
-                      "house/people"});
+    alarms.push_back(
+        {wire::finding::kMailBacklog,
+         has_adapter
+             ? "e-mail is delayed: gavel-mail cannot deliver it, or cannot keep up. For the "
+               "reasons, run: gavel mail list"
+             : "e-mail is waiting, but no gavel-mail is sending it. Start gavel-mail, or set mail.smtp for gavel serve",
+         "house/people"});
   }
   if (status->failed != 0)
     alarms.push_back({wire::finding::kMailFailed,

@@ -76,6 +76,8 @@ class Gateway {
   /// Lets operators correct this clock.
   void attach(host::ClusterClock& clock) { operations_.attach(clock); }
 
+  std::string missing_font(TimePoint now) const { return operations_.missing_font(now); }
+
   Guard& guard() { return guard_; }
   /// Whom it serves.
   wire::ClientList list(Now now) const;

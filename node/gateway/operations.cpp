@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/base/plain_text.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/bank.hpp"
@@ -137,6 +138,15 @@ wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::SetLogLe
   return {wish.id, level.has_value(),
           level ? "log level: " + wish.level
                 : "unknown log level '" + wish.level + "'; the levels are " + std::string(kLogLevelList)};
+}
+
+wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::ReportMissingFont& report,
+                              host::NodeEffects& /*effects*/) {
+  if (!is_plain_text(report.text, 0, wire::ReportMissingFont::kLongestText))
+    return {report.id, false, "the report must be one line of at most 1000 bytes"};
+  missing_font_ = report.text;
+  missing_font_until_ = now.at + std::clamp(report.valid_for, Duration{}, wire::ReportMissingFont::kLongestValidity);
+  return {report.id, true, {}};
 }
 
 }  // namespace gavel::gateway

@@ -31,8 +31,12 @@ class Operations {
   wire::Operated on(Now now, BytesView asker, const wire::RecoverGroup& request, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::RestorePiece& piece, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::SetLogLevel& wish, host::NodeEffects& effects);
+  wire::Operated on(Now now, BytesView asker, const wire::ReportMissingFont& report, host::NodeEffects& effects);
   /// `level` is the client's feature level, which determines the snapshots that it can read.
   wire::BackupPiece backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query);
+
+  /// The text of the current ReportMissingFont, or an empty string.
+  std::string missing_font(TimePoint now) const { return now < missing_font_until_ ? missing_font_ : std::string(); }
 
   /// Must be called before the first request.
   void attach(host::ClusterClock& clock) { clock_ = &clock; }
@@ -46,6 +50,8 @@ class Operations {
   host::BackupExport& backup_export_;
   host::GroupRestore& group_restore_;
   host::GroupRecovery& group_recovery_;
+  std::string missing_font_;
+  TimePoint missing_font_until_ = kLongAgo;
 };
 
 }  // namespace gavel::gateway

@@ -12,6 +12,7 @@ import shutil
 import subprocess
 import time
 import zipfile
+from unittest import mock
 
 import mail_service
 from harness import ROOT
@@ -19,7 +20,7 @@ from keys_test import KeyedClusterTest
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from processes import plain_environment, wait_until
 
-USAGE, NOT_FOUND, NOT_AUTHORISED = 2, 4, 7
+USAGE, REJECTED, NOT_FOUND, NOT_AUTHORISED = 2, 3, 4, 7
 SAMPLES = ROOT / "tools/docs/sample"
 
 
@@ -121,6 +122,69 @@ class Documents(KeyedClusterTest):
         self.check_privacy(invoice)
         self.check_exports()
         self.check_clean_up_and_restore(invoice)
+
+    def font_findings(self) -> list[str]:
+        done = subprocess.run(self.client.command("health", "-o", "json"), env=plain_environment(), capture_output=True, text=True,
+                              timeout=COMMAND_LIMIT, check=False)
+        return [one["what"] for one in json.loads(done.stdout)["findings"] if one["code"] == "font_missing"]
+
+    def test_missing_font(self) -> None:
+        """a PDF that lacks a character is neither stored nor mailed, but can be downloaded, and is stored once the font exists"""
+        fonts = self.path("fonts")
+        fonts.mkdir()
+
+        def install(family: str) -> None:
+            for file in subprocess.check_output(["fc-list", "--format=%{file}\n", family], text=True).splitlines():
+                shutil.copy(file, fonts)
+        install("Liberation Sans")
+        self.path("fonts.conf").write_text(f"<fontconfig><dir>{fonts}</dir><cachedir>{self.path('font-cache')}</cachedir></fontconfig>")
+        self.enterContext(mock.patch.dict(os.environ, FONTCONFIG_FILE=str(self.path("fonts.conf"))))
+        self.sell_two_lots()
+        self.typed("person edit 3 --name 'Bob ა'")  # DejaVu has this Georgian letter, and Liberation lacks it.
+        self.assertRegex(self.typed("sale bill winter"), "not all of their PDF files are stored.*U\\+10D0.*winter-0002")
+        for who in ("office", "bob"):
+            self.issued("winter-0002", who)
+            self.assertIn("Bob \ufffd", self.text_of("winter-0002.pdf"))
+        self.assertIn("U+10D0", self.typed("ledger pdf --store-missing", REJECTED))
+
+        mail_service.launch(self.cluster, "http://127.0.0.1")
+        self.addCleanup(self.cluster.mail.kill)
+        self.assertEqual(list(self.attachments("ann@", "Rechnung")), ["winter-0001.pdf"])
+        self.assertEqual(self.attachments("bob@", "Invoice"), {})
+        self.typed("ledger remind winter-0002")
+        self.assertEqual(self.attachments("bob@", "Reminder"), {})
+        texts = [email.message_from_bytes(file.read_bytes(), policy=email.policy.default).get_body(("plain",)).get_content()
+                 for file in mail_service.folder_of(self.cluster).glob("*.eml")]
+        self.assertEqual(sum("invoice winter-0002, but could not attach it" in text for text in texts), 1)
+        self.assertFalse(any("is attached" in text for text in texts))
+        self.assertEqual(len(self.stored_pdfs()), 1)
+
+        def is_reported() -> bool:
+            return any("1 document" in text and "U+10D0" in text and "apt install" in text for text in self.font_findings())
+        wait_until("health names the character", is_reported, PATIENCE, interval=0.5)
+        for node in self.cluster.nodes:
+            self.kill(node)
+        self.restart(*self.cluster.nodes)
+        wait_until("the finding returns after a restart", is_reported, PATIENCE, interval=0.5)
+
+        install("DejaVu Sans")
+        self.assertIn("1 PDF file stored", self.typed("ledger pdf --store-missing"))
+        invoice = self.issued("winter-0002")
+        self.assertIn("Bob ა", self.text_of("winter-0002.pdf"))
+        wait_until("the finding ends", lambda: not self.font_findings(), PATIENCE, interval=0.5)
+        for file in mail_service.folder_of(self.cluster).glob("*.eml"):
+            file.unlink()
+        self.typed("ledger send winter-0002")
+        self.assertEqual(self.attachments("bob@", "Invoice"), {"winter-0002.pdf": invoice})
+
+    def test_settlement_correction(self) -> None:
+        """the e-mail of a settlement's correction does not call it a settlement"""
+        self.sell_two_lots()
+        for line in ("sale bill winter", "ledger settle winter", "ledger credit winter-S0001 --reason Typo"):
+            self.typed(line)
+        mail_service.launch(self.cluster, "http://127.0.0.1")
+        self.addCleanup(self.cluster.mail.kill)
+        self.assertEqual(list(self.attachments("sue@", "Settlement correction winter-S0002")), ["winter-S0002.pdf"])
 
     def check_privacy(self, invoice: bytes) -> None:
         self.assertEqual(self.issued("winter-0001", "ann"), invoice)

@@ -165,6 +165,8 @@ class Failures(MailTest):
             self.assertEqual(code, 5, message)
             self.assertIn(reason, message)
         self.assertEqual(self.run_test_message(*options, "--no-tls")[0], 2)
+        code, message = self.run_test_message()
+        self.assertEqual((code, "--smtp or --folder is required" in message), (2, True))
         self.assertEqual(self.run_test_message("--folder", str(self.directory / "eml"))[0], 0)
         (file,) = pathlib.Path(self.directory / "eml").glob("*.eml")
         self.assertEqual(email.message_from_bytes(file.read_bytes(), policy=email.policy.default)["to"], BEN)

@@ -33,7 +33,8 @@ class Service:
         self.process: Process | None = None
 
     def start(self, *options: str, within: tuple[str, ...] = (), listen: str = "") -> None:
-        """`within`: a command that starts another one."""
+        """`within`: a command that starts another one. The provider is the simulator, unless the options name one."""
+        options = options if "--provider" in options else ("--provider", "simulator", *options)
         command = [*within, str(PROGRAM), "--data-dir", str(self.data), "--listen", listen or f"127.0.0.1:{own_ports()}", *options]
         self.process = Process.start(command, self.log, tied=True)
         wait_until("the payment service listens", self.address, PATIENCE)
@@ -200,8 +201,8 @@ class Payment(unittest.TestCase):
             (2, "--data-dir", []), (2, "outage", ["--data-dir", "x", "--outage", "loud"]),
             (2, "100", ["--data-dir", "x", "--approve", "101"]), (2, "--delay", ["--data-dir", "x", "--delay", "soon"]),
             (2, "adress", ["--adress"]), (2, "address", ["faults"]),
-            (1, "listen", ["--data-dir", str(self.directory / "other"), "--listen", address]),
-            (1, "cannot create", ["--data-dir", "/dev/null/x"])]
+            (1, "listen", ["--data-dir", str(self.directory / "other"), "--listen", address, "--provider", "none"]),
+            (1, "cannot create", ["--data-dir", "/dev/null/x", "--provider", "none"])]
         for code, word, arguments in mistakes:
             got, message = self.run_program(*arguments)
             self.assertEqual(got, code)
@@ -214,6 +215,25 @@ class Payment(unittest.TestCase):
         address = self.service.address()
         assert address is not None
         self.assertEqual(self.run_program("faults", address, "--delay", "1s")[0], 3)
+
+    def test_safe_defaults(self) -> None:
+        """the payment service simulates only on request, and listens on a network without a key only on request"""
+        check = ("--data-dir", str(self.service.data), "--check-config")
+        key = str(self.directory / "pay.key")
+        subprocess.run([PROGRAM.with_name("gavel"), "cluster", "keygen", self.directory / "cluster.key", "--payment", key],
+                       env=plain_environment(), capture_output=True, check=True)
+        public = ("--provider", "none", "--listen", "0.0.0.0:7430")
+        for options, words in (((), "--provider is required"), (("--verbose",), "--provider is required"), (public, "--allow-plaintext"),
+                               (("--checkout", "--key", key, "--http", "0.0.0.0:7431"), "Keep --http on loopback")):
+            code, message = self.run_program(*check, *options)
+            self.assertEqual((code, words in message), (2, True), message)
+        for allowed in (("--approve", "50"), ("--seed", "1"), ("--checkout",), ("--allow-faults",), ("--delay", "1s"), ("--outage", "mute"),
+                        ("--provider", "none", "--listen", "[::1]:7430"), (*public, "--allow-plaintext"), (*public, "--key", key)):
+            self.assertEqual(self.run_program(*check, *allowed), (0, ""))
+        for choice, expected in (("1", 0), ("0", 2)):
+            environment = {**plain_environment(), "GAVEL_PAYMENT_PROVIDER": "none", "GAVEL_ALLOW_PLAINTEXT": choice}
+            self.assertEqual(subprocess.run([PROGRAM, *check, *public[2:]], env=environment, capture_output=True).returncode, expected)
+        self.assertFalse(self.service.data.exists())
 
     def test_garbage(self) -> None:
         """garbage on its socket costs the payment service nothing but the connection"""

@@ -18,7 +18,7 @@ class OneMachine(ServeTest):
     def test_life_of_a_house(self) -> None:
         """gavel serve starts a secure house, restarts its programs, and survives a move and a restore"""
         with mock.patch.dict(os.environ, AWS_SECRET_ACCESS_KEY="for-the-node"):
-            house = Served(self, "north").start("--set backups.every=0")
+            house = Served(self, "north").start("--set backups.every=0 --set payment.provider=simulator")
         self.assertEqual([b"for-the-node" in pathlib.Path(f"/proc/{house.children()[name]}/environ").read_bytes()
                           for name in ("gavel-node", "gavel-web", "gavel-mail")], [True, False, False])
         house.refuses("sale add may May", 7, "log", "stranger")
@@ -146,6 +146,7 @@ class OneMachine(ServeTest):
     def test_users_in_an_invitation(self) -> None:
         """an invitation ignores edits by the node's user, and cannot name root"""
         house, joining = Served(self, "north").start("--address 127.0.0.1 --set backups.every=0"), Served(self, "south")
+        house.ask(f"files move {self.directory}/shared")
         running, file = house.folder / "run/house.toml", self.directory / "house.invite"
         edited = running.read_text().replace("[users]", '[users]\nweb = "root"')
         running.write_text(edited)

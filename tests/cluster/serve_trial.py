@@ -29,7 +29,7 @@ class SeveralMachines(ServeTest):
     def test_three_machines(self) -> None:
         """two machines join with one command each, carry on when the first is lost, and an empty one restores everything"""
         north, south, west, spare = (Served(self, *each) for each in zip(("north", "south", "west", "spare"), self.namespaces(4)))
-        north.start(f"--domain {DOMAIN} --set payment.provider=simulator").open_sale()
+        north.start(f"--domain {DOMAIN} --set payment.provider=simulator --set mail.folder=mail").open_sale()
         ann = north.new_bidder("ann", 100)
         north.stop()
         north.start(f"--address {Machines.address(1)} --set files.store={self.directory}/shared")
@@ -153,6 +153,7 @@ keep = 2
         north.start()
         until("payment follows the name", lambda: north.ask("cluster move-payment")["node"] == "east")
 
+        north.ask(f"files move {self.directory}/shared")
         north.ask(f"cluster invite {north.folder}")
         south.authority = self.directory / "site.pem"
         subprocess.run([*"openssl req -x509 -newkey ed25519 -nodes -subj /CN=localhost".split(), "-keyout", south.authority,
@@ -206,7 +207,8 @@ keep = 2
         allowed = "".join(f",+{name.lower()}" for name in re.findall(r"CAP_(\w+)", unit))
         house.prefix = [*namespace, "setpriv", "--no-new-privs", f"--bounding-set=-all{allowed}"]
         house.https_port = 443  # Caddy gets the privileged port, in this test's own namespace.
-        house.start(f"--domain {DOMAIN} --set users.node=daemon --set users.web=www-data --set users.mail=mail --set users.caddy=proxy")
+        house.start(f"--domain {DOMAIN} --set users.node=daemon --set users.web=www-data --set users.mail=mail --set users.caddy=proxy"
+                    " --set mail.folder=mail")
         house.new_bidder("ann", 100)
         until("the link is mailed", lambda: house.has_mail_for("ann"))
         users = {"gavel-node": "daemon", "gavel": "daemon", "gavel-payment": "daemon", "gavel-web": "www-data", "gavel-mail": "mail",

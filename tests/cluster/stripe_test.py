@@ -266,7 +266,7 @@ class Adapter(unittest.TestCase):
         self.stripe.service.kill()
         self.assertNotIn("sk_test_wrong", self.stripe.service.log.read_text())
         mock = ["--stripe-api", self.stripe.url]
-        for code, message, options in ((1, "it has payments of Stripe in test mode", []),
+        for code, message, options in ((1, "it has payments of Stripe in test mode", ["--provider", "simulator"]),
                                        (2, "require --provider stripe", [*mock, "--stripe-key", str(key)]),
                                        (2, "requires --stripe-key", [*mock, "--provider", "stripe"]),
                                        (2, "requires --site-url", [*mock, "--provider", "stripe", "--stripe-key", str(key)]),

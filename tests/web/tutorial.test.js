@@ -52,7 +52,7 @@ async function mailToBo(subject) {
 const steps = {
   async 'Start the house'() {
     const port = await ownPorts(14);
-    const serve = house.start(...quoted('gavel serve house').split(' '), '--listen', `127.0.0.1:${port + 13}`, '--set', `machine.port=${port}`,
+    const serve = house.start(...quoted('gavel serve house --set payment.provider=simulator').split(' '), '--listen', `127.0.0.1:${port + 13}`, '--set', `machine.port=${port}`,
       ...process.env.PAGES ? ['--set', `site.options=--pages ${process.env.PAGES}`] : []);
     house.atEnd.push(() => serve.kill('SIGINT') && once(serve, 'exit'));
     const link = await until(() => serve.said.match(/private link:\s+(http\S+)\n/)?.[1] ?? assert.fail(serve.said));

@@ -28,7 +28,7 @@ class PaymentService:
         program = programs / "gavel-payment"
         if not os.access(program, os.X_OK):
             raise Failure(f"there is no gavel-payment in {programs}: run `make build` first, or set GAVEL_BIN")
-        command = [str(program), "--data-dir", str(self.data), "--listen", self.address, "--cluster", cluster]
+        command = [str(program), "--data-dir", str(self.data), "--listen", self.address, "--cluster", cluster, "--provider", "simulator"]
         self.process = process = Process.start(command, self.log, tied)
 
         def listens() -> str | None:

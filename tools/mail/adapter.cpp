@@ -183,6 +183,11 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
                   .attachments = std::move(content.attachments)};
   templates_.render(name, to.language, std::move(content.values), message);
   Delivery delivery = transmit(job, message);
+  if (delivery.outcome == Outcome::sent && !content.missing_font.empty()) {
+    const std::string text = "an e-mail was sent without its PDF, because " + content.missing_font;
+    log_line(text);
+    files_.report_missing_font(text, wire::ReportMissingFont::kLongestValidity);
+  }
   if (delivery.scope != Scope::message) {
     delivery.outcome = Outcome::deferred;
     delivery.response = without_address(std::move(delivery.response), to.email);

@@ -22,6 +22,8 @@ struct Content {
   std::vector<Attachment> attachments = {};
   /// The message is no longer true, and must not be sent.
   bool obsolete = false;
+  /// Why a PDF is not attached.
+  std::string missing_font = {};
 };
 
 /// What a burst of messages reads only once. Prices and a bidder's standing are always read afresh.

@@ -53,13 +53,33 @@ cli::ClusterResult<void> add_invoice_details(const Gathering& from, const ledger
   return add_payment_link(from, fields);
 }
 
+/// A PDF that would lack characters is left out, because the message must not wait for a font that may not exist.
+/// Returns whether the file is attached.
+cli::ClusterResult<bool> attach(Content& content, std::string name, cli::ClusterResult<Bytes> pdf) {
+  if (documents::lacks_font(pdf)) {
+    content.missing_font = pdf.error().message;
+    return false;
+  }
+  if (!pdf) return cli::fail(pdf.error());
+  content.attachments.push_back({std::move(name), *std::move(pdf)});
+  return true;
+}
+
+/// Attaches the file that the message's text announces.
+cli::ClusterResult<void> attach_main(Content& content, std::string name, cli::ClusterResult<Bytes> pdf) {
+  const auto is_attached = attach(content, std::move(name), std::move(pdf));
+  if (!is_attached) return cli::fail(is_attached.error());
+  if (!*is_attached) content.values.fields["no_attachment"] = "yes";
+  return {};
+}
+
 cli::ClusterResult<void> add_payment_receipt(const Gathering& from, Content& content) {
   const std::string number = from.job.document.substr(kReceiptFor.size());
   const auto view = from.files.find(number);
   if (!view) return cli::fail(view.error());
-  auto receipt = from.files.receipt_for(view->statement, from.job.queued);
-  if (!receipt) return cli::fail(receipt.error());
-  content.attachments.push_back({"receipt-" + documents::file_name_of(number), *std::move(receipt)});
+  auto attached = attach_main(content, "receipt-" + documents::file_name_of(number),
+                              from.files.receipt_for(view->statement, from.job.queued));
+  if (!attached) return attached;
   content.values.fields["document"] = number;
   if (const ledger::Amount balance = ledger::balance_of(view->statement); balance > 0)
     content.values.fields["amount_due"] = money_text({balance, view->statement.document.currency}, from.language);
@@ -83,19 +103,18 @@ cli::ClusterResult<void> add_document(const Gathering& from, Content& content) {
   if (from.job.kind == Kind::reminder) {
     content.obsolete = ledger::balance_of(view->statement) <= 0;
     if (content.obsolete) return {};
-    auto reminder = from.files.reminder_for(view->statement, from.job.queued);
+    const auto reminder =
+        attach(content, "reminder-" + name, from.files.reminder_for(view->statement, from.job.queued));
     if (!reminder) return cli::fail(reminder.error());
-    content.attachments.push_back({"reminder-" + name, *std::move(reminder)});
   }
   // The issued file never changes, so it still shows an amount due. The receipt shows that the buyer has paid it.
   if (is_paid_sale_invoice(view->statement)) {
-    auto receipt = from.files.receipt_for(view->statement, from.job.queued);
+    const auto receipt = attach(content, "receipt-" + name, from.files.receipt_for(view->statement, from.job.queued));
     if (!receipt) return cli::fail(receipt.error());
-    content.attachments.push_back({"receipt-" + name, *std::move(receipt)});
   }
-  auto issued = from.files.pdf_of(*view);
-  if (!issued) return cli::fail(issued.error());
-  content.attachments.push_back({name, *std::move(issued)});
+  if (auto issued = attach_main(content, name, from.files.complete_pdf_of(*view)); !issued) return issued;
+  if (view->statement.document.kind == ledger::DocumentKind::settlement_correction)
+    content.values.fields["corrects"] = view->statement.document.corrects_number;
   if (view->statement.document.kind != ledger::DocumentKind::invoice) return {};
   return add_invoice_details(from, view->statement, content.values.fields);
 }

@@ -1,10 +1,13 @@
 #include <csignal>
 #include <iostream>
+#include <thread>
 
+#include "client/documents/background_filer.hpp"
 #include "client/print/advice.hpp"
 #include "client/remote/pass.hpp"
 #include "common/base/quick_build.hpp"
 #include "common/bus/standard_streams.hpp"
+#include "common/bus/watchdog.hpp"
 #include "tools/mail/senders.hpp"
 
 namespace gavel::mail {
@@ -21,6 +24,15 @@ void require_sent(const Delivery& delivery, const std::string& what) {
   cli::fail_with(
       delivery.outcome == Outcome::rejected ? cli::Exit::rejected : cli::Exit::no_quorum,
       what + " was not sent: " + delivery.reason + (delivery.response.empty() ? "" : " (" + delivery.response + ")"));
+}
+
+void store_pdfs(const Options& options, cli::Output& output) {
+  cli::need(cli::key_for(options.settings));
+  cli::catch_interrupts();
+  output.line({{"destination", nullptr}}, "gavel-mail stores PDF files, and sends no e-mail");
+  std::cout.flush();
+  const documents::BackgroundFiler filer(options.settings, log_line);
+  for (bus::Watchdog::start(); !cli::interrupted(); std::this_thread::sleep_for(200ms)) bus::Watchdog::feed();
 }
 
 void run(const Options& options) {
@@ -41,6 +53,7 @@ void run(const Options& options) {
     cli::need(cli::key_for(options.settings));
     return;
   }
+  if (options.action == Options::Action::store_pdfs) return store_pdfs(options, output);
   const bool uses_smtp = !options.smtp.url.empty();
   const auto transport = transport_for(options);
   const std::string destination = uses_smtp ? options.smtp.url : options.folder;

@@ -106,9 +106,9 @@ void add_mail_options(args::Command& app, Options& options, std::string& passwor
       ->type_name("N");
   app.add_flag("--no-tls", options.smtp.without_tls, "Send unencrypted, for example to a relay on this machine")
       ->envname("GAVEL_MAIL_NO_TLS");
-  text("--folder", options.folder, "GAVEL_MAIL_FOLDER", "DIR", "Without --smtp, write .eml files to this folder")
-      ->check(cli::given)
-      ->capture_default_str();
+  text("--folder", options.folder, "GAVEL_MAIL_FOLDER", "DIR",
+       "For tests: without --smtp, write .eml files to this folder, where they count as sent")
+      ->check(cli::given);
   text("--templates", options.templates, "GAVEL_MAIL_TEMPLATES", "DIR",
        "Override built-in templates with the files in this directory");
   text("--language", options.language, "GAVEL_MAIL_LANGUAGE", "CODE",
@@ -128,7 +128,9 @@ std::string complete(Options& options, const std::string& password_file) {
   options.from_name = sender.name;
   if (smtp.url.empty()) {
     if (options.from.empty()) options.from = "gavel@localhost";
-    return smtp.user.empty() && password_file.empty() ? "" : "an SMTP login requires --smtp";
+    if (!smtp.user.empty() || !password_file.empty()) return "an SMTP login requires --smtp";
+    if (!options.folder.empty() || options.action == Options::Action::store_pdfs) return {};
+    return "--smtp or --folder is required. Name your SMTP server, or a folder to which a test writes the messages";
   }
   if (options.from.empty()) return "--from is required with --smtp";
   if (smtp.without_tls && smtp.url != with_smtp_scheme(smtp.url))
@@ -179,6 +181,8 @@ std::variant<int, Options> parse_options(int argc, char** argv) {
       ->envname("GAVEL_MAIL_ALERT_SUBJECT")
       ->required();
   alert->add_option("--text", options.alert.text, "Send this text")->envname("GAVEL_MAIL_ALERT_TEXT")->required();
+  const args::Command* store_pdfs = app.add_subcommand(
+      "store-pdfs", "Only store the PDF files of new documents, and let all messages wait in the cluster");
   args::Command* templates = app.add_subcommand("templates", "Write the built-in templates, so that you can edit them");
   templates->add_option("DIR", directory, "Write to this directory, and keep the files that exist")
       ->required()
@@ -190,6 +194,7 @@ std::variant<int, Options> parse_options(int argc, char** argv) {
     return options;
   }
   if (&app.chosen() == alert) options.action = Options::Action::alert;
+  if (&app.chosen() == store_pdfs) options.action = Options::Action::store_pdfs;
   if (&app.chosen() == test) options.action = Options::Action::test;
   options.settings.stays = true;
   if (const std::string wrong = complete(options, password_file); !wrong.empty()) return refuse(wrong);

@@ -11,7 +11,7 @@
 namespace gavel::mail {
 
 struct Options {
-  enum class Action : std::uint8_t { run, test, alert, write_templates };
+  enum class Action : std::uint8_t { run, store_pdfs, test, alert, write_templates };
 
   Action action = Action::run;
   cli::Settings settings = {};
@@ -19,7 +19,7 @@ struct Options {
   std::string from = {};
   std::string from_name = {};  ///< Empty for the name of the house.
   SmtpSettings smtp = {};      ///< Without a URL, messages go to `folder`.
-  std::string folder = "mail";
+  std::string folder = {};
   std::string templates = {};
   std::string language = "en";
   std::string test_address = {};

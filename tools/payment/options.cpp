@@ -1,6 +1,7 @@
 #include "tools/payment/options.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iostream>
 
 #include "client/print/options.hpp"
@@ -9,6 +10,7 @@
 #include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/endpoint.hpp"
+#include "common/bus/plaintext.hpp"
 #include "common/wire/envelope.hpp"
 #include "tools/payment/troubles.hpp"
 
@@ -16,10 +18,11 @@ namespace gavel::payment {
 namespace {
 
 constexpr const char* kAbout =
-    "Take card payments for a Gavel cluster, through Stripe Checkout or through a simulator. The simulator is the\n"
-    "default. It approves or declines each charge once, and moves no money.\n\n"
+    "Take card payments for a Gavel cluster, through Stripe Checkout or through a simulator. The simulator\n"
+    "approves or declines each charge once, and moves no money. Its own options imply --provider simulator.\n\n"
     "Examples:\n"
-    "  gavel-payment --data-dir /var/lib/gavel-payment                       Approve 90% of charges\n"
+    "  gavel-payment --data-dir pay --provider none                          Decline all charges\n"
+    "  gavel-payment --data-dir pay --provider simulator                     Approve 90% of charges\n"
     "  gavel-payment --data-dir pay --approve 100 --delay 200ms              Approve all charges, slowly\n"
     "  gavel-payment --data-dir pay --allow-faults                           Accept the commands below\n"
     "  gavel-payment faults 127.0.0.1:7430 --outage silent --duration 10s    Ignore requests for 10 seconds\n"
@@ -107,14 +110,15 @@ void add_time(args::Command& app, const std::string& name, Duration& time, const
 }
 
 void add_provider(args::Command& app, Settings& settings) {
-  app.add_option("--provider", settings.provider,
-                 "Take payments through this provider: simulator or stripe. With none, decline every payment")
+  app.add_option(
+         "--provider", settings.provider,
+         "Take payments through this provider: stripe or simulator. With none, decline every payment (required)")
+      ->envname("GAVEL_PAYMENT_PROVIDER")
       ->check([](const std::string& name) -> std::string {
         return name == "simulator" || name == "stripe" || name == "none"
                    ? ""
                    : "unknown provider; use simulator or stripe, or none";
       })
-      ->capture_default_str()
       ->type_name("NAME");
   app.add_flag("--checkout", settings.checkout, "Make the simulator send buyers to a checkout page of its own");
   add_time(app, "--checkout-time", settings.checkout_time,
@@ -138,16 +142,24 @@ void add_provider(args::Command& app, Settings& settings) {
            "Poll Stripe about a new checkout at this interval, and less often later (default: 10s)");
 }
 
+bool has_simulator_option(const args::Command& app) {
+  return std::ranges::any_of(
+      std::array{"--approve", "--seed", "--checkout", "--allow-faults", "--delay", "--outage", "--duration"},
+      [&app](const char* option) { return app.count(option) > 0; });
+}
+
 /// Why the options do not fit together, or an empty string.
 std::string conflict_in(const Settings& settings) {
+  const bool means_stripe = !settings.stripe_key.empty() || !settings.webhook_secret.empty();
+  if (means_stripe && settings.provider != "stripe") return "the --stripe options require --provider stripe";
+  if (settings.provider.empty())
+    return "--provider is required. Use stripe to take card payments, none to decline them, or simulator to mark "
+           "invoices as paid without money";
   if (settings.checkout_time <= Duration{} || settings.poll <= Duration{})
     return "--checkout-time and --poll must be more than 0";
   if (settings.provider == "none" && (settings.checkout || settings.allow_faults))
     return "--checkout and --allow-faults require the simulator";
-  if (settings.provider != "stripe") {
-    const bool means_stripe = !settings.stripe_key.empty() || !settings.webhook_secret.empty();
-    return means_stripe ? "the --stripe options require --provider stripe" : "";
-  }
+  if (settings.provider != "stripe") return {};
   if (settings.stripe_key.empty()) return "--provider stripe requires --stripe-key";
   if (settings.site_url.empty()) return "--provider stripe requires --site-url, the address to which buyers return";
   if (settings.checkout_time < 30min) return "Stripe requires a --checkout-time of at least 30m";
@@ -179,6 +191,18 @@ args::Command* add_simulate(args::Command& app, FaultsOrder& order, Simulate& si
       ->required()
       ->type_name("KEY");
   return command;
+}
+
+/// Without a key, any client that connects can request refunds. Webhooks contain the buyer's details.
+Result<void> check_listeners(const Settings& settings) {
+  const auto check = [&settings](const std::string& address, const char* remedy) {
+    return bus::check_plaintext(bus::parse_address(address)->host, settings.allow_plaintext, remedy);
+  };
+  if (settings.key.empty())
+    if (auto allowed = check(settings.listen, "Add --key with the file from gavel cluster keygen --payment"); !allowed)
+      return allowed;
+  if (!settings.checkout && settings.webhook_secret.empty()) return {};
+  return check(settings.http, "Keep --http on loopback, behind gavel-web or your HTTPS proxy");
 }
 
 int refuse(const std::string& what) {
@@ -213,6 +237,8 @@ std::variant<int, Settings, FaultsOrder> parse_options(int argc, char** argv) {
       ->envname("GAVEL_PAYMENT_KEY")
       ->check(cli::given)
       ->type_name("FILE");
+  app.add_flag("--allow-plaintext", settings.allow_plaintext, "Listen on a network address without encryption")
+      ->envname(bus::kAllowPlaintextVariable);
   add_provider(app, settings);
   app.add_option("--approve", settings.chances.percent, "Approve this percentage of charges")
       ->check(args::Range(0, 100))
@@ -239,7 +265,9 @@ std::variant<int, Settings, FaultsOrder> parse_options(int argc, char** argv) {
     return order;
   }
   if (settings.data_directory.empty()) return refuse("--data-dir is required");
+  if (settings.provider.empty() && has_simulator_option(app)) settings.provider = "simulator";
   if (const auto conflict = conflict_in(settings); !conflict.empty()) return refuse(conflict);
+  if (const auto allowed = check_listeners(settings); !allowed) return refuse(allowed.error().message);
   return settings;
 }
 

@@ -13,12 +13,13 @@ struct Settings {
   std::string listen = "127.0.0.1:7430";
   std::string cluster = "gavel";
   std::string key;  ///< The key file. If empty, connections are unencrypted.
+  bool allow_plaintext = false;
   Chances chances;
   SetFaults faults;           ///< The faults that are active at startup.
   bool allow_faults = false;  ///< Any client that can connect may inject faults.
   bool verbose = false;       ///< Logs each response.
 
-  std::string provider = "simulator";
+  std::string provider;   ///< "simulator", "stripe" or "none".
   bool checkout = false;  ///< The simulator sends buyers to a page of its own.
   Duration checkout_time = std::chrono::minutes(30);
   std::string http = "127.0.0.1:7431";  ///< For that page, or for Stripe's webhooks.

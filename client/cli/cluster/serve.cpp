@@ -17,6 +17,8 @@
 #include "client/serve/settings_check.hpp"
 #include "client/serve/start_alert.hpp"
 #include "client/serve/supervisor.hpp"
+#include "common/bus/plaintext.hpp"
+#include "common/unicode/decoding.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -41,10 +43,12 @@ void explain_file_errors(const std::function<void()>& work) {
 
 void announce_house(const Context& context, const serve::House& house, const std::string& setup_link) {
   const serve::Config& config = house.config;
-  std::string mail = config.has("mail.smtp") ? config["mail.smtp"] : (house.root / "mail").string();
+  std::string mail = config.has("mail.smtp") ? config["mail.smtp"] : "none";
+  if (const std::string folder = config.mail_folder(); !folder.empty()) mail = house.root / folder;
   if (!serve::failure_of([&config] { config.validate("mail"); }).empty()) mail = "none";
   std::string text = "\nGavel is serving " + config.site_url() +
-                     "\n  Settings:      " + house.settings_file().string() + "\n  E-mail:        " + mail +
+                     "\n  Settings:      " + house.settings_file().string() +
+                     "\n  E-mail:        " + (config.holds_mail() ? "waits until you set mail.smtp" : mail) +
                      "\n  Card payments: " + config.payment_mode() + "\n  Check it:      . " +
                      (house.root / "env").string() + " && gavel health --production\n";
   if (!setup_link.empty()) text += "\nTo set up your auction house, open this private link:\n  " + setup_link + "\n";
@@ -86,7 +90,8 @@ void test_alerts(const Context& context, const serve::House& house) {
 void back_up_house(const Context& context, const serve::House& house, const ServeOptions& options) {
   house.config.validate("backups");
   bool is_edited = false;
-  serve::failure_of([&] { is_edited = serve::read_file(house.settings_file()) != house.config.text(); });
+  serve::failure_of(
+      [&] { is_edited = unicode::decode_text(serve::read_file(house.settings_file())) != house.config.text(); });
   if (is_edited) serve::log_warning("backup", "house.toml has changed; restart gavel serve to apply it to backups");
   // The backup must belong to the user who later removes it.
   become_node_user(house);
@@ -126,7 +131,8 @@ void start_house(const Context& context, const serve::Opening& opening) {
   try {
     explain_file_errors([&] {
       const serve::OpenHouse open = serve::open_house(opening);
-      serve::run_house(open.house, [&](const std::string& link) { announce_house(context, open.house, link); });
+      serve::run_house(open.house, opening.trust_clock,
+                       [&](const std::string& link) { announce_house(context, open.house, link); });
     });
   } catch (const Failure& failure) {
     alert_of_failed_start(folder, failure);
@@ -214,6 +220,10 @@ void add_serve_command(args::Command& app, Context& context) {
   auto* restore =
       command->add_flag("--restore", opening.restore, "Restore the house from a backup, and run it")->excludes(join);
   backup->needs(restore)->check(given);
+  command
+      ->add_flag("--rehearse", opening.rehearse,
+                 "With --restore, omit the backup's settings, so that no e-mail or payment leaves this copy")
+      ->needs(restore);
   const std::array changes{
       join,
       restore,
@@ -228,6 +238,10 @@ void add_serve_command(args::Command& app, Context& context) {
           ->type_name("KEY=VALUE"),
       command->add_flag("--check", opening.check,
                         "Check the settings and save them if they are valid, but start nothing")};
+  command->add_flag("--allow-plaintext", opening.allow_plaintext, "Serve the site on a network address without HTTPS")
+      ->envname(bus::kAllowPlaintextVariable);
+  command->add_flag("--trust-clock", opening.trust_clock, "Confirm today's date after more than 30 days of downtime")
+      ->envname("GAVEL_TRUST_CLOCK");
   auto* back_up = command->add_flag("--back-up", options->back_up, "Back up the running house now, and exit");
   command
       ->add_flag("--claim-repository", options->claims_repository,

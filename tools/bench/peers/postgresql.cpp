@@ -268,8 +268,11 @@ class PostgreSql final : public Peer, private bus::ClientSink {
     std::error_code ignored;
     const auto program = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path() / "gavel-payment";
     const std::string data = nodes_.folder().directory("payment");
-    payment_ = std::make_unique<Child>(ChildOptions{
-        {program.string(), "--data-dir", data, "--cluster", kPayers, "--listen", "127.0.0.1"}, data + "/log", "", {}});
+    payment_ = std::make_unique<Child>(ChildOptions{{program.string(), "--data-dir", data, "--cluster", kPayers,
+                                                     "--listen", "127.0.0.1", "--provider", "simulator"},
+                                                    data + "/log",
+                                                    "",
+                                                    {}});
     const bool listens = wait_until(kToStart, [&] {
       std::ifstream in(data + "/payment.json");
       const cli::Row card = cli::Row::parse(in, nullptr, false);

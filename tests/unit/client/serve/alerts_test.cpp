@@ -331,6 +331,36 @@ TEST_CASE("valid settings that keep visitors out cause a warning") {
   if (!advice.empty()) CHECK_THAT(warnings.front(), Catch::Contains(advice));
 }
 
+TEST_CASE("house.toml may be UTF-16, and a Windows code page is refused") {
+  std::string wide = "\xff\xfe";
+  for (const char c : std::string("[backups]\r\nfolder = \"B\xfc\"\r\n")) wide += {c, '\0'};
+  CHECK(Config(wide, "house.toml")["backups.folder"] == "Bü");
+  CHECK_THROWS_AS(Config("# B\xfc\n", "house.toml"), cli::Failure);
+}
+
+TEST_CASE("only a local house writes e-mail to a folder that it has not named") {
+  CHECK(Config().mail_folder() == "mail");
+  const std::string setting =
+      GENERATE("[site]\ndomain = 'bid.example'", "[site]\nurl = 'https://bid.example'", "[site]\nlisten = '0.0.0.0:80'",
+               "[site]\noptions = ['--proxy=127.0.0.1']", "[machine]\naddress = '127.0.0.1'");
+  CAPTURE(setting);
+  CHECK(Config(setting, "house.toml").holds_mail());
+  CHECK(Config(setting + "\n[mail]\nfolder = 'out'", "house.toml").mail_folder() == "out");
+  for (const char* server : {"smtp = 'mail.example'", "options = ['--smtp', 'mail.example']"}) {
+    const Config config(setting + "\n[mail]\nfolder = 'out'\n" + server, "house.toml");
+    CHECK((!config.holds_mail() && config.mail_folder().empty()));
+  }
+}
+
+TEST_CASE("a house simulates payments only if its settings name the simulator or one of its options") {
+  const auto mode = [](const std::string& line) { return Config("[payment]\n" + line, "house.toml").payment_mode(); };
+  CHECK(mode("") == "none");
+  CHECK(mode("options = ['--checkout-time', '1h']") == "none");
+  CHECK(mode("provider = 'none'\noptions = ['--approve', '50']") == "none");
+  CHECK(mode("provider = 'simulator'") == "simulator");
+  CHECK(mode("options = ['--approve=50']") == "simulator");
+}
+
 TEST_CASE("the delay after a failed backup doubles, up to the interval of the backups") {
   CHECK(next_backup_retry({}, 24h) == 10min);
   CHECK(next_backup_retry(10min, 24h) == 20min);
