@@ -173,7 +173,9 @@ class Settings(unittest.TestCase):
         """a node takes the manual's configuration file, and has each of its keys"""
         lines = example("tools/docs/reference/node.md", "data-dir = ")
         file = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "gavel.toml"
-        file.write_text("\n".join(lines))
+        key = file.with_name("cluster.key")
+        subprocess.run([programs_directory() / "gavel", "cluster", "keygen", key], check=True, capture_output=True)
+        file.write_text("\n".join(lines).replace("/etc/gavel/cluster.key", str(key)))
         said = subprocess.run([programs_directory() / "gavel-node", "--config", file, "--check-config"], capture_output=True, text=True,
                               env=plain_environment(), check=True).stdout
         self.assertEqual(said.count("gavel.toml:"), len(lines))
