@@ -159,7 +159,7 @@ sniff: house ## open the sniffer, which shows requests and diagnoses faults
 typed = $(if $(filter command line,$(origin $(1))),--$(2)="$$$(1)")
 
 .PHONY: node
-node: house ## run a node on your network (FIRST=1 creates the cluster)
+node: house ## run a node on your network (FIRST=1 creates the join code)
 	@exec $(cluster) node $(call typed,FIRST,first) $(call typed,INTERFACE,interface) $(call typed,CLUSTER,cluster) \
 	  $(call typed,KEY,key) $(call typed,JOIN,join) $(call typed,ARGS,args)
 
@@ -181,6 +181,20 @@ kill-leader: ## kill a running auction's leader, or else the metadata leader
 kill: ## kill node N, or N=payment, web, web2, supervisor or mail
 	@$(cluster) kill $(required_node)
 
+.PHONY: freeze thaw isolate
+
+# Without N=, these choose a node themselves, so "make freeze 3" must not act on another one.
+optional_node = $(if $(filter 1% 2% 3% 4% 5% 6% 7% 8% 9% n1% n2% n3% n4% n5% n6% n7% n8% n9%,$(MAKECMDGOALS)),$(required_node),$(node))
+
+freeze: ## freeze node N (default: the leader, as in kill-leader)
+	@$(cluster) freeze $(optional_node)
+
+thaw: ## resume node N (default: all that are frozen)
+	@$(cluster) thaw $(optional_node)
+
+isolate: ## cut node N off from its peers (default: the leader)
+	@$(cluster) isolate $(optional_node)
+
 partition: ## split the network: A=1,2 B=3,4,5 (ONE_WAY=1: only A to B)
 	$(if $(and $(A),$(B)),,$(error Name both sides, as in "make partition A=1,2 B=3,4,5"))
 	@$(cluster) partition A=$(A) B=$(B) $(if $(ONE_WAY),--one-way)
@@ -191,7 +205,7 @@ slow: ## delay node N by MS milliseconds, or only its DISK or NET
 drop: ## drop PERCENT of the messages that node N gets from its peers
 	@$(cluster) drop $(required_node) $(PERCENT)
 
-heal: ## remove all injected faults
+heal: ## remove all injected faults, and resume frozen nodes
 	@$(cluster) heal
 
 rolling-restart: ## restart the nodes one at a time, without downtime

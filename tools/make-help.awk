@@ -29,7 +29,7 @@ END {
   group("Everyday", "lab bid sniff kill-leader status down demo test test-bus help")
   group("Local cluster", "up add restart rolling-restart logs sale shop web")
   group("Several machines", "node")
-  group("Faults (name a node with N=2 or NODE=2)", "kill partition slow drop heal")
+  group("Faults (name a node with N=2 or NODE=2)", "kill freeze thaw isolate partition slow drop heal")
   group("Build and install", "serve build quick bus all install install-lib package image deps clean")
   group("Checks", "check model lint tidy format generate sim chaos field fuzz asan tsan trials serve-trials house-trials sniffer-trials check-package check-image check-lab-image check-arm64 release-check")
   group("Benchmarks", "bench bench-limits bench-peers deps-peers")

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <fstream>
 #include <iostream>
-#include <set>
+#include <map>
 
 #include "client/print/output.hpp"
 #include "client/remote/beacon_search.hpp"
@@ -16,6 +16,7 @@
 #include "common/bus/clock.hpp"
 #include "common/bus/machine_beacons.hpp"
 #include "common/wire/any_cluster.hpp"
+#include "common/wire/key_messages.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -31,11 +32,12 @@ bool may_have_udp_listener(const char* address, std::uint16_t port) {
   return false;
 }
 
-/// The names of the clusters that respond at this loopback address. It returns as soon as `settings.cluster` does.
-std::set<std::string> clusters_responding_at(const char* address, Settings settings) {
+/// The clusters that respond at this loopback address: each name, with its key's fingerprint if it has a key. It
+/// returns as soon as `settings.cluster` does.
+std::map<std::string, std::string> clusters_responding_at(const char* address, Settings settings) {
   constexpr Duration kWaitForBeacon = 1s;
   constexpr Duration kWaitForOthers = 200ms;
-  std::set<std::string> names;
+  std::map<std::string, std::string> names;
   if (!may_have_udp_listener(address, settings.beacon_port)) return names;
   settings.beacon_address = address;
   BeaconSearch search(settings);
@@ -45,7 +47,9 @@ std::set<std::string> clusters_responding_at(const char* address, Settings setti
     search.wait();
     search.receive([&names](BytesView datagram, const std::string& /*from*/) {
       const auto beacon = wire::beacon_of_any_cluster(datagram);
-      if (beacon && wire::checked_cluster_name(beacon->cluster)) names.insert(beacon->cluster);
+      if (!beacon || !wire::checked_cluster_name(beacon->cluster)) return;
+      const auto proofs = wire::signed_introduction_in(beacon->node).proofs;
+      names.emplace(beacon->cluster, proofs.empty() ? "" : proofs.front().key);
     });
     // Network nodes respond to a probe of any name, so their responses arrive together.
     if (!names.empty() && settings.beacon_address == bus::kMachineBeaconGroup)
@@ -90,17 +94,20 @@ void select_on_this_machine(Settings& settings, const ClusterOptions& options, s
     return;
   }
   const auto names = clusters_responding_at(bus::kMachineBeaconGroup, settings);
-  if (names.size() == 1 && !options.contains("--cluster")) settings.cluster = *names.begin();
+  if (names.size() == 1 && !options.contains("--cluster")) settings.cluster = names.begin()->first;
   if (names.contains(settings.cluster)) {
     settings.beacon_address = bus::kMachineBeaconGroup;
+    if (settings.key.empty()) settings.key = saved_join_key(names.at(settings.cluster));
     settings.search_note = places_searched(settings) + ", because one of its nodes runs here. Check that node's log";
     std::cerr << program << ": using this machine's node of cluster '" << settings.cluster << "'\n";
     return;
   }
   settings.discovery = DiscoveryScope::machine;  // A node of either kind may still be starting.
-  if (!names.empty())
-    settings.search_note +=
-        ". With --cluster, you can use this machine's nodes of: " + joined({names.begin(), names.end()});
+  std::vector<std::string> others;
+  others.reserve(names.size());
+  for (const auto& entry : names) others.push_back(entry.first);
+  if (!others.empty())
+    settings.search_note += ". With --cluster, you can use this machine's nodes of: " + joined(others);
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "client/remote/state_place.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_file.hpp"
+#include "common/keys/key_text.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -29,7 +30,25 @@ bus::KeyPair own_pair() {
   return keys::own_pair(secret);
 }
 
+std::string join_key_file(const std::string& fingerprint) { return state_file("join-" + fingerprint + ".key"); }
+
 }  // namespace
+
+ClusterResult<std::string> save_join_key(const keys::Key& cluster_key) {
+  const std::string file = join_key_file(keys::fingerprint(cluster_key.open));
+  if (file.empty())
+    return fail(ErrorKind::internal, "cannot save the key: set HOME or XDG_STATE_HOME to a directory that you own");
+  const auto written = write_private(file, keys::text_of(keys::share_of(cluster_key, keys::Holder::operators)));
+  if (!written) return fail(written.error());
+  return std::filesystem::absolute(file).string();
+}
+
+std::string saved_join_key(const std::string& fingerprint) {
+  // The fingerprint may come from a beacon, which anyone can send.
+  if (fingerprint.find_first_not_of("0123456789abcdef-") != std::string::npos) return {};
+  const std::string file = join_key_file(fingerprint);
+  return keys::read_key(file) ? std::filesystem::absolute(file).string() : std::string();
+}
 
 std::string accepted_key_file(const Settings& settings) {
   return state_file("cluster-" + credentials_name(settings) + ".pub");

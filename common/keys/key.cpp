@@ -66,15 +66,15 @@ Key share_of(const Key& house, Holder holder) {
     case Holder::nodes:
       return house;
     case Holder::operators:
-      return {holder, house.open, drawn_from(house.secret, Part::operators)};
+      return {holder, house.open, drawn_from(house.secret, Part::operators), house.has_join_code};
     case Holder::payments:
-      return {holder, house.open, drawn_from(house.secret, Part::payments)};
+      return {holder, house.open, drawn_from(house.secret, Part::payments), house.has_join_code};
     case Holder::web:
-      return {holder, house.open, drawn_from(house.secret, Part::web)};
+      return {holder, house.open, drawn_from(house.secret, Part::web), house.has_join_code};
     case Holder::everybody:
       break;
   }
-  return {Holder::everybody, house.open, {}};
+  return {Holder::everybody, house.open, {}, house.has_join_code};
 }
 
 std::string fingerprint(const OpenKey& key) {

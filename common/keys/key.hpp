@@ -38,6 +38,7 @@ struct Key {
   Holder holder = Holder::everybody;
   OpenKey open;
   Bytes secret;  ///< The root secret for nodes, a derived secret for other holders, and empty for a public key.
+  bool has_join_code = false;  ///< The cluster key derives from a JoinCode, so a client can ask its user for that.
 };
 
 /// Builds a cluster key. `secret` must be kKeyBytes from a secure random source.

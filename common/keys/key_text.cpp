@@ -95,8 +95,10 @@ std::string what_is(Holder holder) { return std::string(kind_of(holder).name); }
 std::string text_of(const Key& key) {
   const std::string checked = checked_lines(key);
   const auto after_first = checked.find('\n') + 1;
+  // The checksum omits the origin, so that programs which do not know that line can read the key.
   return checked.substr(0, after_first) + "# " + std::string(kind_of(key.holder).comment) + "\n" +
-         checked.substr(after_first) + "checksum " + hex(digest_of(checked).value) + "\n";
+         (key.has_join_code ? "origin join-code\n" : "") + checked.substr(after_first) + "checksum " +
+         hex(digest_of(checked).value) + "\n";
 }
 
 Result<Key> parse_key(const std::string& text) {
@@ -119,6 +121,7 @@ Result<Key> parse_key(const std::string& text) {
   if (!key || values["fingerprint"] != fingerprint(key->open) ||
       values["checksum"] != hex(digest_of(checked_lines(*key)).value))
     return fail("is " + whole + "the checksum in the last; a character was lost or changed");
+  key->has_join_code = values["origin"] == "join-code";
   return *std::move(key);
 }
 

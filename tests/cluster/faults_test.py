@@ -67,11 +67,11 @@ class FaultTools(ClusterTest):
         self.assert_nothing_lost(auction, load)
 
     def test_heal_with_stopped_nodes(self) -> None:
-        """heal continues past a frozen node and names the nodes that are still out, and sniff shows them in the user's locale"""
+        """heal thaws a frozen node, removes its faults and names the nodes that are still out, and sniff shows them in the user's locale"""
         for name in ("n1", "n2"):
             self.tool("drop", name, 1)
         self.pause(self.cluster.node("n1"))
-        self.assertIn("n2 healed; n1 is frozen", self.tool("heal", code=1))
+        self.assertIn("thawed n1\nn1, n2 healed", self.tool("heal"))
         self.kill(self.cluster.node("n1"))
         self.assertRegex(self.tool("heal"), "^n1 is not running: start it with")
         with Tmux([TOOL, "--dir", self.directory, "sniff"], {"LC_ALL": "", "LC_CTYPE": "", "LANG": "C"}) as screen:

@@ -43,7 +43,8 @@ class MakeTargets(unittest.TestCase):
         lab = self.enterContext(Tmux(self.command("lab BIDDER=ann"), {"GAVEL_CLUSTER": "another"}, rows=23))
         lab.wait_for(r"rival-\d +bid ", 120)
         lab.wait_for("The high bidder is rival-")
-        lab.wait_for(rf"(?s)Bid on the left.*{kill_leader}.*{low_bid}.*make restart N=.*A=1,2 B=3,4,5.*make heal.*e draws.*F9 quit")
+        lab.wait_for(rf"(?s)Bid on the left.*{kill_leader}.*{low_bid}.*make restart N=.*make freeze.*make isolate.*make heal"
+                     ".*e draws.*F9 quit")
         lab.wait_for("e election")
         lab.type("25\r")
         lab.wait_for(r"ann +bid 25.00 +lamp-1 .* accepted", 60)
@@ -207,6 +208,37 @@ class MakeTargets(unittest.TestCase):
         self.assertIn("lamp needs 3 of its 4 voters:\n  A: n1\n  B: n2, n3, n4 (quorum)", self.make("partition A=1 B=2,3,4"))
         self.make("kill N=4")
         self.assertIn("B: n2, n3, n4 (down)\nNo side has a quorum", self.make("partition A=1 B=2,3,4"))
+
+    def test_freeze_and_isolate(self) -> None:
+        """make freeze and make isolate choose the auction's leader or node N, and make thaw and make heal undo them"""
+        def state() -> tuple[list[str], dict[str, list[int]]]:
+            nodes = self.live_nodes()
+            return [one.name for one in nodes if one.process.stopped()], {one.name: one.faults.blocked for one in nodes if one.faults}
+
+        self.make("up N=3")
+        client = LocalCluster.load(self.directory / "cluster").client()
+        client.start_auction(client.add_item("A lamp", "5.00", "0.50", "--id", "lamp"), 600)
+        client.wait_for_voters("lamp", ["n1", "n2", "n3"], PATIENCE)
+        wait_until("the highest ID leads", lambda: client.leader("lamp") == "n3", PATIENCE)
+        self.assertIn("make freeze N=2", self.make("freeze 2", code=2))
+        self.assertEqual(self.make("freeze"), "froze n3, the leader of lamp\n")
+        self.assertIn("thaw 3", self.make("isolate N=1", code=2))
+        self.assertEqual(state(), (["n3"], {}))
+        client.ask("bid", "lamp", "5", "--as", "ann", "--timeout", PATIENCE, timeout=COMMAND_LIMIT)
+        self.assertEqual([self.make("thaw"), self.make("thaw")], ["thawed n3\n", "nothing was frozen\n"])
+
+        wait_until("the highest ID leads again", lambda: client.leader("lamp") == "n3", PATIENCE)
+        self.assertIn("isolated n3, the leader of lamp\nlamp needs 2 of its 3 voters:\n  Isolated: n3\n  Others: n1, n2 (quorum)",
+                      self.make("isolate"))
+        client.ask("bid", "lamp", "6", "--as", "ben", "--timeout", PATIENCE, timeout=COMMAND_LIMIT)
+        self.make("freeze N=1")
+        self.assertEqual(state(), (["n1"], {"n1": [3], "n2": [3], "n3": [1, 2]}))
+        self.assertEqual(self.make("heal"), "thawed n1\nn1, n2, n3 healed\n")
+        self.assertEqual(state(), ([], {}))
+        self.make("kill N=2")
+        for target in ("freeze N=2", "thaw N=2", "isolate N=2"):
+            self.assertIn("n2 is not running", self.make(target, code=2))
+        self.assertIn("no node 9", self.make("isolate N=9", code=2))
 
     def test_help(self) -> None:
         """make help lists every described target once, with the everyday ones first, in 80 columns"""

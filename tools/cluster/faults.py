@@ -92,5 +92,5 @@ def outage_of(node: "Node") -> str:
     if not node.alive():
         return f"{node.name} is not running: start it with `{restart_command(node.cluster.directory, node.number)}`"
     if node.process.stopped():
-        return f"{node.name} is frozen; resume it with `{command_for(node.cluster.directory, f'cont {node.number}')}`"
+        return f"{node.name} is frozen; resume it with `{command_for(node.cluster.directory, f'thaw {node.number}', f'thaw N={node.number}')}`"
     return ""

@@ -41,8 +41,8 @@ Then click here (or F2) and try:
   make kill-leader
   client/python/bid.py ${GAVEL_LAB_AUCTION:-AUCTION} 2
   make restart N=<killed node>
-  make partition A=1,2 B=3,4,5
-  make heal
+  make freeze, then make thaw
+  make isolate, then make heal
   gavel status
 Top pane: e draws the failover.
 Type tips to see this again."""

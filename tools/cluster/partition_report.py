@@ -28,8 +28,8 @@ def describe(cluster: LocalCluster, auction: str, names: list[str], sides: dict[
     voters = [node for node in cluster.nodes if node.name in names]
     needed = len(names) // 2 + 1
     can_lead = {node for node in voters if sum(are_connected(node, other) for other in voters) >= needed}
-    parts = {side: [node for node in voters if node in sides[side]] for side in "AB"}
-    if unlisted := [node for node in voters if node not in sides["A"] + sides["B"]]:
+    parts = {side: [node for node in voters if node in nodes] for side, nodes in sides.items()}
+    if unlisted := [node for node in voters if not any(node in nodes for nodes in sides.values())]:
         parts["Reach both sides"] = unlisted
     lines = [f"{auction} needs {needed} of its {len(names)} voters:"]
     for side, nodes in parts.items():

@@ -50,6 +50,8 @@ void health(Context& context, const HealthOptions& options) {
     }
     verdict = need(check_health(context.cluster(), options));
   }
+  // The command is repeated with that key, and must print only one report.
+  if (has_unused_join_key(context)) fail_with(Exit::no_quorum, "");
   Output output = context.output();
   const Health worst = worst_of(verdict.findings);
   if (output.for_people()) {

@@ -2,7 +2,10 @@
 #include <array>
 #include <filesystem>
 
+#include "client/cli/cluster/join_code_prompt.hpp"
 #include "client/cli/commands.hpp"
+#include "client/print/advice.hpp"
+#include "client/remote/pass.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_file.hpp"
 #include "common/keys/key_text.hpp"
@@ -18,6 +21,8 @@ struct Wanted {
   std::string payments;
   std::string web;
   std::string everybody;
+  bool new_join_code = false;
+  bool join_code = false;
 };
 
 std::string with_extension(const std::string& path, const char* extension) {
@@ -62,7 +67,11 @@ void make_keys(const Context& context, const Wanted& wanted) {
   const bool only_looks =
       wanted.operators.empty() && wanted.payments.empty() && wanted.web.empty() && wanted.everybody.empty();
   const auto any = keys::read_key(wanted.from);
-  const auto house = !wanted.house.empty() ? draw_key(wanted.after)
+  std::optional<keys::JoinCode> code;
+  if (wanted.new_join_code) code = keys::JoinCode::generate();
+  if (wanted.join_code) code = read_join_code();
+  const auto house = code                    ? code->cluster_key()
+                     : !wanted.house.empty() ? draw_key(wanted.after)
                      : only_looks && any && any->key.holder != keys::Holder::nodes
                          ? any->key
                          : nodes_key_in("--from", wanted.from);
@@ -84,6 +93,7 @@ void make_keys(const Context& context, const Wanted& wanted) {
 
   Section section{"keys", {{"file", "FILE"}, {"holds", "HOLDS"}, {"fingerprint", "FINGERPRINT"}}, {}, ""};
   const auto name = keys::fingerprint(house.open);
+  if (code) need(save_join_key(house));
   for (const auto& [path, holder] : files) {
     if (const auto written = keys::write_key(path, keys::share_of(house, holder)); !written)
       fail_with(Exit::internal, written.error().message);
@@ -92,6 +102,10 @@ void make_keys(const Context& context, const Wanted& wanted) {
   if (files.empty())
     section.rows.push_back(
         {{"file", wanted.from}, {"holds", kind_of_key(context.output(), house.holder)}, {"fingerprint", name}});
+  if (code) {
+    section.columns.push_back({"join_code", "JOIN CODE"});
+    section.rows.front()["join_code"] = code->text();
+  }
   context.output().list(section);
 }
 
@@ -111,10 +125,25 @@ void add_keygen_command(args::Command& app, Context& context) {
   auto* wanted = app.keep<Wanted>();
   command->add_option("FILE", wanted->house,
                       "Write a new cluster key to this file, and its public key to a .pub file next to it");
-  command->add_option("--after", wanted->after, "Generate a key that can replace this one while the cluster runs")
-      ->check(given)
-      ->type_name("FILE");
-  command->add_option("--from", wanted->from, "Derive keys from this cluster key")->check(given)->type_name("FILE");
+  auto* after =
+      command->add_option("--after", wanted->after, "Generate a key that can replace this one while the cluster runs")
+          ->check(given)
+          ->type_name("FILE");
+  auto* from =
+      command->add_option("--from", wanted->from, "Derive keys from this cluster key")->check(given)->type_name("FILE");
+  auto* new_code =
+      command
+          ->add_flag(
+              "--new-join-code", wanted->new_join_code,
+              "Derive the new key from a new join code, as make node does, and save its operator key for your commands")
+          ->excludes(after)
+          ->excludes(from);
+  command
+      ->add_flag("--join-code", wanted->join_code,
+                 "Do the same with a join code that you type, or pass on standard input")
+      ->excludes(after)
+      ->excludes(from)
+      ->excludes(new_code);
   command->add_option("--operator", wanted->operators, "Write the operator key to this file")
       ->check(given)
       ->type_name("FILE");

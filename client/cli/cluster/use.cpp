@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "client/cli/cluster/cluster_list.hpp"
+#include "client/cli/cluster/join_code_prompt.hpp"
 #include "client/cli/commands.hpp"
 #include "client/cli/program/first_contact.hpp"
 #include "client/cli/terminal/question.hpp"
@@ -85,9 +86,15 @@ ClusterId ask_for_cluster_id(Context& trial) {
   return connection.client().cluster_id();
 }
 
-/// Connects to one of `nodes` without a login, and returns its cluster's ID. It may prompt the user to trust a key.
-ClusterId verify_cluster_choice(const Settings& typed, const SavedCluster& choice,
-                                const std::vector<std::string>& nodes) {
+/// Returns the file of the operator key. The user types each cluster's join code only once.
+std::string obtain_join_key(const keys::OpenKey& key) {
+  const std::string saved = saved_join_key(keys::fingerprint(key));
+  return saved.empty() ? need(save_join_key(read_join_code(key).cluster_key())) : saved;
+}
+
+/// Connects to one of `nodes` without a login, and returns its cluster's ID. It may prompt the user to trust a key, or
+/// for a join code, whose key it adds to `choice`.
+ClusterId verify_cluster_choice(const Settings& typed, SavedCluster& choice, const std::vector<std::string>& nodes) {
   Context trial;
   choice.apply_to(trial.settings);
   trial.settings.nodes = nodes;
@@ -103,6 +110,10 @@ ClusterId verify_cluster_choice(const Settings& typed, const SavedCluster& choic
   try {
     return ask_for_cluster_id(trial);
   } catch (Failure& failure) {
+    if (const auto key = missing_key(trial); key && key->has_join_code && failure.code == Exit::no_quorum) {
+      trial.settings.key = choice.key = obtain_join_key(key->open);
+      return ask_for_cluster_id(trial);
+    }
     if (!has_met(trial, failure)) throw;
   }
   const ClusterId id = ask_for_cluster_id(trial);
@@ -193,6 +204,7 @@ void add_use_command(args::Command& cluster, Context& context) {
                              "  gavel cluster use gavel --key house.pub  choose by name, and remember a key\n"
                              "  gavel cluster use --node 10.0.0.5:7400   choose that node's cluster\n"
                              "  gavel cluster use --forget\n\n"
+                             "A cluster of `make node` asks for its join code once.\n"
                              "The choice stores the cluster's ID, so it survives new addresses.\n"
                              "Later commands broadcast a probe for it, unless its nodes are on loopback.\n"
                              "IDs are public: only a key stops an impostor.");

@@ -41,10 +41,19 @@ bool accepts(Context& context, const keys::Key& theirs) {
 
 }  // namespace
 
-bool would_offer_key(Context& context) {
-  if (!context.made || context.made->connection().client().welcomed() || !somebody_is_there(context)) return false;
+std::optional<keys::Key> missing_key(Context& context) {
+  if (!context.made || context.made->connection().client().welcomed()) return std::nullopt;
   const auto ours = key_for(context.settings);
-  return ours && !*ours && ask_gateways_for_key(context).key;
+  return ours && !*ours ? ask_gateways_for_key(context).key : std::nullopt;
+}
+
+bool has_unused_join_key(Context& context) {
+  const auto key = missing_key(context);
+  return key && !saved_join_key(keys::fingerprint(key->open)).empty();
+}
+
+bool would_offer_key(Context& context) {
+  return somebody_is_there(context) ? missing_key(context).has_value() : has_unused_join_key(context);
 }
 
 bool has_met(Context& context, Failure& failure) {
@@ -60,7 +69,17 @@ bool has_met(Context& context, Failure& failure) {
   if (*ours && !reception.answered_at.empty() && !(reception.key && reception.key->open == (*ours)->open))
     failure = {Exit::not_authorised, wrong_key(context.settings, reception.key, **ours)};
   if (*ours || !reception.key) return false;
+  context.settings.key = saved_join_key(keys::fingerprint(reception.key->open));
+  if (!context.settings.key.empty()) {
+    recall_log_in(context.settings);  // Logins are stored by key.
+    return true;
+  }
   failure.code = Exit::not_authorised;
+  if (reception.key->has_join_code) {
+    failure.message =
+        "cluster '" + context.settings.cluster + "' requires its join code. Run `gavel cluster use`, and type the code";
+    return false;
+  }
   return accepts(context, *reception.key);
 }
 

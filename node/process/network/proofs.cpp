@@ -95,7 +95,9 @@ std::string Proofs::wrong_key(const std::string& theirs, const std::string& node
   return "wrong cluster key (theirs " + theirs + ", ours " + own() + "): " + node +
          " and this node ignore each other; " +
          (theirs == own() ? "that node names the right key but cannot prove that it has it"
-                          : "start all nodes of a cluster with the same --key FILE");
+          : !keys_.empty() && keys_.front().has_join_code
+              ? "all nodes of a cluster need the same join code, and this node's is in .node/join-code"
+              : "start all nodes of a cluster with the same --key FILE");
 }
 
 Bytes Proofs::refusal(BytesView frame) const {
