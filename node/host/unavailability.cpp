@@ -9,6 +9,8 @@
 namespace gavel::host {
 namespace {
 
+constexpr const char* kCheckNetwork = "check the network";
+
 /// The names of the nodes, sorted. A node that has restarted without a quorum may not know some of them.
 std::vector<std::string> known_names(const std::vector<Uid>& uids, const DirectoryService* directory,
                                      const Mesh& mesh) {
@@ -49,6 +51,14 @@ std::string no_quorum_message(TimePoint now, const std::string& group, std::size
   std::ranges::sort(empty);
   if (!empty.empty())
     return state + enumerate_names(empty, "and") + " started without data and cannot vote; run `gavel health`";
+  // A node that is cut off cannot tell whether the others run. An exit would have closed their connections.
+  const auto is_silent = [&mesh](Uid uid) {
+    const auto peer = mesh.peers().find(uid);
+    return peer != mesh.peers().end() && peer->second.spoke && peer->second.lost < peer->second.heard;
+  };
+  if (names.size() == down.size() && std::ranges::all_of(down, is_silent))
+    return group + " has no quorum: this node cannot reach " + enumerate_names(names, "or") +
+           ", which may still be running; " + kCheckNetwork;
   const std::string text = state + "start ";
   if (names.size() < down.size()) return text + "at least " + std::to_string(needed) + " of the nodes that are down";
   if (needed == 1) return text + enumerate_names(names, "or");
@@ -129,8 +139,8 @@ std::string Unavailability::no_quorum_among(Now now, GroupId group, const std::v
     return label_of(group) + " has no quorum: the disk of " + setup_.name +
            " has failed; run `gavel health` for the cause and the fix";
   const auto words = no_quorum_message(now.at, label_of(group), voters.size(), down, placement_.directory(), mesh_);
-  return std::ranges::all_of(down, [this](Uid uid) { return has_exited(uid); }) ? words
-                                                                                : words + ", or check the network";
+  const bool all_exited = std::ranges::all_of(down, [this](Uid uid) { return has_exited(uid); });
+  return all_exited || words.ends_with(kCheckNetwork) ? words : words + ", or " + kCheckNetwork;
 }
 
 bool Unavailability::is_down(Now now, Uid uid) const {

@@ -151,6 +151,17 @@ TEST_CASE("cause: a node that is cut off tells a waiting bid once, unless its cl
   CHECK(host::verdict_of(world.call(1, "ann", bid)).verdict == auction::Verdict::accepted);
 }
 
+TEST_CASE("cause: a node that is cut off does not advise starting nodes that are running") {
+  SmallWorld world;
+  host::found_three(world);
+  const GroupId group = host::start_auction(world, 1, 600s).group;
+  world.run(2s);
+  world.at(1).cut_off = true;
+  world.run(4s);
+  CHECK(cause_at(world, 1, group) ==
+        "auction lot-7 has no quorum: this node cannot reach n2 or n3, which may still be running; check the network");
+}
+
 TEST_CASE("cause: the metadata group and the built-in groups say that they have no quorum") {
   Market market(3);
   auto& world = market.world;
