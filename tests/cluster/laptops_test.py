@@ -1,4 +1,4 @@
-"""`make node` and `gavel cluster use`. Each laptop is a network namespace with its own home folder and built checkout."""
+"""`make node`, its join code and `gavel cluster use`. Each laptop is a network namespace with its own home folder and built checkout."""
 
 import json
 import os
@@ -26,6 +26,7 @@ class LaptopsTest(MachinesTest):
         home = self.machines.directory / f"laptop{laptop}"
         if not home.exists():
             shutil.copytree(ROOT / "tools/cluster", home / "tools/cluster", ignore=shutil.ignore_patterns("__pycache__"))
+            shutil.copytree(ROOT / "client/python", home / "client/python", ignore=shutil.ignore_patterns("__pycache__"))
             shutil.copy(ROOT / "Makefile", home)
             (home / "build").mkdir()
             (home / "build/bin").symlink_to(self.machines.programs.resolve())
@@ -37,8 +38,8 @@ class LaptopsTest(MachinesTest):
                 f"HOME={home}", f"XDG_STATE_HOME={home}/state", f"PATH={home}/build/bin:{plain_environment()['PATH']}",
                 *shlex.split(re.sub(r"^make ", MAKE, line))]
 
-    def run_on(self, laptop: int, line: str, code: int = 0) -> str:
-        done = subprocess.run(self.command(laptop, line), env=plain_environment(), input="a good password\n", text=True,
+    def run_on(self, laptop: int, line: str, code: int = 0, typed: str = "a good password\n") -> str:
+        done = subprocess.run(self.command(laptop, line), env=plain_environment(), input=typed, text=True,
                               capture_output=True, timeout=2 * PATIENCE, check=False, start_new_session=True)
         print(f"{laptop}$ {line}\n{done.stderr}{done.stdout}", end="", flush=True)
         self.assertEqual(done.returncode, code, line)
@@ -49,10 +50,19 @@ class LaptopsTest(MachinesTest):
         return self.enterContext(Tmux(["env", *(f"--unset={name}" for name in os.environ if name.startswith("GAVEL_")), *command],
                                       columns=columns))
 
-    def start(self, laptop: int, line: str) -> Process:
+    def join_code(self, laptop: int = 1) -> str:
+        """Returns the code that the laptop printed last."""
+        return re.findall(r"Join code: (\S+)", self.machines.log(laptop))[-1]
+
+    def unused_join_code(self) -> str:
+        return re.findall(r'"join_code": ?"(.*?)"', self.run_on(1, "gavel -o json cluster keygen unused.key --new-join-code"))[0]
+
+    def start(self, laptop: int, line: str, typed: str = "") -> Process:
         """Starts a node, and waits until it is ready. make passes SIGTERM on to it."""
         starts = self.machines.log(laptop).count("ready: uid")
-        node = Process.start(self.command(laptop, line), self.machines.directory / f"n{laptop}.log", tied=True)
+        (keys := self.home(laptop) / "input.txt").write_text(typed)
+        command = ["sh", "-c", 'exec "$@" <"$0"', str(keys), *self.command(laptop, line)]
+        node = Process.start(command, self.machines.directory / f"n{laptop}.log", tied=True)
         self.addCleanup(node.end, 30)
         self.machines.wait_for_log(laptop, "ready: uid", times=starts + 1)
         return node
@@ -82,7 +92,7 @@ class LaptopsTest(MachinesTest):
 
 class Tutorial(LaptopsTest):
     LANE = "patient"
-    COUNT = 3
+    COUNT = 4
 
     def step(self, containing: str) -> tuple[int, str]:
         """Returns the page's next command. A loaded machine needs more than the default timeout."""
@@ -99,9 +109,11 @@ class Tutorial(LaptopsTest):
         for laptop in (2, CLIENT):
             ip("-n", self.machines.namespace(laptop), "route", "add", "default", "via", self.machines.address(254))
         self.count_packets_of_bidder()
-        nodes = [self.start(*self.step("make node")) for _ in range(3)]
-        self.assertIn("The traffic is open", self.machines.log(1))
+        nodes = [self.start(*self.step("make node"))]
+        code = self.join_code()
+        nodes += [self.start(*self.step("make node"), typed=typed) for typed in (code.lower(), code.replace("0", "O").replace("-", " "))]
         self.assertIn("using this machine's node", self.run_on(*self.step("health")))
+        self.run_on(2, "gavel health --wait 60s --expect 3")
         self.run_on(2, "gavel-sniff -n 1 --timeout 30")
         self.assertCountEqual(re.findall(r"tcp://(\S+)", self.run_on(2, "gavel cluster find --duration 3s")), map(self.at, (1, 2, 3)))
         screen = self.terminal(*self.step("make bid"))
@@ -111,12 +123,16 @@ class Tutorial(LaptopsTest):
         self.assertIn(f"using the saved cluster 'gavel' (ID {self.cluster_id(1)})", self.run_on(*self.step("bid lamp-1 25")))
         screen.wait_for(r"dan +25.00 EUR", PATIENCE)
         screen.press("q")
-        self.assertIn("too low", self.run_on(2, f"{ROOT}/client/python/bid.py lamp-1 2", code=3))
-        self.assertIn("too low", self.run_on(CLIENT, f"{ROOT}/client/python/bid.py lamp-1 2 --node {self.at(1)}", code=3))
+        for _ in range(2):
+            self.assertIn("accepted", self.run_on(*self.step("bid.py")))
+        self.assertIn("too low", self.run_on(CLIENT, f"client/python/bid.py lamp-1 2 --node {self.at(1)}", code=3))
+        self.keep_out_a_stranger()
         self.lose_the_leader()
-        sniffer = self.terminal(CLIENT, "make sniff")
-        sniffer.wait_for("lamp-1", PATIENCE)
-        sniffer.press("q")
+        for laptop in (3, CLIENT):
+            for target, shown in (("sniff", "lamp-1"), ("bid", r"A brass desk lamp.*30\.00")):
+                screen = self.terminal(laptop, f"make {target}")
+                screen.wait_for(shown, PATIENCE)
+                screen.press("q")
 
         for node in nodes:
             node.end(30)
@@ -135,24 +151,48 @@ class Tutorial(LaptopsTest):
             self.assertRegex(self.run_on(CLIENT, line, code=5), "on this machine .*not chosen.*`gavel cluster use`")
         choosing = self.terminal(*self.step("cluster use"), columns=80)
         nodes = "".join(rf" +\S+ at {self.at(laptop)}\n" for laptop in (1, 2, 3))
-        choosing.wait_for(rf"1 +gavel +{self.cluster_id(1)} +no{nodes}Use which cluster\? \[1\]", PATIENCE)
+        choosing.wait_for(rf"1 +gavel +{self.cluster_id(1)} +yes{nodes}Use which cluster\? \[1\]", PATIENCE)
         self.assertEqual(self.packets_of_bidder(), 0)
         choosing.press("Enter")
+        choosing.wait_for("Join code:", PATIENCE)
+        choosing.type(self.join_code()[:-1] + "\r")
+        choosing.wait_for("this one has 15", PATIENCE)
+        choosing.type(self.join_code() + "\r")
         self.assertEqual(choosing.wait_for_exit(), 0)
         self.assertGreater(self.packets_of_bidder(), 0)
+
+    def keep_out_a_stranger(self) -> None:
+        """The fifth machine has no code. Anyone can get the public key, so the test gives it that."""
+        for line in ("sale add winter Winter", "lot add winter/1 --title Clock --start 10 --reserve 7654", "sale start winter --for 1h"):
+            self.run_on(CLIENT, f"gavel {line} --timeout 30")
+        self.run_on(1, f"gavel cluster keygen --from .node/cluster.key --public {self.home(4)}/cluster.pub")
+        backup, export = "cluster backup --to taken.backup", "sale export winter catalogue"
+        self.run_on(CLIENT, f"gavel {backup} --timeout 30")
+        self.assertIn("7654", self.run_on(CLIENT, f"gavel {export} --timeout 30"))
+        self.assertIn("no join code", self.run_on(4, "gavel cluster use gavel --timeout 30", code=7, typed=""))
+        for line in (f"gavel {backup}", f"gavel {export}", "client/python/bid.py lamp-1 99"):
+            self.assertIn("join code", self.run_on(4, f"{line} --node {self.at(1)}", code=7))
+        self.run_on(4, "gavel cluster use gavel --key cluster.pub --timeout 30")
+        self.run_on(4, f"gavel {backup} --timeout 30", code=7)
+        self.run_on(4, "gavel-sniff -n 1", code=7)
+        self.assertNotIn("7654", self.run_on(4, f"gavel {export} --timeout 30", code=7))
+        shown = self.run_on(4, "gavel lot show winter/1 -o json --timeout 30")
+        self.assertIn("Clock", shown)
+        self.assertNotIn("7654", shown)
 
     def lose_the_leader(self) -> None:
         self.assertIn("lamp-1", self.run_on(*self.step("status")))
         laptops = {json.loads((self.home(number) / ".node/data/node.json").read_text())["name"]: number for number in (1, 2, 3)}
         self.machines.cluster = "gavel"
         observer = self.machines.client(self.at(1))
+        observer.options += ["--key", str(self.home(1) / ".node/cluster.key")]
         for group in ("directory", "lamp-1"):
             observer.wait_for_voters(group, laptops, PATIENCE)
         leader = laptops[observer.wait_for_leader("lamp-1", PATIENCE)]
         self.machines.take_address(leader)
         self.run_on(*self.step("bid lamp-1 30"))
         history = self.run_on(*self.step("history"))
-        self.assertEqual(re.findall(r"(\S+) +(\d+)\.00 EUR", history), [("dan", "25"), ("eve", "30")])
+        self.assertEqual(re.findall(r"(\S+) +(\d+)\.00 EUR", history), [("dan", "25"), ("python", "26"), ("ben", "27"), ("eve", "30")])
         self.move(leader, self.machines.address(53))
         self.run_on(*self.step("health"))
         self.assertIn(self.at(53), self.run_on(CLIENT, "gavel cluster nodes -o json --timeout 30"))
@@ -164,13 +204,15 @@ class DroppedBroadcasts(LaptopsTest):
         for laptop in (1, 2, CLIENT):
             self.machines.filter(laptop, "iifname eth0 udp dport 7420 drop")
         self.start(1, "make node FIRST=1")
-        second = self.start(2, f"make node JOIN={self.at(1)}")
+        self.assertIn("has another one", self.run_on(2, f"make node JOIN={self.at(1)}", code=2, typed=self.unused_join_code()))
+        second = self.start(2, f"make node JOIN={self.at(1)}", typed=self.join_code())
         self.run_on(2, "gavel health --wait 60s --expect 2")
         self.assertIn("--node", self.run_on(CLIENT, "gavel cluster use --duration 1.2s", code=5))
-        self.run_on(CLIENT, f"gavel cluster use {self.cluster_id(1)} --node {self.at(1)} --timeout 30")
+        self.run_on(CLIENT, f"gavel cluster use {self.cluster_id(1)} --node {self.at(1)} --timeout 30", typed=self.join_code())
+        self.run_on(CLIENT, "client/python/bid.py piano 1", code=4)
         self.run_on(CLIENT, "gavel-sniff lane=beat -n 1 --timeout 30")
         second.end(30)
-        self.start(2, f"gavel-node --data-dir .node/data --join {self.at(1)}")
+        self.start(2, f"gavel-node --data-dir .node/data --key .node/cluster.key --join {self.at(1)}")
         self.assertIn("--listen", self.machines.wait_for_log(1, "advertises the loopback address"))
 
 
@@ -180,19 +222,67 @@ class NextWeek(LaptopsTest):
 
     def test_start_over(self) -> None:
         """make node with old data says that it waits for its partners, and its advice on starting over works as printed"""
-        nodes = [self.start(1, "make node FIRST=1"), self.start(2, "make node")]
-        old = self.cluster_id(2)
-        self.run_on(1, f"gavel health --node {self.at(1)} --wait 60s --expect 2")
+        nodes = [self.start(1, "make node FIRST=1"), self.start(2, "make node", typed=self.join_code())]
+        old, old_code = self.cluster_id(2), self.join_code()
+        self.assertNotIn("requires a key", self.run_on(1, f"gavel health --node {self.at(1)} --wait 60s --expect 2"))
         for node in nodes:
             node.end(30)
         self.start(1, "make node FIRST=1").end(30)
+        self.assertEqual(self.join_code(), old_code)
         self.run_on(1, re.findall(r"waits for them.*\n.*`(rm .*)`", self.machines.log(1))[0])
         self.start(1, "make node FIRST=1")
         self.assertNotEqual(self.cluster_id(1), old)
-        self.start(2, "make node").end(30)
-        self.start(2, re.findall(r"--leave-cluster with this ID, run: (.*)", self.machines.log(2))[0])
-        self.run_on(1, f"gavel health --node {self.at(1)} --wait 60s --expect 2")
+        stale = self.start(2, "make node")
+        self.machines.wait_for_log(2, "need the same join code")
+        stale.end(30)
+        self.run_on(2, re.findall(r"waits for them.*\n.*`(rm .*)`", self.machines.log(2))[0])
+        self.start(2, "make node", typed=self.join_code())
+        self.run_on(2, "gavel health --wait 60s --expect 2")
         self.assertEqual(self.cluster_id(2), self.cluster_id(1))
+
+    def test_data_without_a_key(self) -> None:
+        """a cluster that ran without a key, as in version 1.8.0, starts only with a join code, and keeps its bids"""
+        nodes = [self.start(1, "make node FIRST=1 ARGS=--allow-plaintext"), self.start(2, "make node ARGS=--allow-plaintext")]
+        for line in ("health --wait 60s --expect 2", "auction item add Lamp --start 1 --id lamp", "auction start lamp --duration 1h",
+                     "bid lamp 5 --as ann"):
+            self.run_on(2, f"gavel {line} --timeout 30")
+        for node in nodes:
+            node.end(30)
+        self.assertRegex(self.run_on(2, "make node", code=2, typed=""), "(?s)keeps its data.*make node FIRST=1")
+        self.start(1, "make node FIRST=1")
+        self.start(2, "make node", typed=self.join_code())
+        self.run_on(2, "gavel health --wait 60s --expect 2")
+        self.assertRegex(self.run_on(2, "gavel auction history lamp --timeout 30"), r"ann +5\.00")
+        self.run_on(CLIENT, f"gavel auction history lamp --node {self.at(2)}", code=7)
+
+    def test_wrong_codes(self) -> None:
+        """make node and gavel cluster use explain each wrong code, save none of them, and ask for the right one only once"""
+        self.start(1, "make node FIRST=1 CLUSTER=blue")
+        code, unused = self.join_code(), self.unused_join_code()
+        mistyped = ("1" if code[0] != "1" else "2") + code[1:]
+        for typed, line, problem in (("", "make node", "no join code"), (mistyped, "make node", "typing mistake"),
+                                     (code, "make node", "make node CLUSTER=blue"), (code, "make node ARGS=--nonsense", "--nonsense")):
+            self.assertIn(problem, self.run_on(2, line, code=2, typed=typed))
+        self.assertFalse((self.home(2) / ".node").exists())
+        with Tmux(self.command(2, "make node CLUSTER=blue"), columns=200, rows=50) as terminal:
+            for typed, shown in ((mistyped, "typing mistake"), (unused, "has another one"), (code, "ready: uid")):
+                terminal.wait_for(r"^Join code: *$", PATIENCE)
+                terminal.type(typed + "\r")
+                print(terminal.wait_for(shown, PATIENCE))
+            self.run_on(2, "gavel health --wait 60s --expect 2")
+            terminal.press("C-c")
+            terminal.wait_for_exit()
+        self.assertEqual([(self.home(2) / ".node" / name).stat().st_mode & 0o077 for name in ("join-code", "cluster.key")], [0, 0])
+        shutil.rmtree(self.home(2) / "state")
+        self.start(2, "make node")
+        self.run_on(2, "gavel health --wait 60s --expect 2")
+        self.run_on(2, "client/python/bid.py piano 1", code=4)
+
+        use = "gavel cluster use blue --duration 1.5s --timeout 30"
+        self.assertIn("another cluster", self.run_on(CLIENT, use, code=7, typed=unused))
+        self.run_on(CLIENT, "gavel cluster use --show", code=4)
+        for laptop, typed in ((CLIENT, code), (CLIENT, ""), (2, "")):
+            self.run_on(laptop, use, typed=typed)
 
 
 class TwoClusters(LaptopsTest):
@@ -274,9 +364,9 @@ class TwoClusters(LaptopsTest):
     def test_node_without_a_cluster(self) -> None:
         """a node that has not joined names the clusters whose beacons it receives, and leaves make bid to build/cluster"""
         self.run_on(1, "make up N=1")
-        self.start(1, "make node")
+        self.start(1, "make node", typed=self.unused_join_code())
         self.machines.wait_for_log(1, "no beacon received")
-        self.start(CLIENT, "gavel-node --data-dir data --bootstrap --cluster blue --listen eth0:7400")
+        self.start(CLIENT, "gavel-node --data-dir data --bootstrap --cluster blue --listen eth0:7400 --allow-plaintext")
         self.assertNotIn("no beacon received", self.machines.wait_for_log(1, "'blue'"))
         self.open_screen("bid", self.PRIVATE, "has not joined")
         self.run_on(1, "make down")
@@ -305,7 +395,7 @@ class OneLaptop(LaptopsTest):
         finally:
             os.kill(pid, signal.SIGCONT)
         self.assertIn("gavel status", self.run_on(1, "make status", code=2))
-        self.assertNotRegex(self.machines.log(1), "traffic is open|its last run")
+        self.assertNotRegex(self.machines.log(1), "Join code|its last run")
         self.assertIn("node of cluster 'blue'", self.run_on(1, "gavel --key 'our house.key' health --wait 60s"))
         waiting = self.terminal(1, f"XDG_STATE_HOME={self.home(1)}/other gavel health --wait 1h")
         waiting.wait_for("Trust this key", PATIENCE)
@@ -323,7 +413,7 @@ class OneLaptop(LaptopsTest):
         self.assertIn(created, self.run_on(1, "gavel-sniff --key 'our house.key' lane=beat -n 1 --timeout 30"))
 
         node.end(30)
-        self.start(1, "gavel-node --data-dir .node/data --cluster blue")
+        self.start(1, "gavel-node --data-dir .node/data --cluster blue --allow-plaintext")
         self.assertRegex(self.machines.log(1), "restart it with --listen eth0:7400\n.*Restart it with --key FILE")
 
     def test_closed_terminal(self) -> None:
@@ -337,8 +427,8 @@ class OneLaptop(LaptopsTest):
 
     def test_new_address(self) -> None:
         """a node follows a new address only within its subnet, and never away from a typed one"""
-        self.start(1, "gavel-node --data-dir any --bootstrap --listen 0.0.0.0:7400")
-        self.start(CLIENT, f"gavel-node --data-dir typed --bootstrap --cluster typed --listen {self.at(CLIENT)}")
+        self.start(1, "gavel-node --data-dir any --bootstrap --listen 0.0.0.0:7400 --allow-plaintext")
+        self.start(CLIENT, f"gavel-node --data-dir typed --bootstrap --cluster typed --listen {self.at(CLIENT)} --allow-plaintext")
         self.add_docker(1)
         self.move(1, "10.213.79.1")
         self.move(CLIENT, self.machines.address(52))
@@ -388,7 +478,7 @@ class OneLaptop(LaptopsTest):
     def test_namesake(self) -> None:
         """a chosen cluster gets no sample auction, and another one at its address gets neither requests nor its login"""
         choose = f"gavel cluster use --node {self.at(1)} --timeout 30"
-        node = self.start(1, "gavel-node --data-dir first --bootstrap --listen eth0:7400")
+        node = self.start(1, "gavel-node --data-dir first --bootstrap --listen eth0:7400 --allow-plaintext")
         self.run_on(CLIENT, choose)
         screen = self.terminal(CLIENT, "make bid")
         screen.wait_for("q quit", PATIENCE)
@@ -398,7 +488,7 @@ class OneLaptop(LaptopsTest):
             self.assertIn("dan", self.run_on(CLIENT, f"gavel {line} --timeout 30"))
         node.end(30)
 
-        self.start(1, "gavel-node --data-dir second --bootstrap --listen eth0:7400")
+        self.start(1, "gavel-node --data-dir second --bootstrap --listen eth0:7400 --allow-plaintext")
         for line in ("gavel auction list", "gavel-sniff -n 1"):
             self.assertIn("--forget", self.run_on(CLIENT, f"{line} --timeout 1.5", code=5))
         (self.home(CLIENT) / "state/gavel/saved-cluster").write_text("corrupt")

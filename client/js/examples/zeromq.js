@@ -1,5 +1,5 @@
-// A client of the nodes themselves, after tools/docs/how-to/write-a-client.md, whose steps the numbers
-// name. It bids for an auction again and again, and prints each bid when it comes back as an event, whichever node dies.
+// Bids in an auction COUNT times, and prints each bid when it comes back as an event, even if a node fails or is cut off.
+// The cluster must not require a key. The numbers are the steps of tools/docs/how-to/write-a-client.md.
 //   node zeromq.js CLUSTER HOST:PORT AUCTION NAME COUNT
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,12 +7,16 @@ import { decode, encode } from '@msgpack/msgpack';
 import { Dealer } from 'zeromq';
 
 const Kind = {
-  Hello: 60, Welcome: 61, Refused: 62, Call: 63, Answer: 64, Watch: 65, Pushed: 67, PushedGap: 68, Redirect: 73, Bye: 74,
-  Answers: 85, Credential: 86, AskAuction: 123, AuctionAnswer: 133, Bid: 152, NewHighest: 170,
+  Hello: 60, Welcome: 61, Refused: 62, Call: 63, Answer: 64, Watch: 65, Pushed: 67, PushedGap: 68, Ping: 69, Pong: 70,
+  Redirect: 73, Bye: 74, Answers: 85, Credential: 86, WatchStalled: 1030, AskAuction: 123, AuctionAnswer: 133, Bid: 152, NewHighest: 170,
 };
 const Call = { open: 1, command: 2, query: 3 };
 const Status = { ok: 1, expired: 2, stale: 3, busy: 4, unknown_group: 5, lost: 7 };
 const directory = 1;
+/** Below level 3, a gateway does not say that it has no quorum. */
+const level = 3;
+/** The MessagePack string "unavailable", with its first byte. */
+const unavailable = Buffer.from('\xabunavailable', 'latin1');
 
 /** Text is `bin`, and no number is a float. @param {unknown} value @returns {unknown} */
 const onWire = value => Array.isArray(value) ? value.map(onWire)
@@ -21,13 +25,16 @@ const pack = (/** @type {unknown} */ value) => encode(onWire(value), { useBigInt
 const unpack = (/** @type {Uint8Array} */ bytes) => /** @type {any[]} */ (decode(bytes, { useBigInt64: true }));
 const text = (/** @type {Uint8Array} */ bytes) => Buffer.from(bytes).toString();
 
+/** Compares [group, slot, index]. A repeated Watch can deliver an event again. */
+const isAfter = (/** @type {any[]} */ one, /** @type {any[]} */ other) => one[1] > other[1] || (one[1] >= other[1] && one[2] > other[2]);
+
 class Client {
   id = randomBytes(8).readBigUInt64BE() | 1n;
   secret = randomBytes(16);
   lastCall = 0;
   /** The round trip to the gateway in milliseconds, measured while connecting. */
   roundTrip = 0;
-  /** Who waits for which answer; under 0, for the Welcome. @type {Map<number, (fields: any[]) => void>} */
+  /** The pending requests by ID. 0 is the Hello. @type {Map<number, (fields?: any[]) => void>} */
   waiting = new Map();
   /** @type {Map<bigint, {id: bigint, last: number}>} */
   sessions = new Map();
@@ -35,6 +42,11 @@ class Client {
   watched;
   /** @type {Dealer | undefined} */
   socket;
+  /** The reason of the gateway's Refused. */
+  refusal = '';
+  hasPong = false;
+  isStalled = false;
+  wasWelcomed = false;
 
   /** @param {string} cluster @param {string} endpoint */
   constructor(cluster, endpoint) {
@@ -44,7 +56,7 @@ class Client {
 
   /** @param {number} kind @param {unknown[]} fields */
   async send(kind, fields) {
-    await this.socket?.send(pack([1, this.cluster, 0, this.id, 2, kind, fields]));
+    await this.socket?.send(pack([1, this.cluster, 0, this.id, level, kind, fields]));
   }
 
   /**
@@ -69,14 +81,17 @@ class Client {
       const began = Date.now();
       const timeout = tries < this.gateways.length ? 1000 + 3 * this.roundTrip : 4000;
       const welcome = await this.ask(0, Kind.Hello, [this.id, '', false, 0], timeout);
+      if (!welcome && this.refusal && !this.wasWelcomed) throw new Error(this.refusal);
       if (!welcome) continue;
+      this.wasWelcomed = true;
       this.roundTrip = (Date.now() - began) / 3;
-      this.gateways = welcome[2].map(text);
+      // Known gateways keep their order, so that two faulty ones cannot pass the client back and forth.
+      this.gateways.splice(1, 0, ...welcome[2].map(text).filter((/** @type {string} */ one) => !this.gateways.includes(one)));
       if (welcome[3] >= 2) await this.send(Kind.Credential, [this.secret]);
-      if (this.watched) await this.send(Kind.Watch, [...this.watched.place, '']);
+      await this.repeatWatch();
       return;
     }
-    throw new Error('cannot connect to any node');
+    throw new Error(this.refusal || 'cannot connect to any node');
   }
 
   /** @param {Dealer} socket */
@@ -86,10 +101,13 @@ class Client {
       const answers = kind === Kind.Answer ? [fields] : kind === Kind.Answers ? fields[0] : [];
       for (const answer of answers) this.waiting.get(Number(answer[0]))?.(answer);
       if (kind === Kind.Welcome) this.waiting.get(0)?.(fields);
-      if (kind === Kind.Refused) console.error(text(fields[0]));
-      if (kind === Kind.PushedGap) console.error('events were missed');
+      if (kind === Kind.Refused) this.refusal = text(fields[0]);
+      if (kind === Kind.Refused || kind === Kind.Redirect) for (const resolve of this.waiting.values()) resolve();
+      if (kind === Kind.Pong) this.hasPong = true;
+      if (kind === Kind.WatchStalled) this.isStalled = true;
+      if (kind === Kind.PushedGap) throw new Error('events were missed: read the state again');
       if (kind === Kind.Redirect) this.gateways.splice(1, 0, ...fields[0].map(text));
-      if (kind === Kind.Pushed && this.watched) {
+      if (kind === Kind.Pushed && this.watched && isAfter(fields, this.watched.place)) {
         this.watched.place = fields.slice(0, 3);
         this.watched.tell(unpack(fields[3]));
       }
@@ -105,7 +123,6 @@ class Client {
     for (const deadline = Date.now() + 20000; Date.now() < deadline;) {
       const id = ++this.lastCall;
       const answer = await this.ask(id, Kind.Call, [id, group, kind, ...request, body ? pack(body) : '']);
-      if (!answer) await this.connect();
       const [, status = Status.lost, slot, reply, session, retryAfter = 0, message] = answer ?? [];
       if (status === Status.ok) return { slot, session, reply: reply.length ? unpack(reply) : [] };
       uncertain ||= status === Status.lost;
@@ -113,8 +130,10 @@ class Client {
         if (uncertain) break;
         return null;
       }
-      if (![Status.busy, Status.unknown_group, Status.lost].includes(status)) throw new Error(text(message));
+      if (![Status.busy, Status.unknown_group, Status.lost].includes(status)) throw new Error(uncertain ? 'the outcome is unknown' : text(message));
       await sleep(Math.max(Number(retryAfter) / 1000, 20));
+      // This gateway may be on the wrong side of a partition.
+      if (status === Status.lost || (status === Status.busy && unavailable.equals(reply))) await this.connect();
     }
     throw new Error(uncertain ? 'the outcome is unknown' : 'nothing was done');
   }
@@ -129,10 +148,25 @@ class Client {
     }
   }
 
-  /** 7. All that comes after that slot. @param {bigint} group @param {bigint} slot @param {(event: any[]) => void} tell */
+  /** 7. Delivers the events from the start of that log index. @param {bigint} group @param {bigint} slot @param {(event: any[]) => void} tell */
   async watch(group, slot, tell) {
-    this.watched = { place: [group, slot, 4294967295], tell };
-    await this.send(Kind.Watch, [...this.watched.place, '']);
+    this.watched = { place: [group, slot, 0], tell };
+    await this.repeatWatch();
+  }
+
+  async repeatWatch() {
+    if (this.watched) await this.send(Kind.Watch, [...this.watched.place, '']);
+  }
+
+  /** Waits for events, and leaves a gateway that is silent or cut off. @param {() => boolean} isDone */
+  async watchUntil(isDone) {
+    while (!isDone()) {
+      this.hasPong = this.isStalled = false;
+      await this.repeatWatch();
+      await this.send(Kind.Ping, [0]);
+      for (const end = Date.now() + 1000 + 2 * this.roundTrip; !isDone() && Date.now() < end;) await sleep(20);
+      if (!isDone() && (!this.hasPong || this.isStalled)) await this.connect();
+    }
   }
 }
 
@@ -145,12 +179,18 @@ const group = fields[0][1];
 
 // A bid of nothing is refused, and its reply says what would be enough.
 let { slot, reply: [, [, enough]] } = await client.command(group, [Kind.Bid, [name, [0, 'EUR']]]);
-await client.watch(group, slot, ([kind, [, bid]]) => kind === Kind.NewHighest && console.log(`${bid[0]} ${text(bid[3])} ${bid[4][0]}`));
+let [printed, placed] = [0, 0];
+await client.watch(group, slot, ([kind, [, bid]]) => {
+  if (kind !== Kind.NewHighest) return;
+  printed = Number(bid[0]);
+  console.log(`${printed} ${text(bid[3])} ${bid[4][0]}`);
+});
 for (let made = 0; made < Number(count); ++made) {
   const { reply } = await client.command(group, [Kind.Bid, [name, enough]]);
   enough = reply[1][1];
+  if (reply[1][0] === 0) placed = Number(reply[1][5]);
   await sleep(20);
 }
-await sleep(200 + client.roundTrip);
+await client.watchUntil(() => printed >= placed);
 await client.send(Kind.Bye, []);
 client.socket?.close();
