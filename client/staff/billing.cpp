@@ -8,6 +8,7 @@
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lot_funds.hpp"
 #include "common/ledger/released.hpp"
+#include "common/ledger/replacements.hpp"
 #include "common/ledger/standing_terms.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/wire/people/person.hpp"
@@ -239,6 +240,19 @@ ClusterResult<std::vector<std::string>> buyers_lost_in_restore(cli::Cluster& clu
   return std::vector(names.begin(), names.end());
 }
 
+std::vector<std::string> lots_to_invoice_again(cli::Cluster& cluster, const ledger::Statement& invoice) {
+  const ledger::Document& issued = invoice.document;
+  if (issued.kind != ledger::DocumentKind::invoice || issued.sale.empty() || invoice.credited == 0) return {};
+  auto sale = cli::RemoteSale::open(cluster, issued.sale);
+  if (!sale) return {};
+  std::vector<std::string> lots;
+  for (const ledger::Statement& draft : preview_invoices(cluster, *sale, {}).value_or(Statements()))
+    if (ledger::replaces(draft.document, issued))
+      for (const ledger::Line& line : draft.document.lines)
+        if (line.kind == ledger::LineKind::lot) lots.push_back(line.lot);
+  return lots;
+}
+
 ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                    const StepProgress& progress) {
   auto settled = request.preview
@@ -262,6 +276,14 @@ std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements) {
                        .tax = {tax, document.currency},
                        .omitted = document.party.vat_id.empty()});
   return found;
+}
+
+bool lacks_tax_treatment(const ledger::Document& document) {
+  return document.kind == ledger::DocumentKind::invoice &&
+         std::ranges::any_of(document.lines, [](const ledger::Line& line) {
+           return line.kind == ledger::LineKind::lot && line.treatment.name.empty() &&
+                  line.treatment.premium_tax() == sale::TaxRate{};
+         });
 }
 
 bool lacks_vat_id(const ledger::Document& document) {

@@ -32,6 +32,9 @@ cli::ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::C
 /// buyer has its number.
 cli::ClusterResult<std::vector<std::string>> buyers_lost_in_restore(cli::Cluster& cluster, cli::RemoteSale& sale);
 
+/// The credited lots of this invoice that are still sold to its buyer. Empty if its sale cannot tell.
+std::vector<std::string> lots_to_invoice_again(cli::Cluster& cluster, const ledger::Statement& invoice);
+
 struct SettleRequest {
   std::string consignor = {};  ///< The seller as the catalogue names them. Empty selects all.
   bool paid_only = false;      ///< Leaves out lots whose buyer has not paid in full.
@@ -60,6 +63,8 @@ struct UnconfirmedVat {
 };
 std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements);
 
+/// Whether this invoice has a lot with neither a tax treatment nor a tax rate.
+bool lacks_tax_treatment(const ledger::Document& document);
 /// Whether this invoice exempts an intra-EU supply, but does not show the buyer's VAT ID.
 bool lacks_vat_id(const ledger::Document& document);
 

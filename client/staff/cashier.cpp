@@ -142,6 +142,12 @@ bool CashierAccount::needs_billing() const {
   return std::ranges::any_of(sales, [](const ledger::BuyerSale& books) { return !books.drafts.empty(); });
 }
 
+bool CashierAccount::lacks_tax_treatment() const {
+  return std::ranges::any_of(sales, [](const ledger::BuyerSale& books) {
+    return std::ranges::any_of(books.drafts, staff::lacks_tax_treatment);
+  });
+}
+
 sale::Amount CashierAccount::balance() const {
   sale::Amount due = 0;
   sale::Amount overpaid = 0;

@@ -49,6 +49,8 @@ struct CashierAccount {
   /// Invoices and credit notes, oldest first. Those of other sales count only if they are open or were paid today.
   std::vector<ledger::Statement> documents() const;
   bool needs_billing() const;
+  /// Whether the next billing charges a lot with neither a tax treatment nor a tax rate.
+  bool lacks_tax_treatment() const;
   /// The invoices for which money has been received.
   std::vector<ledger::Statement> paid_invoices() const;
   /// What is due in all sales. If nothing is, it is negative for a refund that is due.

@@ -7,6 +7,7 @@
 #include "client/office/books/reports.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/staff/ledger_pages.hpp"
+#include "client/staff/open_runs.hpp"
 #include "client/staff/takings.hpp"
 #include "client/staff/unsettled_owners.hpp"
 
@@ -61,7 +62,14 @@ cli::ClusterResult<office::Book> read_open_items(cli::Cluster& cluster, const of
     for (ledger::Statement& one : item.documents) open.push_back(std::move(one));
   }
   std::ranges::sort(open, {}, [](const ledger::Statement& one) { return one.document.id; });
-  return office::open_items_report(balances, open);
+  auto runs = open_runs_of(cluster, open);
+  if (!runs) return cli::fail(runs.error());
+  office::Book book = office::open_items_report(balances, open);
+  if (runs->empty()) return book;
+  book.columns += " payout_run";
+  for (cli::Row& row : book.rows)
+    row.update(office::SaleRow().number("payout_run", (*runs)[cli::cell(row["document"])]).row);
+  return book;
 }
 
 /// Keeps one sum for each unsettled lot, and one for each consignor in each sale.

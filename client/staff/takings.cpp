@@ -6,6 +6,7 @@
 #include "client/print/zones.hpp"
 #include "client/remote/pages.hpp"
 #include "client/staff/ledger_pages.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/requests/office_queries.hpp"
 #include "common/requests/transfers.hpp"
 
@@ -25,6 +26,26 @@ cli::ClusterResult<CashiersByPayment> cashiers_of(cli::Cluster& cluster, const s
     next = page->next == 0 ? payments.end() : payments.upper_bound(page->next);
   }
   return cashiers;
+}
+
+/// The payment row that each reversal undoes.
+using ReversedPayments = std::map<std::uint64_t, std::uint64_t>;
+
+/// A reversal counts for the cashier who took the money, even if that was before the period.
+cli::ClusterResult<office::Book> takings_by_cashier(cli::Cluster& cluster, const office::Journal& journal,
+                                                    CashiersByPayment cashiers, const ReversedPayments& reversed) {
+  std::set<std::uint64_t> earlier;
+  for (const auto& [reversal, payment] : reversed)
+    if (!cashiers.contains(payment)) earlier.insert(payment);
+  auto found = cashiers_of(cluster, earlier);
+  if (!found) return cli::fail(found.error());
+  cashiers.merge(*found);
+  for (const auto& [reversal, payment] : reversed) cashiers[reversal] = cashiers[payment];
+  return office::takings_report(journal, cashiers);
+}
+
+void note_reversal(ReversedPayments& reversed, const ledger::Payment& payment) {
+  if (const auto undone = ledger::classify(payment).reverses) reversed[payment.id] = *undone;
 }
 
 void add_money_rows(office::Journal& journal, const office::Statements& statements, const office::Period& period) {
@@ -50,6 +71,7 @@ ledger::AskDatedPayments payments_around(const office::Period& period) {
 cli::ClusterResult<office::Book> takings_from_payments(cli::Cluster& cluster, const office::Period& period) {
   office::Journal journal;
   CashiersByPayment cashiers;
+  ReversedPayments reversed;
   ledger::AskDatedPayments ask = payments_around(period);
   for (bool more = true; more;) {
     const auto page = cluster.call(ask);
@@ -62,22 +84,27 @@ cli::ClusterResult<office::Book> takings_from_payments(cli::Cluster& cluster, co
       statement.document.zone = one.zone;
       add_money_rows(journal, {statement}, period);
       cashiers[one.payment.id] = one.recorded_by;
+      note_reversal(reversed, one.payment);
     }
     more = cli::turn_page(ask.after, page->next);
   }
-  return office::takings_report(journal, cashiers);
+  return takings_by_cashier(cluster, journal, std::move(cashiers), reversed);
 }
 
 cli::ClusterResult<office::Book> takings_from_documents(cli::Cluster& cluster, const office::Period& period) {
   office::Journal journal;
-  const auto read = for_each_ledger_page_in(
-      cluster, period, [&](const office::Statements& page) { add_money_rows(journal, page, period); });
+  ReversedPayments reversed;
+  const auto read = for_each_ledger_page_in(cluster, period, [&](const office::Statements& page) {
+    add_money_rows(journal, page, period);
+    for (const ledger::Statement& one : page)
+      for (const ledger::Payment& payment : one.payments) note_reversal(reversed, payment);
+  });
   if (!read) return cli::fail(read.error());
   std::set<std::uint64_t> payments;
   for (const ledger::JournalRow& row : journal) payments.insert(row.payment);
   const auto cashiers = cashiers_of(cluster, payments);
   if (!cashiers) return cli::fail(cashiers.error());
-  return office::takings_report(journal, *cashiers);
+  return takings_by_cashier(cluster, journal, *cashiers, reversed);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/ledger/repeated_payments.hpp"
 #include "common/ledger/standing_terms.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/ledger/write_offs.hpp"
@@ -211,6 +212,9 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
       context, *statement, {payment.amount, payment.refund, payment.method, payment.reference, payment.allow_excess},
       *time);
   if (!checked) return refusal_from<Refused>(checked.error());
+  if (payment.amount != 0 && payment.idempotency_key.empty())
+    if (const auto is_new = check_not_repeated(*statement, *checked, payment.date, context.level); !is_new)
+      return refusal_from<Refused>(is_new.error());
   const bool is_current = has(context.level, Feature::ledger_corrections);
   if (is_current && document.kind == DocumentKind::settlement && !payment.refund && !payment.force)
     if (auto why = hold_on(context, document); !why.empty())

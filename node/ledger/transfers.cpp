@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/ledger/balances.hpp"
+#include "common/ledger/repeated_payments.hpp"
 #include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/ledger/write_offs.hpp"
@@ -182,6 +183,9 @@ Result<TransferBooked> Transfers::record(const Context& context, const RecordTra
       return store_.check_payment(context, *invoice, {part.amount, false, command.method, command.reference}, time);
     });
     if (!row) return fail(row.error().refusal, "cannot pay " + document.number + ": " + row.error().message);
+    if (command.idempotency_key.empty())
+      if (const auto is_new = check_not_repeated(*invoice, *row, command.date, context.level); !is_new)
+        return tl::unexpected(is_new.error());
     rows.push_back(*std::move(row));
   }
   return add(context, rows, command.recorded_by);

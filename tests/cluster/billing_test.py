@@ -59,6 +59,13 @@ class Billing(ManualTest):
             if shown:
                 self.assertEqual(done.stdout.split(), shown.split(), line)
 
+    def answer(self, line: str, question: str, reply: str) -> None:
+        terminal = Terminal([f"{self.cluster.programs}/gavel", "--timeout", str(PATIENCE), *line.split()], HOME=str(self.directory),
+                            **self.cluster.environment())
+        terminal.wait_for(f"{question} [y/N]")
+        terminal.type(f"{reply}\n")
+        self.assertEqual(terminal.wait_for_end(), 0 if reply == "y" else REJECTED)
+
     def pdf_text(self, number: str) -> str:
         self.gavel(f"ledger pdf {number} {number}.pdf")
         text = subprocess.run(["pdftotext", "-layout", f"{number}.pdf", "-"], cwd=self.directory, capture_output=True, text=True,
@@ -87,6 +94,7 @@ class Billing(ManualTest):
         self.follow("Write off a balance")
         self.follow("Hand over the lots")
         self.kill(self.leader("house/ledger"))
+        self.answer("ledger settle winter", "pay it to them?", "n")
         self.follow("Settle with consignors")
 
         settled = self.data("ledger show winter-S0001")
@@ -104,6 +112,7 @@ class Billing(ManualTest):
         self.follow("Cancel the sale of a lot")
         self.assertEqual(self.data("sale bill winter"), [])
         self.check_repeats_and_dates()
+        self.check_questions()
         self.gavel("sale end winter --reason 'the last lot'")
         self.gavel("sale archive winter")
         self.assertIn("archived sale", self.gavel("ledger credit winter-0002 --reason typo", REJECTED))
@@ -112,18 +121,38 @@ class Billing(ManualTest):
 
     def check_repeats_and_dates(self) -> None:
         credit = "ledger credit winter-0001 --amount 1 --reason dusty"
-        for options, note in (("--idempotency-key k", "^$"), ("--idempotency-key k", "not booked again"), ("", "warning: an identical")):
+        for options, note in (("--idempotency-key k", "^$"), ("--idempotency-key k", "not booked again"), ("--yes", "^$")):
             self.assertRegex(self.shell(f"gavel --timeout {PATIENCE} {credit} {options}").stderr, note)
-        terminal = Terminal([f"{self.cluster.programs}/gavel", *credit.split()], HOME=str(self.directory), **self.cluster.environment())
-        terminal.wait_for("book it again? [y/N]")
-        terminal.type("n\n")
-        self.assertEqual(terminal.wait_for_end(), REJECTED)
+        self.assertIn("To book it again, add --yes", self.gavel(credit, REJECTED))
+        self.answer(credit, "book it again?", "n")
+        self.answer("sale paid winter-0001 20 --by cash --refund", "is 2.00 EUR; refund 20.00 EUR anyway?", "n")
         day = datetime.date.today() - datetime.timedelta(days=3)
         self.gavel("sale paid winter-0001 --by bank --refund --date 2026-02-30", USAGE)
         self.gavel(f"sale paid winter-0001 --by bank --refund --date {day}")
         refund = self.data("ledger show winter-0001")["payments"][-1]
         self.assertEqual((refund["amount_minor"], refund["time"][:10]), (-200, str(day)))
         self.assertIn("8.1875%", self.gavel("ledger tax treatment local --hammer 8.1875"))
+
+    def check_questions(self) -> None:
+        for line in ("sale add may May", "lot add may/1 --title Urn --start 10 --seller person:5", "sale register may --person 1 --paddle 1",
+                     "lot sell may/1 --paddle 1 --price 100 --reason Sheet"):
+            self.gavel(line)
+        self.answer("sale bill may", "issue the invoices without tax?", "n")
+        self.answer("sale cashier may 1 --bill", "without tax?", "n")
+        self.assertEqual(self.data("ledger list may"), [])
+        self.answer("sale bill may", "issue the invoices without tax?", "y")
+        self.gavel("ledger settle may")
+        self.answer("ledger payout may-S0001 --by bank", "record the payout anyway?", "n")
+
+        payment = "sale paid may-0001 10 --by cash"
+        self.gavel(payment)
+        self.assertIn("already recorded. To book it again, add --yes", self.gavel(payment, REJECTED))
+        self.answer(payment, "book it again?", "y")
+        for option in ("--yes", "--idempotency-key till", "--idempotency-key till"):
+            self.gavel(f"{payment} {option}")
+        self.assertEqual(self.data("ledger show may-0001")["paid_minor"], 4000)
+        self.gavel("ledger credit may-0001 --reason Address")
+        self.answer("sale paid may-0001 --by cash --refund", "refund 40.00 EUR anyway?", "n")
 
     def check_documents(self) -> None:
         for number, present, absent in (("winter-0001", ["Halvorsen Interiors", "Beispielweg 8", "293.19", "1,836.32"], []),
@@ -160,6 +189,9 @@ class Billing(ManualTest):
         self.assertLessEqual({"1800 bank", "3806 tax", "4400 premium", "4000 premium"}, set(trial))
         self.assertEqual(-sum(amount for name, amount in trial.items() if name.endswith(" tax")),
                          self.data("ledger summary winter")[0]["tax_minor"])
+        report = self.data("ledger report tax")
+        sales = sum(row["base_minor"] for row in report if row["tax_code"] != "input-19")
+        self.assertRegex(self.gavel("ledger report tax"), rf"Total +{sales / 100:.2f} EUR")
         rows = self.data("ledger journal")
         self.assertEqual({row["party_id"] for row in rows if row["document"] == "winter-0001"}, {"person:1"})
         self.assertNotIn("1600", [row["account_number"] for row in rows])
@@ -178,6 +210,7 @@ class Billing(ManualTest):
             self.assertIn(advice, self.gavel(line, code))
         self.gavel("ledger buyer winter 105 --tax-status eu-business")
         self.assertIn("missing for paddle 105", self.shell(f"gavel --timeout {PATIENCE} sale bill winter --preview").stderr)
+        self.answer("sale bill winter", "VAT ID of Tom Adler; issue the invoices without it?", "n")
         self.gavel("ledger buyer winter 105 --tax-status none")
         self.gavel("lot add winter/9 --title Urn --start 10 --tax-treatment reducd")
         self.assertIn("no treatment 'reducd'", self.shell(f"gavel --timeout {PATIENCE} sale start winter --duration 1h").stderr)

@@ -127,7 +127,9 @@ class StripeTrouble(StripeTest):
 
         for _ in range(2):
             self.typed(f"ledger card refund {lost} 10 --idempotency-key scratch")
-        self.assertEqual(["warning" in self.run_line(f"ledger card refund {lost} 5").stderr for _ in range(2)], [False, True])
+        self.typed(f"ledger card refund {lost} 5")
+        self.assertIn("an identical command", self.typed(f"ledger card refund {lost} 5", REJECTED))
+        self.typed(f"ledger card refund {lost} 5 --yes")
         self.assertEqual(self.stripe.movements("Invoice old-0002"), [10000, -1000, -500, -500])
 
 

@@ -119,13 +119,15 @@ class Gala(mail_test.MailTest):
         moved = self.warnings_of("office", "person set 1 --email ann@example.net --unlink-changed")
         self.assertIn("invited ann@example.net to gala", moved)
         self.assertIn("paddle number is 1", self.inbox.wait_for("ann@example.net", "invitation")["text"])
-        kept = self.warnings_of("office", "person set 2 --email bo@example.net")
+        self.assertIn("To keep that access, add --yes", self.warnings_of("office", "person set 2 --email bo@example.net", 3))
+        kept = self.warnings_of("office", "person set 2 --email bo@example.net --yes")
         self.assertRegex(kept, r"bo@example.org keeps its access.*person unlink 2")
         lockout = r"neither address logs in or gets a login link.* user name {} .*verify the new address"
         self.assertRegex(kept, lockout.format(logins["bo"]) + ".*no password, unlink")
 
         write_list("example.net", "flo")
-        self.assertIn("flo@example.org keeps its access", self.warnings_of("office", "person import guests.csv"))
+        self.assertIn("nothing was imported", self.warnings_of("office", "person import guests.csv", 3))
+        self.assertIn("flo@example.org keeps its access", self.warnings_of("office", "person import guests.csv --yes"))
         write_list("example.net", "cy", "di", "ed")
         preview = self.warnings_of("office", "person import guests.csv --dry-run")
         for line in (r"Cy Guest\), because staff stay", r"Di Guest\), because consignors stay", r"Ed Guest.*--unlink-changed"):

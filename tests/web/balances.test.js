@@ -1,6 +1,6 @@
 // One customer's money across paddles and sales, in the back office and at a terminal.
 import assert from 'node:assert/strict';
-import { browserFor, fillIn, follow, logIn, look, press, shows, submit } from './browser.js';
+import { browserFor, confirming, fillIn, follow, logIn, look, press, shows, submit } from './browser.js';
 import { inHouse, until } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
@@ -37,7 +37,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(desk, '.figures', 'Not invoiced€40.00');
     await shows(desk, '.cashier', 'Also to pay in London: £15.00');
     await look(desk, 'office-cashier-sales');
-    await fillIn(desk, /^Issue invoice/);
+    await confirming(desk, 'without tax', fillIn(desk, /^Issue invoice/));
     await shows(desk, '.figures', 'Open on invoices€70.00To pay€70.00');
     await fillIn(desk, /^Take payment/, { Method: 'cheque', Reference: '77' });
     await shows(desk, '#notice', 'Booked €70.00, Cheque, Joy Young');
@@ -124,7 +124,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, '.cashier', /same person\?Paddle 1, Nina@example.org, Not verified. To pay: €10.00.*Paddle 2, Never, Nina.*€20.00/);
     await fillIn(office, 'Merge: Paddle 1');
     await shows(office, '.figures', 'To pay€40.00');
-    await fillIn(office, /^Issue invoice/);
+    await confirming(office, 'without tax', fillIn(office, /^Issue invoice/));
     await shows(office, 'tbody', /party-0001.*party-0001/);
     await follow(office, 'Invoices');
     await office.getByRole('searchbox', { name: 'Search', exact: true }).fill('308');

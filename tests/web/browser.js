@@ -121,6 +121,10 @@ export async function submit(page, values = {}) {
 }
 export const fillIn = async (page, button, values) => press(page, button).then(() => submit(page, values));
 
+/** Answers the question "Is this correct?" that `action` raises. @param {Page} page @param {string | RegExp} text @param {Promise<unknown>} action */
+export const confirming = (page, text, action) => Promise.all([action, read(page, 'dialog[aria-label="Is this correct?"]', text).then(() =>
+  page.getByRole('dialog', { name: 'Is this correct?' }).getByRole('button', { name: 'Confirm' }).click())]);
+
 /** Lets the next request arrive, but loses its response. A command's session expires before the client repeats it. @param {Page} page @param {string} path */
 export function loseResponse(page, path) {
   return page.route(`**${path}`, async route => {

@@ -151,7 +151,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await office.getByLabel('E-mail address').fill('hal@example.net');
     await press(office, 'Save');
     await office.getByLabel('Unlink that account').check();
-    await house.gavel(`person set ${id} --email hal@example.net`);
+    await house.gavel(`person set ${id} --email hal@example.net --yes`);
     await office.locator('dialog[open]').last().locator('button.main').click();
     await shows(office, '.wrong', 'the old account is still linked');
     await office.close();

@@ -290,9 +290,18 @@ await inHouse({}, async (house, claim) => {
     await shows(page, 'dialog .wrong', `take them back first: ${lot}`);
     await look(page, 'office-credited-lot');
     await page.keyboard.press('Escape');
+    await shows(page, '#notice', `${number} is credited, but not replaced yet`);
+    await shows(page, 'tr', 'Bo BergTo be reissued');
+    await press(page, `Refund: ${number}`);
+    await shows(page, 'dialog .wrong', `These lots are still sold: ${lot}.`);
+    assert.equal(await page.getByLabel('Method').inputValue(), 'cash');
+    await look(page, 'office-refund-still-sold');
+    await press(page, 'Cancel');
     await press(page, 'Take back a lot');
     await submitWithoutResponse(page, '/cancel', { Lot: lot, Reason: 'Returned' });
     await submit(page);
+    await shows(page, '#notice', /Issued: winter-S0002\. sue was already paid, and now owes you €\d/);
+    await look(page, 'office-lot-taken-back');
     assert.deepEqual(await admin.post(`${winter}/bill`, {}), { issued: false });
     await Promise.all([
       fillIn(page, `Refund: ${number}`, { Amount: '207', Date: new Date(Date.now() - 3 * 86400000).toLocaleDateString('sv') }),

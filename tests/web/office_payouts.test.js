@@ -58,27 +58,56 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual([await page.getByLabel('may-S0001').isChecked(), await page.getByLabel('Deduct debt: Sue').isChecked()], [false, true]);
   });
 
-  await claim('an admin downloads the file, confirms the run, and reverses a returned transfer', async () => {
+  await claim('an admin creates a run and downloads its file', async () => {
     await chooseSue();
     await fillIn(page, 'Create a payout run');
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'SEPA file' }).click()]);
     assert.match(String(readFileSync(await download.path())), />250\.00<\/InstdAmt>.*<Nm>Sophia<.*<IBAN>GR16/);
     await look(page, 'office-payout-run');
+  });
+
+  await claim('a settlement in an open run says so, and offers no payout by hand', async () => {
+    const runsIn = (/** @type {{payout_run: number}[]} */ rows) => rows.map(row => row.payout_run).filter(Boolean);
+    for (const rows of [await house.gavel('ledger list may'), [await house.gavel('ledger show may-S0001')],
+      (await house.gavel('ledger balance --person 1')).documents, await house.gavel('ledger report open-items')])
+      assert.deepEqual(runsIn(rows), [1]);
+    assert.match(await house.outputOf(`${house.key('ops.key').join(' ')} ledger list --open`), /PAYOUT RUN\n[^]*may-S0001.* 1\n/);
+    await page.goto(`${url}/office#/books/reports/open-items`);
+    await shows(page, 'thead', 'Open payout run');
+    for (const [screen, title] of [['books', 'Books'], ['sales/may/settlements', 'May']]) {
+      await page.goto(`${url}/office#/${screen}`);
+      await shows(page, 'h1', title);
+      await shows(page, 'tr', /may-S0001.*In payout run 1/);
+      assert.deepEqual(await page.getByRole('button', { name: /^Record payout/ }).evaluateAll(all => all.map(one => one.ariaLabel)), ['Record payout: may-S0002']);
+    }
+    await look(page, 'office-settlement-in-run');
+    await follow(page, 'Payout run 1');
+  });
+
+  await claim('an admin confirms the run, and reverses a returned transfer', async () => {
     await fillIn(page, 'Confirm the run');
     await press(page, 'Mark as returned: Σοφία');
     await submit(page);
     await shows(page, 'tr', 'Returned by the bank');
     await follow(page, 'Payout runs');
     await shows(page, 'tr', /may-S0001.*Returned by the bank.*€250\.00/);
+    assert.equal((await house.gavel('ledger show may-S0001')).payout_run, null);
   });
 
   await claim('a download stops if a payment has bounced since the page was drawn', async () => {
     await house.gavel('sale paid may-0001 --by cheque');
     await house.gavel('person bank 1 --holder Sue --number DE02120300000000202051');
+    const stale = await open(`${url}/office#/books`);
+    await press(stale, 'Log in');
+    await logIn(stale, 'office');
+    await shows(stale, 'tr', /may-S0001.*Unpaid/);
     await page.reload();
     await press(page, 'Accept new bank accounts');
     await fillIn(page, 'Create a payout run');
     await shows(page, 'p', 'Upload the file');
+    await press(stale, 'Record payout: may-S0001');
+    await shows(stale, '#notice', 'Payout run 2 is paying may-S0001. Do not pay it by hand.');
+    await stale.close();
     await house.gavel('ledger reverse may-0001');
     assert.equal((await page.request.get(`${url}/api/ledger/payout-runs/2/file?format=xml`)).status(), 409);
     await page.getByRole('link', { name: 'SEPA file' }).click();

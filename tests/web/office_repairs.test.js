@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Gavel } from '../../client/js/src/gavel.js';
-import { browserFor, fillIn, follow, logIn, look, press, shows, submit, submitWithoutResponse } from './browser.js';
+import { browserFor, confirming, fillIn, follow, logIn, look, press, shows, submit, submitWithoutResponse } from './browser.js';
 import { eur, inHouse, password, root, until } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
@@ -87,10 +87,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await go('/settings');
     await fillIn(page, 'Add a treatment', { Name: 'zero' });
     await fillIn(page, 'Add a rule', { 'Tax status': 'export' });
+    await press(page, 'Remove: zero');
+    await shows(page, '#notice', 'zero is still in use, so it was not removed. First change it under: Tax rules.');
     await go('/sales/winter/invoices');
     await press(page, 'Credit: winter-0002');
     await submitWithoutResponse(page, '/cancel', { Reason: 'Not paid' });
     await submit(page);
+    await shows(page, '#notice', 'Done Issued: winter-0003.');
     assert.deepEqual(await admin.post(`${winter}/bill`, {}), { issued: false });
     await Promise.all([fillIn(page, 'Record payment: winter-0001', { Amount: '2000', 'Accept an overpayment': true }),
       shows(page, 'dialog', '10 times as much').then(() => press(page, 'Confirm'))]);
@@ -139,7 +142,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'documents-in-books');
     await fillIn(page, 'Record payout: winter-S0003');
     await shows(page, 'main', 'Every balance is zero');
+    const prompts = [];
+    page.on('dialog', prompt => prompt.accept().then(() => prompts.push(prompt.type())));
     assert.match(await download(() => fillIn(page, 'Export the journal', { Format: 'csv' })), /B1800/);
+    assert.deepEqual(prompts, []);
     for (const query of [{ format: 'doc' }, { format: 'csv', from: 'May' }])
       await assert.rejects(admin.get('/api/ledger/journal', query), { status: 400 });
     await go('/sales/winter/settlements');
@@ -176,6 +182,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual([summary.unsettled_minor, summary.income_minor], [0, 20500]);
   });
 
+  await claim('a refund above what is due needs a confirmation', async () => {
+    for (const line of ['sale paid spring-0001 --by cheque', 'ledger credit spring-0001 --amount 50 --reason Chipped']) await house.gavel(line);
+    await go('/sales/spring/invoices');
+    await confirming(page, '€300.00 is more than the €50.00 that is due back on spring-0001.', fillIn(page, 'Refund: spring-0001', { Amount: '300' }));
+    await shows(page, '#notice', 'Booked €300.00, Cheque');
+  });
+
   await claim('an admin discards a message, changes the login rules and removes a picture from the shop', async () => {
     await ann.command('/api/person', { details: { email: 'ann@example.org' } });
     await go('/settings/mail');
@@ -205,7 +218,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await claim('the books refund a card payment, and offer to assign an unmatched one', async () => {
     const { item } = await admin.command('/api/shop/items', { name: 'Mirror', category: 'Mirrors', price: eur(25), units: 1 });
     await ann.command('/api/shop/purchases', { key: 'order-0123456789abcdef', wanted: [{ item: item.id, units: 1, price: item.price }] });
-    const card = async () => (await admin.get('/api/ledger/cards')).payments.find(one => one.state === 'paid');
+    const card = async () => (await admin.get('/api/ledger/cards')).payments.find(one => one.state === 'paid' && one.document);
     const paid = await until(card);
     // The simulated provider never reports an unmatched payment, so only the page sees the flag.
     await page.route(/\/api\/ledger\/cards\/search\?/, route => route.fulfill({ json: { payments: [{ payment: { ...paid, flag: 'unmatched' }, name: 'ann' }] } }));
@@ -221,10 +234,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'office-card-refund-restored');
     await page.unroute('**/api/ledger/restore-check');
     await press(page, 'Cancel');
-    await fillIn(page, /^Refund to the card/, { Amount: '5' });
+    await confirming(page, '€5.00 is more than the €0.00 that is due back', fillIn(page, /^Refund to the card/, { Amount: '5' }));
     await until(async () => (await card()).refunds.length === 1);
-    await Promise.all([fillIn(page, /^Refund to the card/, { Amount: '3' }),
-      shows(page, 'dialog', 'already has refunds of €5.00').then(() => press(page, 'Confirm'))]);
+    const second = fillIn(page, /^Refund to the card/, { Amount: '3' });
+    await confirming(page, 'already has refunds of €5.00', Promise.resolve());
+    await confirming(page, '€3.00 is more than', second);
     assert.deepEqual((await card()).refunds.map(one => one.amount), [500, 300]);
     await press(page, /^Mark as resolved/);
     await page.getByLabel('What you did').fill('Nothing');

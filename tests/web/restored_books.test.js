@@ -34,7 +34,9 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     await desk.close();
     assert.doesNotMatch(await house.outputOf('ledger list --open'), /restored/);
     await house.gavel('login cleo');
-    assert.match(await house.outputOf('sale bill winter --paddle 301'), /credited before the sale was restored: 1\./);
+    for (const line of ['sale bill winter --paddle 301', 'sale cashier winter 301 --bill'])
+      await assert.rejects(house.outputOf(line), /credited before the sale was restored: 1\.[^]*To bill them again, add --yes/);
+    await house.gavel('sale bill winter --paddle 301 --yes');
   });
 
   await claim('billing warns that it credits the fee of a lost buyer, until staff register the buyer again', async () => {
@@ -45,6 +47,7 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
       'cluster restore spring.gavel spring --force', 'sale register spring --person 1 --paddle 7',
       'ledger extra add spring shipping 9 --paddle 7', 'lot sell spring/1 --paddle 7 --price 10 --reason Sheet']) await house.gavel(line);
     assert.match(await house.outputOf('sale bill spring --preview'), /lost their paddles in a restore: Lena Late\./);
+    await assert.rejects(house.outputOf('sale bill spring'), /To bill without these lines, add --yes/);
     const page = await visit('sales/spring/invoices', 'office');
     await press(page, /^Issue invoices/);
     await shows(page, 'dialog', 'lost their paddles in a restore: Lena Late.');

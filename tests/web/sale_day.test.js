@@ -1,7 +1,7 @@
 // A clerk knocks down, corrects and enters results, a cashier checks a buyer out, and an admin previews the rest.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, loseResponse, press, read, shows, submit } from './browser.js';
+import { browserFor, confirming, fillIn, follow, logIn, look, loseResponse, press, read, shows, submit } from './browser.js';
 import { eur, guests, inHouse, password } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
@@ -96,7 +96,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '.figures', 'Not invoiced€480.00');
     await inDialog('d', '20\n');
     await shows(page, '.figures', 'Not invoiced€500.00');
-    await inDialog('i', '\n');
+    await confirming(page, 'without tax', inDialog('i', '\n'));
     await shows(page, '.figures', 'Open on invoices€500.00To pay€500.00');
     await look(page, 'office-cashier');
     await inDialog('p', '550\n');
@@ -128,7 +128,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(office, 'Issue invoices');
     await shows(office, '.preview', /Di DahlInvoice3€240.00.*Without an address/);
     await house.gavel('lot sell live/5 --paddle 71 --price 50 --force --reason After-sale');
-    await press(office, 'Issue');
+    await confirming(office, 'without tax', press(office, 'Issue'));
     await shows(office, 'dialog', /3, 5€300.00.*nothing was issued/);
     await look(office, 'office-billing-preview');
     await submit(office);
@@ -228,6 +228,33 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, '#notice', 'Check the balance before you enter it again.');
     await shows(office, 'tr', /Seán Müller.*€70.00/);
     assert.deepEqual(await payments(), [3000, 2000]);
+  });
+
+  await claim('the desk does not carry a payment method over to the next payment', async () => {
+    await follow(office, 'Cashier');
+    await office.getByLabel('Paddle number').pressSequentially('304\n');
+    await fillIn(office, /^Take payment/, { 'Amount received': '5', Method: 'terminal' });
+    await shows(office, '.figures', 'To pay€65.00');
+    await fillIn(office, /^Take payment/, { 'Amount received': '6' });
+    await shows(office, '#notice', 'Booked €6.00, Cash');
+  });
+
+  await claim('a script cannot repeat a payment or a charge, and a reversal counts for the cashier who took the money', async () => {
+    const { number } = (await admin.get(`${api}/documents`)).documents.find(one => one.paddle === 304);
+    const payment = { document: number, amount: 700, method: 'cheque' };
+    const attempts = await Promise.allSettled([cleo, admin].map(user => user.command('/api/ledger/payments', { ...payment, amount: 300 })));
+    assert.deepEqual(attempts.map(one => one.reason?.code).sort(), ['payment_repeated', undefined]);
+    await cleo.command('/api/ledger/payments', payment);
+    await assert.rejects(house.gavel('sale cashier live 304 --pay cheque --amount 7'), /already recorded. To book it again, add --yes/);
+    await house.gavel('sale cashier live 304 --donation 4');
+    await assert.rejects(house.gavel('sale cashier live 304 --donation 4'), /already has a donation line of 4.00 EUR/);
+
+    const cheques = async () => Object.fromEntries((await house.gavel('ledger report takings --from 2020-01-01'))
+      .filter(row => row.method === 'cheques').map(row => [row.cashier, row.takings_minor]));
+    const { cleo: before, ...others } = await cheques();
+    const { id } = (await admin.get(`${api}/documents`)).documents.find(one => one.number === number).payments.at(-1);
+    await admin.command('/api/ledger/reversals', { document: number, payment: id });
+    assert.deepEqual(await cheques(), { cleo: before - 700, ...others });
   });
 
   await claim('the server refuses a time zone that it cannot use', async () => {

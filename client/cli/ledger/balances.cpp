@@ -11,6 +11,7 @@
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/open_runs.hpp"
 #include "common/ledger/balances.hpp"
 #include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reversals.hpp"
@@ -25,6 +26,17 @@ using OpenDocuments = std::vector<ledger::OpenDocument>;
 ClusterResult<OpenDocuments> read_customer_balance(Cluster& cluster, const ledger::AskBalance& ask) {
   if (const auto ready = cluster.require_level(ledger::AskBalance::kSince); !ready) return fail(ready.error());
   return read_pages(cluster, ask, &ledger::AskBalance::after, &ledger::CustomerBalance::documents);
+}
+
+ClusterResult<staff::OpenRuns> runs_of_open_documents(Cluster& cluster, const OpenDocuments& open) {
+  std::vector<ledger::Statement> settlements;
+  for (const ledger::OpenDocument& one : open) {
+    if (one.kind != ledger::DocumentKind::settlement) continue;
+    auto statement = find_statement(cluster, one.number);
+    if (!statement) return fail(statement.error());
+    settlements.push_back(*std::move(statement));
+  }
+  return staff::open_runs_of(cluster, settlements);
 }
 
 std::string who_owes(sale::Amount owed, Currency currency) {
@@ -44,8 +56,10 @@ ledger::TransferBooked book_offsets(Context& context, const ledger::OffsetBalanc
 void print_booked_documents(Context& context, const ledger::TransferBooked& booked, const std::string& summary) {
   if (context.output().for_people()) context.output().text(summary);
   Section section = sale_section("documents", "document type name total paid open state");
+  std::vector<ledger::Statement> statements;
   for (const std::string& number : booked.documents)
-    section.rows.push_back(office::document_row(need(find_statement(context.cluster(), number))));
+    statements.push_back(need(find_statement(context.cluster(), number)));
+  add_document_rows(context, section, statements, office::document_row);
   context.output().list(section);
 }
 
@@ -57,13 +71,17 @@ void show_customer_balance(Context& context, const TypedWords& typed) {
   if (typed.has("DOCUMENT")) need(find_statement(context.cluster(), ask.document));
   Section section = sale_section("documents", "document type sale owes");
   std::map<Currency, sale::Amount> totals;
-  for (const ledger::OpenDocument& one : need(read_customer_balance(context.cluster(), ask))) {
+  const OpenDocuments open = need(read_customer_balance(context.cluster(), ask));
+  auto runs = need(runs_of_open_documents(context.cluster(), open));
+  if (!runs.empty()) section.columns.push_back({.key = "payout_run", .heading = "PAYOUT RUN"});
+  for (const ledger::OpenDocument& one : open) {
     totals[one.currency] += one.owed;
     section.rows.push_back(SaleRow(one.currency)
                                .text("document", one.number)
                                .text("type", words_for(one.kind))
                                .text("sale", one.sale)
                                .money("owes", one.owed)
+                               .number("payout_run", runs[one.number])
                                .row);
   }
   Row all = Row::object();
@@ -153,6 +171,10 @@ void reverse_transfer(Context& context, const TypedWords& typed) {
 void mention_other_balances(Context& context, const ledger::Document& document) {
   constexpr std::size_t kMostMentioned = 5;
   const OpenDocuments open = read_customer_balance(context.cluster(), {document.number}).value_or(OpenDocuments());
+  const auto runs = runs_of_open_documents(context.cluster(), open).value_or(staff::OpenRuns());
+  const auto in_run = [&runs](const std::string& number) {
+    return runs.contains(number) ? " (in payout run " + std::to_string(runs.at(number)) + ")" : "";
+  };
   std::vector<std::string> words;
   bool can_offset = false;
   for (const ledger::OpenDocument& one : open) {
@@ -161,7 +183,7 @@ void mention_other_balances(Context& context, const ledger::Document& document) 
     else if (words.size() <= kMostMentioned)
       words.push_back(words.size() == kMostMentioned
                           ? "and more"
-                          : who_owes(one.owed, one.currency) + " on " + harmless(one.number));
+                          : who_owes(one.owed, one.currency) + " on " + harmless(one.number) + in_run(one.number));
   }
   if (words.empty()) return;
   std::cerr << "gavel: the same customer " << joined(words)

@@ -3,6 +3,7 @@
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
+#include "client/staff/open_runs.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -26,9 +27,10 @@ void cancel_lot_sale(Context& context, const TypedWords& typed) {
     row["documents"].push_back(office::document_row(statements[i]));
     text += "\n" + std::string(words_for(document.kind)) + " " + document.number + " takes " +
             opened.money(-ledger::total_of(document)) + " off " + document.corrects_number;
-    if (const sale::Amount balance =
-            ledger::balance_of(need(find_statement(context.cluster(), document.corrects_number)));
-        balance < 0)
+    const ledger::Statement original = need(find_statement(context.cluster(), document.corrects_number));
+    for (const auto& [number, run] : need(staff::open_runs_of(context.cluster(), {original})))
+      text += "; the open payout run " + std::to_string(run) + " still pays it";
+    if (const sale::Amount balance = ledger::balance_of(original); balance < 0)
       text +=
           (is_for_consignor(document.kind) ? "; the consignor owes " : "; the buyer is owed ") + opened.money(-balance);
   }

@@ -14,8 +14,10 @@
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/billing.hpp"
+#include "client/staff/open_runs.hpp"
 #include "client/staff/payout_checks.hpp"
 #include "common/ledger/lot_funds.hpp"
+#include "common/ledger/totals.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/person.hpp"
 
@@ -105,11 +107,42 @@ void check_for_early_date(Context& context, const TypedWords& typed, const ledge
     std::cerr << "gavel: warning: " << early << ". Check the day and the year\n";
 }
 
-void check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force) {
+bool check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force) {
   if (!force) need(staff::pass_results(context.cluster(), {sale}));
-  for (const payouts::PayoutCheck& check : need(staff::check_settlements(context.cluster(), {settlement})))
+  bool has_warned = false;
+  for (const payouts::PayoutCheck& check : need(staff::check_settlements(context.cluster(), {settlement}))) {
     for (const ledger::LotWarning& one : check.warnings)
       std::cerr << "gavel: warning: " << settlement << ", " << harmless(ledger::describe_warning(one)) << '\n';
+    const std::string& hold = check.settlement.hold;
+    if (!hold.empty() && needs_confirmation(context))
+      std::cerr << "gavel: warning: " << harmless(hold.substr(0, hold.rfind(", or "))) << '\n';
+    has_warned = has_warned || !check.warnings.empty() || !hold.empty();
+  }
+  return has_warned;
+}
+
+void confirm_refund(Context& context, const ledger::Statement& statement, ledger::Amount amount) {
+  if (!needs_confirmation(context)) return;
+  const ledger::Document& document = statement.document;
+  const ledger::Amount due = std::max<ledger::Amount>(-ledger::balance_of(statement), 0);
+  const std::string question = "; refund " + format({amount != 0 ? amount : due, document.currency}) + " anyway?";
+  if (amount > due)
+    return confirm(context,
+                   "the refund due on " + document.number + " is " + format({due, document.currency}) + question);
+  if (due == 0) return;
+  if (const auto lots = staff::lots_to_invoice_again(context.cluster(), statement); !lots.empty())
+    confirm(context,
+            "these lots are still sold, and this money pays their next invoice: " + harmless(joined(lots)) + question);
+}
+
+void add_document_rows(Context& context, Section& section, const std::vector<ledger::Statement>& statements,
+                       Row (*row_of)(const ledger::Statement&)) {
+  auto runs = need(staff::open_runs_of(context.cluster(), statements));
+  if (!runs.empty()) section.columns.push_back({.key = "payout_run", .heading = "PAYOUT RUN"});
+  for (const ledger::Statement& one : statements) {
+    section.rows.push_back(row_of(one));
+    section.rows.back().update(office::SaleRow().number("payout_run", runs[one.document.number]).row);
+  }
 }
 
 SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
@@ -123,28 +156,32 @@ SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
 }
 
 std::optional<ledger::Statement> record_typed_payment(Context& context, const TypedWords& typed,
-                                                      const ledger::Document& document, bool allow_excess) {
+                                                      const ledger::Statement& before, bool allow_excess) {
+  const ledger::Document& document = before.document;
   const auto method = std::ranges::find(ledger::kMethodNames, typed["--by"]) - ledger::kMethodNames.begin();
   const bool is_payout = is_for_consignor(document.kind) && !typed.has("--refund");
-  const ledger::RecordPayment payment{document.number,
-                                      typed.amount("AMOUNT", document.currency),
-                                      typed.has("--refund"),
-                                      static_cast<ledger::Method>(method),
-                                      typed["--reference"],
-                                      allow_excess,
-                                      typed[kIdempotencyKey],
-                                      typed_date(typed, document),
-                                      is_payout && typed.has("--force")};
-  if (!payment.refund && !is_payout)
-    if (const auto invoice = find_statement(context.cluster(), document.number))
-      check_for_imported(context, *invoice, payment.amount, payment.method);
+  ledger::RecordPayment payment{document.number,
+                                typed.amount("AMOUNT", document.currency),
+                                typed.has("--refund"),
+                                static_cast<ledger::Method>(method),
+                                typed["--reference"],
+                                allow_excess,
+                                typed[kIdempotencyKey],
+                                typed_date(typed, document),
+                                is_payout && typed.has("--force")};
+  if (!payment.refund && !is_payout) check_for_imported(context, before, payment.amount, payment.method);
+  const bool ledger_checks = has(need(context.cluster().level()), Feature::checked_refunds);
   check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
-                   payment.amount == 0 || !payment.reference.empty());
+                   ledger_checks || payment.amount == 0 || !payment.reference.empty());
   if (payment.refund && !is_for_consignor(document.kind)) warn_of_lost_refunds(context);
   if (payment.refund && !read_disputes(context.cluster(), {}, document.number).value_or(ledger::Disputes()).empty())
     std::cerr << "gavel: warning: a card payment of " << document.number
               << " is disputed. If you refund it and lose the dispute, the buyer gets the money twice\n";
-  need(context.cluster().call(payment, {Remedy::see_document, document.number}));
+  if (payment.refund) confirm_refund(context, before, payment.amount);
+  send_payment(context, typed[kIdempotencyKey], false, [&](const std::string& key) {
+    payment.idempotency_key = key;
+    return context.cluster().call(payment, {Remedy::see_document, document.number}).map([](ledger::Done /*done*/) {});
+  });
   mention_other_balances(context, document);
   auto now = find_statement(context.cluster(), document.number);
   if (now) return std::move(*now);

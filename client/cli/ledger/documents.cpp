@@ -30,11 +30,11 @@ void list_documents(Context& context, const TypedWords& typed) {
   filter.paddle = typed_paddle(typed, "--paddle");
   filter.person = typed.number("--person");
   Section section = sale_section("documents", kDocumentColumns, "no documents match");
-  const auto statements = documents_of_buyer(context, filter);
+  auto statements = documents_of_buyer(context, filter);
   if (std::ranges::any_of(statements, is_refund_due)) warn_of_lost_refunds(context);
-  for (const ledger::Statement& statement : statements)
-    if (!typed.has("--open") || ledger::balance_of(statement) != 0)
-      section.rows.push_back(office::document_row(statement));
+  if (typed.has("--open"))
+    std::erase_if(statements, [](const ledger::Statement& one) { return ledger::balance_of(one) == 0; });
+  add_document_rows(context, section, statements, office::document_row);
   context.output().list(section);
 }
 
@@ -47,15 +47,19 @@ void print_statement(Context& context, const ledger::Statement& statement) {
   Section payments = sale_section("payments", "time amount method state reference");
   for (const auto& payment : statement.payments)
     payments.rows.push_back(office::payment_row(payment, document.currency));
-  Row all = office::document_row(statement);
+  Section head;
+  add_document_rows(context, head, {statement}, office::document_row);
+  Row& all = head.rows.front();
   all["lines"] = lines.rows;
   all["payments"] = payments.rows;
   if (!document.waiting.empty()) all["waiting_lots"] = document.waiting;
   if (document.issuer.charity && !is_for_consignor(document.kind))
     all.update(SaleRow(document.currency).money("deductible", ledger::charity_receipt_of(document).deductible).row);
   Output output = context.output();
-  output.record(all, as_lines(all, std::string("document type corrects reason name paddle time total paid open state") +
-                                       (all.contains("deductible") ? " deductible" : "")));
+  output.record(
+      all,
+      as_lines(all, std::string("document type corrects reason name paddle time total paid open state payout_run") +
+                        (all.contains("deductible") ? " deductible" : "")));
   for (const Section* section : {&lines, &payments}) {
     if (!output.for_people() || section->rows.empty()) continue;
     std::cout << '\n';

@@ -7,6 +7,8 @@
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/ledger_queries.hpp"
+#include "common/base/print.hpp"
+#include "common/bus/clock.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -22,11 +24,8 @@ void check_for_repeat(Context& context, const TypedWords& typed, const Bytes& co
   const std::string earlier = "an identical command was booked at " + moment(booked);
   if (typed.has(kIdempotencyKey))
     std::cerr << "gavel: " << earlier << " with this key, so it is not booked again\n";
-  else if (needs_confirmation(context))
-    confirm(context, earlier + "; book it again?");
   else
-    std::cerr << "gavel: warning: " << earlier << ", and this one counts separately. To retry safely, use "
-              << kIdempotencyKey << '\n';
+    confirm_or_refuse(context, earlier, "book it again");
 }
 
 void check_for_imported(Context& context, const ledger::Statement& invoice, ledger::Amount amount,
@@ -40,10 +39,24 @@ void check_for_imported(Context& context, const ledger::Statement& invoice, ledg
   const std::string earlier = document.number + " already has an imported payment of " +
                               format({same->amount, document.currency}) + " from " +
                               moment_at(same->time, document.zone).substr(0, 10);
-  if (needs_confirmation(context))
-    confirm(context, earlier + "; record another one?");
-  else
-    std::cerr << "gavel: warning: " << earlier << ". If this is the same transfer, undo it with gavel ledger reverse\n";
+  confirm_or_refuse(context, earlier, "record another one");
+}
+
+void confirm_credited_lots(Context& context, const std::vector<std::string>& lots, bool is_preview) {
+  if (lots.empty()) return;
+  std::cerr << "gavel: warning: this bills lots that were credited before the sale was restored: "
+            << harmless(joined(lots))
+            << ". If the restore undid a correction, repeat it with gavel lot cancel or gavel lot change-result\n";
+  if (!is_preview) confirm_or_refuse(context, "a buyer may be charged for a cancelled lot", "bill them again");
+}
+
+void send_payment(Context& context, const std::string& key, bool is_new,
+                  const std::function<ClusterResult<void>(const std::string& key)>& send) {
+  const auto sent = send(key);
+  if (sent || sent.error().code != "payment_repeated"_code) return need(sent);
+  if (!is_new) confirm_or_refuse(context, "this payment is already recorded", "book it again");
+  constexpr std::size_t kKeyBytes = 16;
+  need(send("confirmed-" + in_hex(bus::random_bytes(kKeyBytes))));
 }
 
 }  // namespace gavel::cli

@@ -7,6 +7,7 @@
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/sale/step_line.hpp"
+#include "client/cli/terminal/question.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/remote_sale.hpp"
 #include "client/staff/billing.hpp"
@@ -48,11 +49,24 @@ void warn_of_unconfirmed_vat(const std::vector<ledger::Statement>& statements) {
               << ". Record whether it applies with gavel person terms PERSON --vat yes or --vat no\n";
 }
 
+/// Consignors can enter a VAT number themselves, and an issued settlement never changes.
+void confirm_unconfirmed_vat(Context& context, OpenedSale& opened, staff::SettleRequest request) {
+  if (request.preview || !needs_confirmation(context)) return;
+  request.preview = true;
+  const auto drafts = need(staff::settle_sale(context.cluster(), opened.sale, request)).settlements;
+  std::vector<std::string> paid;
+  for (const staff::UnconfirmedVat& one : staff::unconfirmed_vat_in(drafts))
+    if (!one.omitted) paid.push_back(one.name + " (" + format(one.tax) + ")");
+  if (!paid.empty())
+    confirm(context, "these consignors get VAT only because they have a VAT number: " + harmless(joined(paid)) +
+                         ". Record whether it applies with gavel person terms PERSON --vat\npay it to them?");
+}
+
 void print_settlements(Context& context, const std::vector<ledger::Statement>& statements, const std::string& advice) {
   Section section =
       sale_section("settlements", "settlement name lots hammer commission fees tax total open state corrects",
                    "there is nothing left to settle. " + advice);
-  for (const ledger::Statement& statement : statements) section.rows.push_back(office::settlement_row(statement));
+  add_document_rows(context, section, statements, office::settlement_row);
   context.output().list(section);
   warn_about_drafts(context, statements);
   warn_of_unconfirmed_vat(statements);
@@ -91,6 +105,7 @@ void settle_sale(Context& context, const TypedWords& typed) {
   staff::SettleRequest request{
       {}, typed.has("--paid-only"), typed.has("--net"), typed.has("--preview"), typed.has("--reissue")};
   if (typed.has("--consignor")) request.consignor = consignor_named(context, opened, typed["--consignor"]).account;
+  confirm_unconfirmed_vat(context, opened, request);
   const auto [statements, netted, warnings, left_out] =
       need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
   // The shop's settlements belong to no sale.
@@ -128,11 +143,12 @@ void record_payout(Context& context, const TypedWords& typed) {
   if (!is_for_consignor(document.kind))
     fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
   const bool pays_out = !typed.has("--refund") && ledger::balance_of(before) > 0;
-  if (pays_out) check_before_payout(context, document.number, document.sale, typed.has("--force"));
+  if (pays_out && check_before_payout(context, document.number, document.sale, typed.has("--force")))
+    confirm(context, "record the payout anyway?");
   check_for_early_date(context, typed, document);
   std::optional<ledger::Statement> now;
   if (offer_deduction(context, typed, before)) now = need(find_statement(context.cluster(), document.number));
-  if (!now || ledger::balance_of(*now) > 0) now = record_typed_payment(context, typed, document, false);
+  if (!now || ledger::balance_of(*now) > 0) now = record_typed_payment(context, typed, before, false);
   if (!now) return;
   if (pays_out) warn_of_open_debit(context, document.number);
   const Row row = office::settlement_row(*now);

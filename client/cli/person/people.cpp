@@ -118,6 +118,10 @@ void set_person(Context& context, const TypedWords& typed) {
   const auto changed = need(staff::find_changed_addresses(context.cluster(), {put}, unlinks));
   const bool is_guest = !changed.empty() && changed.front().holder == staff::AccountHolder::guest;
   if (unlinks && is_guest) return move_access_to_new_address(context, changed.front().person, put);
+  if (is_guest)
+    confirm_or_refuse(context,
+                      harmless(staff::describe_old_access(changed.front())) + ", unless you add --unlink-changed",
+                      "keep that access");
   change_person(context, people::PutPeople{{put}}, "changed {}");
   if (!changed.empty())
     std::cerr << "gavel: " << harmless(staff::describe_old_access(changed.front()));

@@ -62,8 +62,10 @@ void preview_people(Context& context, const office::PeoplePlan& plan, bool regis
   print_remarks(plan);
 }
 
-/// Adds a remark about each person whose old address has access to their record.
-void plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
+/// Adds a remark about each person whose old address has access to their record. Returns whether a guest's old address
+/// keeps it.
+bool plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
+  bool keeps_guest = false;
   for (const staff::ChangedAddress& one : need(staff::plan_changed_addresses(context.cluster(), plan, unlinks))) {
     const bool is_guest = one.holder == staff::AccountHolder::guest;
     if (is_guest && unlinks) {
@@ -77,7 +79,9 @@ void plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
         (is_guest ? "add --unlink-changed before the new address is saved. Once it is saved, " : "") +
         "run: gavel person unlink " + std::to_string(one.person.id));
     plan.remarks.push_back(staff::describe_kept_login(one));
+    keeps_guest = keeps_guest || is_guest;
   }
+  return keeps_guest;
 }
 
 void import_people(Context& context, const TypedWords& typed) {
@@ -87,7 +91,7 @@ void import_people(Context& context, const TypedWords& typed) {
   if (typed.has("--sale")) registrar = registrar_for(context, opened.emplace(open_sale(context, typed["--sale"])));
   office::PeoplePlan plan = plan_people(context, typed, std::move(file), registrar ? &registrar->bidders() : nullptr);
   need(staff::plan_payee_details(context.cluster(), plan));
-  plan_old_access(context, plan, typed.has("--unlink-changed"));
+  const bool keeps_access = plan_old_access(context, plan, typed.has("--unlink-changed"));
   preview_people(context, plan, registrar.has_value());
   if (!plan.can_be_imported())
     fail_with(Exit::rejected, why_not_imported(typed["FILE"], plan, plan.count(Finding::bad), plan.lines.size()));
@@ -95,6 +99,10 @@ void import_people(Context& context, const TypedWords& typed) {
   plan.drop_bad_lines();
   if (plan.count(Finding::same) == plan.lines.size() || typed.has("--dry-run"))
     return context.output().text(sum + "; nothing was imported");
+  if (keeps_access && !typed.has("--yes") && !somebody_is_there(context))
+    fail_with(Exit::rejected,
+              "nothing was imported, because a guest's old address would keep its access. To end it, add "
+              "--unlink-changed. To keep it, add --yes");
   if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, sum + "; import?"))
     fail_with(Exit::rejected, "nothing was imported");
   {

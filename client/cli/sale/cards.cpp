@@ -4,9 +4,11 @@
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
 #include "client/office/books/card_rows.hpp"
 #include "client/remote/card_payments.hpp"
 #include "common/bus/clock.hpp"
+#include "common/requests/payouts.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -28,12 +30,18 @@ void list_card_payments(Context& context, const TypedWords& typed) {
 
 void refund_card_payment(Context& context, const TypedWords& typed) {
   const std::string& name = typed["PAYMENT"];
-  const Currency currency = card_payments_named(context.cluster(), name, false).front().amount.currency;
+  const cards::CardPayment paid = card_payments_named(context.cluster(), name, false).front();
+  const Currency currency = paid.amount.currency;
   const sale::Amount amount = typed.amount("AMOUNT", currency);
   const std::string check = "gavel ledger card list " + harmless(name);
   const cards::RefundCard command{name, amount, typed[kIdempotencyKey]};
   check_for_repeat(context, typed, wire::encode_as<cards::Command>(command), amount == 0);
   warn_of_lost_refunds(context);
+  if (needs_confirmation(context) &&
+      context.cluster().call(payouts::CheckRestore{}).value_or(payouts::RestoreStatus()).restored)
+    confirm(context, "have you checked that this refund has not left already?");
+  if (!paid.document.empty() && needs_confirmation(context))
+    confirm_refund(context, need(find_statement(context.cluster(), name == paid.key ? paid.document : name)), amount);
   auto told = context.cluster().call(command);
   if (!told && told.error().kind == ErrorKind::unknown)
     told.error().message += ". Before you refund again, run " + check;

@@ -70,6 +70,13 @@ class CashiersDesk {
   }
 
   void add_line(ledger::LineKind kind, sale::Amount amount) {
+    const auto is_same = [&](const staff::CashierLine& line) {
+      return line.sale == opened_.id() && line.kind == kind && line.amount == amount;
+    };
+    if (!typed_.has(kIdempotencyKey) && std::ranges::any_of(account_.lines(), is_same))
+      confirm_or_refuse(
+          context_, "this buyer already has a " + std::string(words_for(kind)) + " line of " + opened_.money(amount),
+          "charge another one");
     const ledger::Extra extra{0, opened_.id(), account_.buyer.entry.paddle, account_.party(), kind, {}, amount};
     need(context_.cluster().call(ledger::AddExtra{extra, key_for(words_for(kind))}));
     finish_step("added " + std::string(words_for(kind)) + " of " + opened_.money(amount));
@@ -77,8 +84,12 @@ class CashiersDesk {
 
   void bill() {
     if (!account_.needs_billing()) return;
-    confirm(context_,
-            "invoice " + opened_.money(account_.uninvoiced()) + " to " + harmless(account_.buyer.name()) + "?");
+    confirm_credited_lots(context_, staff::lots_credited_before_restore(context_.cluster(), account_));
+    const std::string invoice =
+        "invoice " + opened_.money(account_.uninvoiced()) + " to " + harmless(account_.buyer.name());
+    confirm(context_, account_.lacks_tax_treatment()
+                          ? "the sale has no tax treatment and no tax rate; " + invoice + " without tax?"
+                          : invoice + "?");
     need(staff::bill_buyer(context_.cluster(), account_));
     finish_step("issued the invoice");
   }
@@ -93,8 +104,7 @@ class CashiersDesk {
     confirm(context_, "record " + payment + "?");
     const auto method = static_cast<ledger::Method>(std::ranges::find(ledger::kMethodNames, typed_["--pay"]) -
                                                     ledger::kMethodNames.begin());
-    ledger::RecordTransfer transfer{
-        .method = method, .reference = typed_["--reference"], .idempotency_key = amount != 0 ? key_for("payment") : ""};
+    ledger::RecordTransfer transfer{.method = method, .reference = typed_["--reference"]};
     std::vector<ledger::Statement> invoices = account_.documents();
     std::stable_partition(invoices.begin(), invoices.end(),
                           [this](const ledger::Statement& one) { return one.document.sale == opened_.id(); });
@@ -103,7 +113,11 @@ class CashiersDesk {
         check_for_imported(context_, one, amount, method);
         transfer.parts.push_back({one.document.number, amount != 0 ? amount : ledger::balance_of(one)});
       }
-    need(staff::record_desk_payment(context_.cluster(), account_, transfer));
+    // A payment of the whole balance cannot be a repeat, because nothing would be due.
+    send_payment(context_, amount != 0 ? key_for("payment") : "", amount == 0, [&](const std::string& key) {
+      transfer.idempotency_key = key;
+      return staff::record_desk_payment(context_.cluster(), account_, transfer);
+    });
     finish_step("recorded " + payment);
   }
 

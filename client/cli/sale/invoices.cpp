@@ -58,15 +58,19 @@ void note_what_is_not_billed(Context& context, OpenedSale& opened) {
               << ", keep a rate or an ownership that has changed. To replace them, add --reissue\n";
 }
 
+/// What a cashier sees, who may read only one buyer's part of the ledger.
+ClusterResult<staff::CashierAccount> account_of_buyer(Cluster& cluster, RemoteSale& sale, const std::string& buyer) {
+  const auto mine = sale.mine(buyer);
+  if (!mine) return fail(mine.error());
+  return staff::read_cashier_account(cluster, sale, mine->paddle, false);
+}
+
 ClusterResult<std::vector<std::string>> lots_billed_again(Cluster& cluster, RemoteSale& sale,
                                                           const staff::BillRequest& request) {
   const auto drafts = staff::bill_sale(cluster, sale, {request.buyer, request.reissue, true});
   if (drafts) return staff::lots_credited_before_restore(cluster, sale, *drafts);
   if (drafts.error().kind != ErrorKind::not_allowed || request.buyer.empty()) return fail(drafts.error());
-  // A cashier may read only one buyer's part of the ledger.
-  const auto mine = sale.mine(request.buyer);
-  if (!mine) return fail(mine.error());
-  const auto account = staff::read_cashier_account(cluster, sale, mine->paddle, false);
+  const auto account = account_of_buyer(cluster, sale, request.buyer);
   if (!account) return fail(account.error());
   return staff::lots_credited_before_restore(cluster, *account);
 }
@@ -75,12 +79,35 @@ void check_for_lost_corrections(Context& context, OpenedSale& opened, const staf
   if (opened.view.restores.empty()) return;
   auto found = lots_billed_again(context.cluster(), opened.sale, request);
   if (!found && found.error().kind != ErrorKind::unavailable) return;  // Billing reports its own refusals.
-  const auto lots = need(std::move(found));
-  if (lots.empty()) return;
-  std::cerr << "gavel: warning: this bills lots that were credited before the sale was restored: "
-            << harmless(joined(lots))
-            << ". If the restore undid a correction, repeat it with gavel lot cancel or gavel lot change-result\n";
-  if (!request.preview) confirm(context, "bill them again?");
+  confirm_credited_lots(context, need(std::move(found)), request.preview);
+}
+
+ClusterResult<Statements> drafts_to_confirm(Cluster& cluster, RemoteSale& sale, const staff::BillRequest& request) {
+  auto drafts = staff::bill_sale(cluster, sale, {request.buyer, request.reissue, true});
+  if (drafts || drafts.error().kind != ErrorKind::not_allowed || request.buyer.empty()) return drafts;
+  const auto account = account_of_buyer(cluster, sale, request.buyer);
+  if (!account) return fail(account.error());
+  Statements own;
+  for (const ledger::BuyerSale& books : account->sales)
+    for (const ledger::Document& draft : books.drafts) own.push_back({draft});
+  return own;
+}
+
+/// An issued invoice never changes, so a terminal asks about missing tax first.
+void confirm_missing_tax(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
+  if (request.preview || !needs_confirmation(context)) return;
+  auto found = drafts_to_confirm(context.cluster(), opened.sale, request);
+  if (!found && found.error().kind != ErrorKind::unavailable) return;  // Billing reports its own refusals.
+  const Statements drafts = need(std::move(found));
+  if (std::ranges::any_of(drafts, staff::lacks_tax_treatment, &ledger::Statement::document))
+    confirm(context, "the sale has no tax treatment and no tax rate. Set one with gavel sale set " + opened.id() +
+                         " --tax-treatment NAME\nissue the invoices without tax?");
+  std::vector<std::string> buyers;
+  for (const ledger::Statement& one : drafts)
+    if (staff::lacks_vat_id(one.document)) buyers.push_back(ledger::display_name(one.document.party));
+  if (!buyers.empty())
+    confirm(context, "an exempt intra-EU supply requires the VAT ID of " + harmless(joined(buyers)) +
+                         "; issue the invoices without it?");
 }
 
 void check_for_lost_buyers(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
@@ -92,7 +119,7 @@ void check_for_lost_buyers(Context& context, OpenedSale& opened, const staff::Bi
   std::cerr << "gavel: warning: these buyers lost their paddles in a restore: " << harmless(joined(buyers))
             << ". Billing credits or omits their extra lines. Register them again with gavel sale register, or remove "
                "the lines with gavel ledger extra remove\n";
-  if (!request.preview) confirm(context, "bill without these lines?");
+  if (!request.preview) confirm_or_refuse(context, "extra lines would be lost", "bill without these lines");
 }
 
 void bill_sale(Context& context, const TypedWords& typed) {
@@ -103,6 +130,7 @@ void bill_sale(Context& context, const TypedWords& typed) {
   const staff::BillRequest request{buyer, typed.has("--reissue"), typed.has("--preview")};
   check_for_lost_corrections(context, opened, request);
   check_for_lost_buyers(context, opened, request);
+  confirm_missing_tax(context, opened, request);
   const Statements statements = need(staff::bill_sale(context.cluster(), opened.sale, request, step_line()));
   if (!statements.empty() && !typed.has("--preview")) store_issued_files(context, opened.id());
   print_invoices(context, statements, "there are no sold lots left to bill");
@@ -244,7 +272,7 @@ void enter_in_ledger(Context& context, const TypedWords& typed, const ledger::St
   if (is_for_consignor(before.document.kind))
     fail_with(Exit::rejected, before.document.number + " is a settlement. Record a payout with gavel ledger payout");
   check_for_early_date(context, typed, before.document);
-  tell_payment(context, typed, before, record_typed_payment(context, typed, before.document, typed.has("--excess")));
+  tell_payment(context, typed, before, record_typed_payment(context, typed, before, typed.has("--excess")));
 }
 
 void enter_payment(Context& context, const TypedWords& typed) {

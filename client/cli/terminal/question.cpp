@@ -47,4 +47,10 @@ void confirm(Context& context, const std::string& question) {
     fail_with(Exit::rejected, "cancelled; nothing was changed");
 }
 
+void confirm_or_refuse(Context& context, const std::string& problem, const std::string& action) {
+  if (!context.assume_yes && !somebody_is_there(context))
+    fail_with(Exit::rejected, problem + ". To " + action + ", add --yes");
+  confirm(context, problem + "; " + action + "?");
+}
+
 }  // namespace gavel::cli

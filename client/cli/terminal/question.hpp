@@ -1,4 +1,4 @@
-// A question to the person at the terminal. Elsewhere nobody is asked: scripts go on as they did.
+// A question to the person at the terminal. Scripts are never prompted.
 #pragma once
 
 #include <string>
@@ -17,5 +17,8 @@ bool agrees(Context& context, const std::string& question);
 bool needs_confirmation(const Context& context);
 /// Prompts if needs_confirmation(). Throws Failure{rejected} unless the answer is yes.
 void confirm(Context& context, const std::string& question);
+/// For a command that would probably give a wrong result. Prompts at a terminal, and refuses a script that lacks
+/// `--yes`. `action` completes both "...?" and "To ..., add --yes".
+void confirm_or_refuse(Context& context, const std::string& problem, const std::string& action);
 
 }  // namespace gavel::cli

@@ -33,7 +33,8 @@ struct HeldAmount {
 /// Needs the amounts from the journal's beginning, in its order. An owner is listed with their latest name.
 Book held_money_report(const std::vector<HeldAmount>& amounts);
 
-/// Appends a row with the sums for each currency, and returns how many it has added.
+/// Appends a row with the sums for each currency, and returns how many it has added. The total tax base is
+/// that of the sales, without the purchases.
 std::size_t add_totals(Book& report);
 
 }  // namespace gavel::office

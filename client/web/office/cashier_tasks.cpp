@@ -34,8 +34,9 @@ struct CashierView {
   std::vector<staff::CashierSale> other_sales = {};
   bool has_transfers = false;
   std::vector<std::string> credited_before_restore = {};  ///< Lots whose correction a restore may have undone.
+  bool lacks_tax_treatment = false;
   GAVEL_FIELDS(bidder, name, person, has_address, email, lines, invoices, uninvoiced, balance, leading, other_sales,
-               has_transfers, credited_before_restore);
+               has_transfers, credited_before_restore, lacks_tax_treatment);
   static constexpr FieldNote kNotes[]{{"leading", "The open lots on which the buyer has the highest bid"},
                                       {"has_transfers", "Whether the cluster accepts POST /api/ledger/transfers"}};
 };
@@ -75,7 +76,8 @@ CashierView show_buyer(TaskCall& call, const CashierScope& scope) {
                    {},
                    account.others,
                    account.has_transfers,
-                   staff::lots_credited_before_restore(call.cluster, account)};
+                   staff::lots_credited_before_restore(call.cluster, account),
+                   account.lacks_tax_treatment()};
   for (const ledger::Statement& one : account.documents())
     if (one.document.kind == ledger::DocumentKind::invoice) {
       view.invoices.push_back({one.document.number, ledger::total_of(one.document) - one.credited, ledger::paid_of(one),

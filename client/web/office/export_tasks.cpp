@@ -112,6 +112,10 @@ ReportTable report_table(TaskCall& call, const ReportPeriod& request) {
   office::add_totals(book);
   ReportTable table{sheet::split_at(book.columns, " ")};
   std::erase(table.columns, "currency");
+  if (!book.rows.empty())
+    std::stable_partition(table.columns.begin(), table.columns.end(), [&book](const std::string& column) {
+      return !book.rows.front().contains(column + "_minor");
+    });
   for (const cli::Row& row : book.rows) {
     ReportRow& shown = (table.rows.size() < rows ? table.rows : table.totals).emplace_back();
     for (const std::string& column : table.columns)

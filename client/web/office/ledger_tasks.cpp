@@ -8,6 +8,7 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/lot_owners.hpp"
+#include "client/staff/open_runs.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "client/staff/uninvoiced.hpp"
 #include "client/web/office/tasks.hpp"
@@ -112,11 +113,13 @@ struct DocumentSummary {
   bool overdue = false;
   std::string sale_day = {};
   std::vector<ClassifiedPayment> payment_kinds = {};
+  std::uint64_t payout_run = 0;
   GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments, lots, donations, zone,
-               overdue, sale_day, payment_kinds);
+               overdue, sale_day, payment_kinds, payout_run);
   static constexpr FieldNote kNotes[]{{"donations", "The pledges and donations of an invoice that are not credited"},
                                       {"sale_day", "A payment before this day probably has a wrong date"},
-                                      {"payment_kinds", "One entry for each of `payments`"}};
+                                      {"payment_kinds", "One entry for each of `payments`"},
+                                      {"payout_run", "The open payout run that is paying this settlement, or 0"}};
 };
 struct DocumentSummaries {
   std::vector<DocumentSummary> documents = {};
@@ -129,7 +132,8 @@ ClassifiedPayment classified_payment(const ledger::Statement& statement, const l
       .kind = facts.kind, .counterpart = facts.counterpart, .reversible = ledger::is_reversible(statement, payment)};
 }
 
-DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements) {
+DocumentSummaries without_lines(TaskCall& call, const std::vector<ledger::Statement>& statements) {
+  staff::OpenRuns runs = must(staff::open_runs_of(call.cluster, statements));
   std::set<std::pair<ledger::DocumentId, std::uint64_t>> credited;
   for (const ledger::Statement& one : statements)
     for (const ledger::Line& line : one.document.lines)
@@ -142,6 +146,7 @@ DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements
                              Money{ledger::total_of(document), document.currency},
                              Money{ledger::balance_of(one), document.currency}, one.payments});
     all.documents.back().zone = document.zone;
+    all.documents.back().payout_run = runs[document.number];
     all.documents.back().overdue = office::is_overdue(one, bus::wall_now());
     all.documents.back().sale_day = office::sale_day_of(document);
     for (const ledger::Payment& payment : one.payments)
@@ -157,7 +162,7 @@ DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements
 }
 
 DocumentSummaries summaries_of(TaskCall& call, const ledger::AskDocuments& filter) {
-  return without_lines(must(cli::read_statements(call.cluster, filter)));
+  return without_lines(call, must(cli::read_statements(call.cluster, filter)));
 }
 
 DocumentSummaries documents_of_sale(TaskCall& call, const NoFields& /*none*/) {
@@ -170,13 +175,28 @@ DocumentSummaries documents_of_shop(TaskCall& call, const NoFields& /*none*/) {
 
 /// This includes archived sales.
 DocumentSummaries open_documents(TaskCall& call, const NoFields& /*none*/) {
-  return without_lines(must(call.books.open_documents(call.cluster)));
+  return without_lines(call, must(call.books.open_documents(call.cluster)));
 }
 
 DocumentSummaries documents_of_person(TaskCall& call, const NoFields& /*none*/) {
   const std::uint64_t person = number_in(call.named.at("person")).value_or(0);
   if (person == 0) throw TaskFailure(cli::ErrorKind::misused, "invalid person: expected a person's ID");
   return summaries_of(call, {.person = person});
+}
+
+struct DocumentStatus {
+  std::uint64_t payout_run = 0;
+  std::vector<std::string> lots_to_invoice_again = {};
+  GAVEL_FIELDS(payout_run, lots_to_invoice_again);
+  static constexpr FieldNote kNotes[]{
+      {"payout_run", "The open payout run that is paying this settlement, or 0"},
+      {"lots_to_invoice_again", "If there are any, this invoice's payments wait for its replacement"}};
+};
+
+DocumentStatus status_of_document(TaskCall& call, const NoFields& /*none*/) {
+  const ledger::Statement one = must(cli::find_statement(call.cluster, call.named.at("number")));
+  return {.payout_run = must(staff::open_runs_of(call.cluster, {one}))[one.document.number],
+          .lots_to_invoice_again = staff::lots_to_invoice_again(call.cluster, one)};
 }
 
 ledger::TaxTable tax_example(TaskCall& call, const NoFields& /*none*/) {
@@ -209,6 +229,8 @@ void add_ledger_tasks(Routes& routes) {
                                   "Add up what is sold or pledged but not invoiced, in all sales or one `sale`"));
   routes.push_back(task<documents_of_person>("GET", "/api/people/{person}/documents", Access::admin,
                                              "List a person's invoices and settlements"));
+  routes.push_back(task<status_of_document>("GET", "/api/ledger/documents/{number}/status", Access::admin,
+                                            "Check whether a document is in a payout run, or awaits its replacement"));
   routes.push_back(task<tax_example>("GET", "/api/ledger/tax-examples/{country}", Access::admin,
                                      "Get the example tax table for de, uk or us"));
 }

@@ -17,7 +17,11 @@ struct DraftSummary {
   std::vector<std::string> lots = {};
   Money total = {};
   bool lacks_vat_id = false;  ///< It exempts an intra-EU supply, and the buyer has no VAT ID.
-  GAVEL_FIELDS(kind, corrects, recipient, person, paddle, lots, total, lacks_vat_id);
+  Money tax = {};
+  bool lacks_tax_treatment = false;
+  GAVEL_FIELDS(kind, corrects, recipient, person, paddle, lots, total, lacks_vat_id, tax, lacks_tax_treatment);
+  static constexpr FieldNote kNotes[]{{"tax", "Includes the tax that a margin-scheme document does not show"},
+                                      {"lacks_tax_treatment", "A lot has neither a tax treatment nor a tax rate"}};
 };
 struct DraftSummaries {
   std::vector<DraftSummary> drafts = {};
@@ -51,9 +55,13 @@ DraftSummaries summarize_drafts(const staff::Statements& statements) {
                           draft.paddle,
                           {},
                           Money{ledger::total_of(draft), draft.currency},
-                          staff::lacks_vat_id(draft)});
-    for (const ledger::Line& line : draft.lines)
+                          staff::lacks_vat_id(draft),
+                          Money{0, draft.currency},
+                          staff::lacks_tax_treatment(draft)});
+    for (const ledger::Line& line : draft.lines) {
       if (line.kind == ledger::LineKind::lot) all.drafts.back().lots.push_back(line.lot);
+      all.drafts.back().tax.minor += line.tax();
+    }
   }
   return all;
 }

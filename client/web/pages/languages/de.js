@@ -7,6 +7,8 @@ export default {
     'Ein Bankimport hat für diesen Käufer bereits {0} gebucht. Bestätigen Sie nur eine weitere Zahlung.',
   'A bid in the last {0} extends the lot’s closing time.':
     'Ein Gebot in den letzten {0} verlängert die Laufzeit des Loses.',
+  'A debit can fit by its name or amount alone. If it is something else, such as a wage, dismiss it.':
+    'Ein Ausgang kann allein wegen des Namens oder des Betrags passen. Verwerfen Sie ihn, wenn er etwas anderes ist, etwa ein Gehalt.',
   'A debit on this statement may take it back.': 'Eine Belastung in diesem Auszug könnte die Rückbuchung sein.',
   'A file named 7-2.jpg becomes the second picture of lot 7. You can also drop files on a row.':
     'Eine Datei namens 7-2.jpg wird das zweite Bild von Los 7. Sie können Dateien auch auf einer Zeile ablegen.',
@@ -23,6 +25,8 @@ export default {
   'A watched lot closes soon': 'Ein gemerktes Los endet bald',
   'Absentee bid': 'Schriftliches Gebot',
   'Absentee bid for paddle {0}': 'Schriftliches Gebot für Bieter {0}',
+  'Cyrillic': 'Kyrillisch',
+  'Japanese': 'Japanisch',
   'sold to paddle {0} for {1}': 'an Bieter {0} für {1} verkauft',
   'not sold': 'nicht verkauft',
   'title': 'Titel',
@@ -170,10 +174,16 @@ export default {
   'This change needs a reason. Enter one.': 'Diese Änderung braucht einen Grund. Geben Sie einen an.',
   'The price is below the reserve or the start price. Check the price, or ask an admin.':
     'Der Preis liegt unter dem Limit oder dem Startpreis. Prüfen Sie den Preis, oder fragen Sie einen Admin.',
+  'The sale has no tax treatment and no tax rate, so its lots are invoiced without tax. An admin can change that under Edit terms.':
+    'Die Auktion hat keine Besteuerungsart und keinen Steuersatz. Ihre Lose werden daher ohne Steuer berechnet. Ein Admin kann das unter „Konditionen bearbeiten“ ändern.',
   'The sale has not begun yet. Wait for its start, or reschedule it.':
     'Die Auktion hat noch nicht begonnen. Warten Sie den Beginn ab, oder ändern Sie den Termin.',
   'The sale is paused. Try again after it has resumed.':
     'Die Auktion ist pausiert. Versuchen Sie es erneut, wenn sie fortgesetzt wird.',
+  'These debits fit nothing in the books. No payout run is possible while they are open.':
+    'Diese Ausgänge passen zu keiner Buchung. Solange sie offen sind, ist kein Zahllauf möglich.',
+  'These lots are still sold: {0}. Issue invoices, and this money pays the new invoice.':
+    'Diese Lose sind weiterhin verkauft: {0}. Stellen Sie Rechnungen aus, dann begleicht dieses Geld die neue Rechnung.',
   'These times are not possible. They must be in the future, in order, and within a year.':
     'Diese Zeiten sind nicht möglich. Sie müssen in der Zukunft, in der richtigen Reihenfolge und innerhalb eines Jahres liegen.',
   'Your account is not allowed to do this. Ask an admin.': 'Ihr Konto darf das nicht. Fragen Sie einen Admin.',
@@ -199,6 +209,7 @@ export default {
     'Offene Lose, die jetzt enden: {0}. Jedes geht an den Höchstbietenden, wenn sein Limit erreicht ist.',
   'Timed lots that have not opened end unsold, even if they have bids: {0}.':
     'Noch nicht geöffnete Lose mit Endzeit bleiben unverkauft, auch wenn sie Gebote haben: {0}.',
+  'To be reissued': 'Neu auszustellen',
   'To undo this, you must reopen each lot.': 'Um das rückgängig zu machen, müssen Sie jedes Los einzeln wieder öffnen.',
   'A clerk registers bidders and runs the desk, and sees personal details, reserves and maximum bids.':
     'Ein Protokollführer registriert Bieter, führt das Pult und sieht persönliche Daten, Limits und Maximalgebote.',
@@ -256,12 +267,15 @@ export default {
     'Auch Rechnungen ersetzen, deren Sätze oder Eigentumsangaben sich geändert haben',
   'Amount': 'Betrag',
   'Amount before tax': 'Nettobetrag',
+  'An open debit fits nothing and may have paid a consignor already. Book it, mark it as an advance or dismiss it. Until then, no run can be created or downloaded.':
+    'Ein offener Ausgang ohne Zuordnung kann einen Einlieferer bereits bezahlt haben. Buchen Sie ihn, markieren Sie ihn als Vorschuss oder verwerfen Sie ihn. Bis dahin lässt sich kein Lauf erstellen oder herunterladen.',
   'An xlsx, ods or CSV file. Nothing changes until you confirm.':
     'Eine xlsx-, ods- oder CSV-Datei. Bis Sie bestätigen, ändert sich nichts.',
   'Another account already uses this address. Log in to that account, or reset its password.':
     'Ein anderes Konto verwendet diese Adresse bereits. Melden Sie sich dort an, oder setzen Sie dessen Passwort zurück.',
   'Apply the password rules to older programs too': 'Passwortregeln auch auf ältere Programme anwenden',
   'Approve': 'Freigeben',
+  'Arabic': 'Arabisch',
   'Archive the sale': 'Auktion archivieren',
   'Archive settled sales': 'Abgerechnete Auktionen archivieren',
   Archiving: 'Archivierung',
@@ -291,6 +305,7 @@ export default {
   'Back office': 'Verwaltung',
   'Back to the buyer’s card': 'Zurück auf die Karte des Käufers',
   'Balance': 'Saldo',
+  'Baltic': 'Baltisch',
   'Bank details': 'Bankverbindung',
   'Bank line {0}': 'Bankumsatz {0}',
   'Payout to a consignor': 'Auszahlung an einen Einlieferer',
@@ -313,8 +328,6 @@ export default {
   'No open line is selected.': 'Es ist kein offener Umsatz ausgewählt.',
   'Credits: {0}. Debits: {1}. They close without a booking, and no import reopens them.':
     'Eingänge: {0}. Ausgänge: {1}. Sie werden ohne Buchung geschlossen, und kein Import öffnet sie wieder.',
-  'Payout runs ignore a dismissed debit, and can pay its settlements.':
-    'Zahlläufe beachten einen verworfenen Ausgang nicht und können seine Abrechnungen auszahlen.',
   'Dismiss these lines?': 'Diese Umsätze verwerfen?',
   'Dismiss the lines': 'Umsätze verwerfen',
   'Dismiss older lines': 'Ältere Umsätze verwerfen',
@@ -322,8 +335,6 @@ export default {
   'Select bank line {0}': 'Bankumsatz {0} auswählen',
   'Open bank lines': 'Offene Bankumsätze',
   'Dismiss the selected lines': 'Ausgewählte Umsätze verwerfen',
-  'Payout runs omit the settlements that an open debit fits, and warn of the other debits.':
-    'Zahlläufe lassen Abrechnungen aus, zu denen ein offener Ausgang passt, und warnen vor den übrigen Ausgängen.',
   'No bank line is open.': 'Kein Bankumsatz ist offen.',
   'Stored the lines of a bank statement': 'Umsätze eines Kontoauszugs gespeichert',
   'Booked a bank line': 'Bankumsatz gebucht',
@@ -336,24 +347,20 @@ export default {
   'Its booking was reversed': 'Die Buchung wurde storniert',
   'No debit is dismissed or reversed.': 'Kein Ausgang ist verworfen oder storniert.',
   'Dismiss the debits that fit nothing ({0})': 'Ausgänge ohne Zuordnung verwerfen ({0})',
-  'If one of them is a payout or a refund, book it first.':
-    'Ist eine Auszahlung oder Erstattung darunter, buchen Sie diese zuerst.',
-  'It fits nothing in the books, so it holds no payout.':
-    'Der Ausgang passt zu nichts in den Büchern und hält keine Auszahlung zurück.',
+  'If one of them is a payout, an advance or a refund, keep them open and finish that one first.':
+    'Ist eine Auszahlung, ein Vorschuss oder eine Erstattung darunter, lassen Sie sie offen und erledigen Sie zuerst diesen Umsatz.',
+  'In payout run {0}': 'Im Zahllauf {0}',
+  'Issued: {0}.': 'Ausgestellt: {0}.',
   'It fits nothing in the books, and is not kept until the upgrade is complete.':
     'Der Ausgang passt zu nichts in den Büchern und wird erst nach Abschluss des Upgrades gespeichert.',
+  'It fits nothing in the books, so it stops all payout runs.':
+    'Der Ausgang passt zu keiner Buchung und sperrt deshalb alle Zahlläufe.',
   'It fits nothing in the books. To see its name and text, import its file again.':
     'Der Ausgang passt zu nichts in den Büchern. Um Namen und Text zu sehen, importieren Sie seine Datei erneut.',
-  'An open debit on a bank statement may have paid a consignor already. Book or dismiss it before you pay.':
-    'Ein offener Ausgang auf einem Kontoauszug hat vielleicht schon einen Einlieferer bezahlt. Buchen oder verwerfen Sie ihn, bevor Sie zahlen.',
   'It was dismissed earlier.': 'Der Umsatz wurde bereits verworfen.',
   'It repeats bank line {0}. If it is a further transfer, import a statement that has both.':
     'Das wiederholt Bankumsatz {0}. Ist es eine weitere Überweisung, importieren Sie einen Auszug mit beiden.',
   'It is already recorded.': 'Der Umsatz ist schon erfasst.',
-  'The books lack this debit. Book it after the import, or dismiss it if it is something else, such as a wage.':
-    'Dieser Ausgang fehlt in den Büchern. Buchen Sie ihn nach dem Import, oder verwerfen Sie ihn, wenn er etwas anderes ist, etwa ein Gehalt.',
-  'A debit can fit by its name alone. If it is something else, such as a wage, dismiss it.':
-    'Ein Ausgang kann allein wegen des Namens passen. Ist er etwas anderes, etwa ein Gehalt, verwerfen Sie ihn.',
   'Dismiss the line': 'Umsatz verwerfen',
   'Dismiss this line?': 'Diesen Umsatz verwerfen?',
   'Keep the open lines': 'Offene Umsätze speichern',
@@ -405,6 +412,8 @@ export default {
   'Block': 'Sperren',
   'Blocked': 'Gesperrt',
   'Blocked a paddle': 'Bieternummer gesperrt',
+  'Book it after the import, or dismiss it if it is something else, such as a wage.':
+    'Buchen Sie ihn nach dem Import, oder verwerfen Sie ihn, wenn er etwas anderes ist, etwa ein Gehalt.',
   'Book the selected lines': 'Ausgewählte Umsätze buchen',
   'Booked: {0}. Already recorded: {1}. Refused: {2}.': 'Gebucht: {0}. Schon erfasst: {1}. Abgelehnt: {2}.',
   'Booking date': 'Buchungstag',
@@ -440,6 +449,7 @@ export default {
   'Card payment provider': 'Anbieter für Kartenzahlungen',
   'Card payments': 'Kartenzahlungen',
   'Card terminal': 'Kartenterminal',
+  'Card, online': 'Karte, online',
   'Cash': 'Bar',
   'Catalogue': 'Katalog',
   'Catalogue for {0}': 'Katalog für {0}',
@@ -469,6 +479,7 @@ export default {
   'Choose a logo': 'Logo auswählen',
   'Choose a new password': 'Neues Passwort wählen',
   'Choose notifications': 'Benachrichtigungen wählen',
+  'Choose the consignor.': 'Wählen Sie den Einlieferer.',
   'City': 'Ort',
   'Clear filters': 'Filter zurücksetzen',
   'Clerk': 'Protokollführer',
@@ -536,6 +547,8 @@ export default {
   'Date': 'Datum',
   'Date, if not today': 'Datum, falls nicht heute',
   'Days until an invoice is due': 'Zahlungsziel in Tagen',
+  'Debits that stay open because they fit something: {0}.':
+    'Ausgänge, die offen bleiben, weil sie zu etwas passen: {0}.',
   'Decide': 'Bitte entscheiden',
   'Decline': 'Ablehnen',
   'Deduct the consignors’ own unpaid invoices': 'Offene Rechnungen der Einlieferer verrechnen',
@@ -558,6 +571,7 @@ export default {
   'Detect': 'Erkennen',
   'Discount': 'Nachlass',
   'Dismiss': 'Ausblenden',
+  'Dismissed debit': 'Verworfener Ausgang',
   'Dispute lost': 'Streitfall verloren',
   'Do not import': 'Nicht importieren',
   'Do not show the tax (margin scheme)': 'Steuer nicht ausweisen (Differenzbesteuerung)',
@@ -691,6 +705,7 @@ export default {
   'Go to lot…': 'Zu Los springen…',
   'Going once': 'Zum Ersten',
   'Going twice': 'Zum Zweiten',
+  'Greek': 'Griechisch',
   'Guest {0}': 'Gast {0}',
   'Guest, who cannot bid': 'Gast, der nicht bieten darf',
   'Hammer': 'Zuschlag',
@@ -700,6 +715,7 @@ export default {
   'Has a reserve': 'Mit Mindestpreis',
   'Only these paddles were changed: {0}.': 'Nur diese Bieter wurden geändert: {0}.',
   'Has the highest bid on: {0}': 'Hat das Höchstgebot bei: {0}',
+  'Hebrew': 'Hebräisch',
   'Hide video': 'Video ausblenden',
   'High estimate': 'Obere Schätzung',
   'Highest bid': 'Höchstgebot',
@@ -709,6 +725,8 @@ export default {
   'I already have an account': 'Ich habe bereits ein Konto',
   'I am outbid': 'Ich werde überboten',
   'I win a lot': 'Ich erhalte den Zuschlag',
+  'If a dismissed debit was a payout, a run can pay that consignor again.':
+    'War ein verworfener Ausgang eine Auszahlung, kann ein Lauf diesen Einlieferer noch einmal bezahlen.',
   'If this address has an account or an invitation, we have sent it a link. Use the link within one hour.':
     'Falls es zu dieser Adresse ein Konto oder eine Einladung gibt, haben wir einen Link dorthin gesendet. Nutzen Sie ihn innerhalb einer Stunde.',
   'If this charge is on a document, bill or settle again to credit it.':
@@ -754,8 +772,12 @@ export default {
   'It applies when you next issue invoices. The tax rules under Settings define the statuses.':
     'Er gilt, wenn Sie das nächste Mal Rechnungen ausstellen. Die Steuerregeln in den Einstellungen bestimmen die Auswahl.',
   'It has expired or was already used.': 'Er ist abgelaufen oder wurde schon verwendet.',
+  'It has the amount of an unpaid settlement, which payout runs omit for now.':
+    'Der Betrag entspricht einer offenen Abrechnung, die Zahlläufe vorerst auslassen.',
+  'It has the sum or the reference of payout run {0}.': 'Summe oder Referenz entsprechen dem Zahllauf {0}.',
   'Items and orders': 'Artikel und Bestellungen',
-  'It is a payout.': 'Das ist eine Auszahlung.',
+  'It is an advance.': 'Das ist ein Vorschuss.',
+  'It may be a payout.': 'Das kann eine Auszahlung sein.',
   'It names a payout. If the bank returned it, record that with the payout.':
     'Nennt eine Auszahlung. Falls die Bank sie zurückgebucht hat, erfassen Sie das bei der Auszahlung.',
   'It names one buyer’s invoice, but comes from another buyer who owes this amount.':
@@ -775,6 +797,7 @@ export default {
   'Journal account': 'Buchungskonto',
   'Journal for your accountant': 'Journal für die Buchhaltung',
   'Keep account': 'Konto behalten',
+  'Keep them open': 'Offen lassen',
   'Keywords': 'Stichwörter',
   'Kind': 'Art',
   'Kind of sale': 'Art der Auktion',
@@ -805,6 +828,8 @@ export default {
   'Donated': 'Gespendet',
   'No royalty': 'Kein Folgerecht',
   'The buyer pays it': 'Zahlt der Käufer',
+  'The dismissed bank line {0} has this amount. If it is a payout, reopen and book it.':
+    'Der verworfene Bankumsatz {0} hat diesen Betrag. Ist er eine Auszahlung, öffnen Sie ihn wieder und buchen Sie ihn.',
   'The seller pays it': 'Zahlt der Verkäufer',
   'Set a commission for this lot': 'Eigene Provision für dieses Los',
   'Set a premium for this lot': 'Eigenes Aufgeld für dieses Los',
@@ -905,7 +930,10 @@ export default {
   'Maker': 'Hersteller',
   'Map a column, or use the import options.': 'Ordnen Sie eine Spalte zu oder nutzen Sie die Importoptionen.',
   'Mapped': 'Zugeordnet',
+  'Margin scheme': 'Differenzbesteuert',
+  'Mark as an advance': 'Als Vorschuss markieren',
   'Mark as resolved': 'Als erledigt markieren',
+  'Marked an advance': 'Vorschuss markiert',
   'Matches': 'Passend',
   'Matches no invoice': 'Passt zu keiner Rechnung',
   'Matching the lines…': 'Umsätze werden abgeglichen …',
@@ -952,6 +980,8 @@ export default {
   'No bids yet': 'Noch ohne Gebot',
   'No buy-now price': 'Kein Sofortkaufpreis',
   'No category': 'Ohne Kategorie',
+  'No consignor': 'Ohne Einlieferer',
+  'No document was issued.': 'Es wurde kein Beleg ausgestellt.',
   'No items found. Try other keywords or another category.':
     'Keine Artikel gefunden. Versuchen Sie andere Stichwörter oder eine andere Kategorie.',
   'No longer staff': 'Kein Mitarbeiter mehr',
@@ -1071,6 +1101,7 @@ export default {
   'Open for bidding': 'Jetzt bieten',
   'Open items': 'Offene Posten',
   'Open lot {0}': 'Los {0} aufrufen',
+  'Open payout run': 'Offener Zahllauf',
   'Opening and closing times': 'Beginn und Ende',
   'Opens': 'Beginn',
   'Opens in': 'Beginnt in',
@@ -1099,6 +1130,7 @@ export default {
   'CSV file': 'CSV-Datei',
   'Cancel the run': 'Zahllauf stornieren',
   'Cancelled a payout run': 'Zahllauf storniert',
+  'Central European': 'Mitteleuropäisch',
   'Changed the house’s bank account': 'Bankkonto des Hauses geändert',
   'Checked the payouts after a restore': 'Auszahlungen nach einer Wiederherstellung geprüft',
   'Confirm only after your bank has paid {0}.': 'Bestätigen Sie erst, wenn Ihre Bank {0} überwiesen hat.',
@@ -1128,6 +1160,10 @@ export default {
   'No bank account': 'Keine Bankverbindung',
   'Not a SEPA account': 'Kein SEPA-Konto',
   'Payout run {0}': 'Zahllauf {0}',
+  'Payout run {0} is paying {1}. Do not pay it by hand. Confirm or cancel the run.':
+    'Zahllauf {0} zahlt {1} aus. Überweisen Sie nicht von Hand. Bestätigen oder stornieren Sie den Lauf.',
+  'Payout run {0} still pays {1} in full. Check the run.':
+    'Zahllauf {0} zahlt {1} weiterhin vollständig aus. Prüfen Sie den Lauf.',
   'Payout runs': 'Zahlläufe',
   'Returned by the bank': 'Von der Bank zurückgebucht',
   'Reversed a returned payout': 'Rückläufer einer Auszahlung gebucht',
@@ -1143,6 +1179,7 @@ export default {
     'Die Abrechnungen werden wieder fällig. Eine Datei, die Ihre Bank schon hat, wird dadurch nicht gestoppt.',
   'This run is paid. Do not send its file to your bank again.':
     'Dieser Zahllauf ist ausgeführt. Reichen Sie die Datei nicht noch einmal ein.',
+  'Traditional Chinese': 'Chinesisch, traditionell',
   'Transfers to or from a bank outside the EEA need it. It applies to new runs.':
     'Überweisungen von oder zu einer Bank außerhalb des EWR benötigen sie. Sie gilt für neue Läufe.',
   'Transfers: {0}, total: {1}': 'Überweisungen: {0}, Summe: {1}',
@@ -1174,6 +1211,10 @@ export default {
   'Payments on this site are simulated. No money is charged.':
     'Zahlungen auf dieser Website werden simuliert. Es wird kein Geld abgebucht.',
   'Payout pending': 'Auszahlung steht aus',
+  'Payout runs omit the settlements that an open debit fits. A debit that fits nothing stops all runs.':
+    'Zahlläufe lassen die Abrechnungen aus, zu denen ein offener Ausgang passt. Ein Ausgang ohne Zuordnung sperrt alle Läufe.',
+  'Payout runs omit this person’s settlements until you book it.':
+    'Zahlläufe lassen die Abrechnungen dieser Person aus, bis Sie den Vorschuss buchen.',
   'Pays {0} of {1}': 'Zahlt {0} von {1}',
   'People': 'Personen',
   'Person {0}': 'Person {0}',
@@ -1408,6 +1449,7 @@ export default {
   'Tax rules': 'Steuerregeln',
   'Tax status': 'Steuerstatus',
   'Tax status, such as export': 'Steuerstatus, etwa export',
+  'Taxed': 'Steuerpflichtig',
   'The account gets this person’s bids and documents, so first make sure that it is theirs.':
     'Das Konto erhält die Gebote und Belege dieser Person. Prüfen Sie vorher, ob es ihr gehört.',
   'The account {0}, also in future sales': 'Das Konto {0}, auch in künftigen Auktionen',
@@ -1421,6 +1463,8 @@ export default {
   'The last day must not be before the first day.': 'Der letzte Tag darf nicht vor dem ersten liegen.',
   'The quoted premium includes its tax': 'Das genannte Aufgeld enthält die Steuer',
   'The sale’s tax rate': 'Steuersatz der Auktion',
+  'The total tax base counts only sales. The total tax is after deducting input tax.':
+    'Die Summe der Bemessungsgrundlagen enthält nur Umsätze. Von der Summe der Steuer ist die Vorsteuer abgezogen.',
   'The usual one': 'Wie üblich',
   'This applies to the lots of this sale that are not settled and have no commission of their own.':
     'Dies gilt für die Lose dieser Auktion, die nicht abgerechnet sind und keine eigene Provision haben.',
@@ -1557,6 +1601,7 @@ export default {
   'Sale terms': 'Auktionsbedingungen',
   'Saleroom screen': 'Saalanzeige',
   'Sales': 'Auktionen',
+  'Same amount as {0}': 'Gleicher Betrag wie {0}',
   'Samples': 'Beispiele',
   'Save': 'Speichern',
   'Save details': 'Angaben speichern',
@@ -1630,6 +1675,7 @@ export default {
   'Show more lots': 'Weitere Lose anzeigen',
   'Show video': 'Video anzeigen',
   'Sign up': 'Erstellen',
+  'Simplified Chinese': 'Chinesisch, vereinfacht',
   'Simulate payment': 'Zahlung simulieren',
   'Six-digit code from the app': 'Sechsstelliger Code aus der App',
   'Skip': 'Überspringen',
@@ -1717,10 +1763,13 @@ export default {
   'The auction house offers you this lot for {0}.': 'Das Auktionshaus bietet Ihnen dieses Los für {0} an.',
   'The balance of a settlement has changed.': 'Der offene Betrag einer Abrechnung hat sich geändert.',
   'The bank paid it anyway': 'Die Bank hat trotzdem gezahlt',
+  'The bank returned this transfer. If its credit is still open, book that first.':
+    'Die Bank hat diese Zahlung zurückgebucht. Ist der zugehörige Eingang noch offen, buchen Sie zuerst diesen.',
   'The bank returned this transfer. If you have booked it, reverse it.':
     'Die Bank hat diese Überweisung zurückgebucht. Falls Sie sie gebucht haben, stornieren Sie sie.',
   'The bar is the estimate of the sold lots. The mark is their hammer total.':
     'Der Balken zeigt die Schätzung der verkauften Lose, der Strich ihre Zuschlagsumme.',
+  'The books lack this debit.': 'Dieser Ausgang ist noch nicht gebucht.',
   'The buyer’s next invoice includes this line.': 'Der Posten steht auf der nächsten Rechnung des Käufers.',
   'The catalogue is not online yet.': 'Der Katalog ist noch nicht online.',
   'The date of this sale will be announced.': 'Der Termin dieser Auktion wird noch bekannt gegeben.',
@@ -1819,6 +1868,7 @@ export default {
     'Gesamtschätzung: {0} bis {1}. Wählen Sie eine Zelle, um sie zu bearbeiten.',
   'Transfers': 'Überweisungen',
   'Try again': 'Erneut versuchen',
+  'Turkish': 'Türkisch',
   'Turn off': 'Ausschalten',
   'Turn off two-step login': 'Zwei-Faktor-Anmeldung ausschalten',
   'Turn on': 'Einschalten',
@@ -1998,6 +2048,7 @@ export default {
     'Wir löschen Ihre Angaben, Ihre Merkliste und Ihr Passwort. Das lässt sich nicht rückgängig machen.',
   'We sent a link to {0}. Open it to verify your address.':
     'Wir haben einen Link an {0} gesendet. Öffnen Sie ihn, um Ihre Adresse zu bestätigen.',
+  'Western European': 'Westeuropäisch',
   'What happens to the lots': 'Was mit den Losen geschieht',
   'What is taxed': 'Was besteuert wird',
   'What you did about it': 'Was Sie unternommen haben',
@@ -2043,6 +2094,7 @@ export default {
   'You have already rated this item.': 'Sie haben diesen Artikel bereits bewertet.',
   'You have no invoices.': 'Sie haben keine Rechnungen.',
   'You have not placed any bids yet.': 'Sie haben noch keine Gebote abgegeben.',
+  'You owe {0} a refund of {1} on {2}.': 'Sie schulden {0} eine Erstattung von {1} aus {2}.',
   'You will no longer get e-mails of this kind.': 'Sie erhalten keine E-Mails dieser Art mehr.',
   'You will only get invoices and messages about your account.':
     'Sie erhalten nur noch Rechnungen und Nachrichten zu Ihrem Konto.',
@@ -2115,6 +2167,11 @@ export default {
   '{0} h {1} min': '{0} Std. {1} Min.',
   '{0} in stock': '{0} auf Lager',
   '{0} is below the minimum bid of {1}.': '{0} liegt unter dem Mindestgebot von {1}.',
+  '{0} is credited, but not replaced yet. Select Issue invoices.':
+    '{0} ist korrigiert, aber noch nicht ersetzt. Wählen Sie „Rechnungen ausstellen“.',
+  '{0} is more than the {1} that is due back on {2}.': '{0} ist mehr als die {1}, die zu {2} zurückzuzahlen sind.',
+  '{0} is still in use, so it was not removed. First change it under: {1}.':
+    '{0} wird noch verwendet und wurde daher nicht entfernt. Ändern Sie das zuerst unter: {1}.',
   '{0} items, sold as one lot.': '{0} Stück, als ein Los verkauft.',
   '{0} lots': '{0} Lose',
   '{0} min {1} s': '{0} Min. {1} s',
@@ -2132,6 +2189,8 @@ export default {
     '{0} erreicht den Sofortkaufpreis. Sie kaufen dieses Los sofort für {1}.',
   '{0} ready, {1} to fix, {2} skipped': '{0} bereit, {1} fehlerhaft, {2} übersprungen',
   '{0} s': '{0} s',
+  '{0} was already paid, and now owes you {1} on {2}.':
+    '{0} wurde bereits ausgezahlt und schuldet Ihnen nun {1} aus {2}.',
   '{0} with premium and tax.': '{0} mit Aufgeld und Steuer.',
   '{0}: enter a percentage such as 19.': '{0}: Geben Sie einen Prozentsatz wie 19 ein.',
   '{0}: enter an amount such as {1}.': '{0}: Geben Sie einen Betrag wie {1} ein.',

@@ -1,9 +1,10 @@
 // Repairs of an issued document: credit notes, cancelled settlements and reversed payments.
-import { gavel } from '../all/site.js';
+import { $, fill } from '../all/dom.js';
+import { gavel, notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { needsUpgrade } from './balances.js';
 import { showBooked } from './booking.js';
-import { balanceCheck } from './data.js';
+import { balanceCheck, readDocuments } from './data.js';
 import { amount, calendarDay, choice, doubleCheck, editMoney, required, text } from './forms.js';
 
 /** @import { Body } from '../all/api.js' */
@@ -11,6 +12,37 @@ import { amount, calendarDay, choice, doubleCheck, editMoney, required, text } f
 /** @typedef {Api['DocumentSummary']} Issued */
 
 export const lotsIn = (/** @type {string} */ typed) => typed.split(/[\s,]+/).filter(Boolean);
+
+/** @param {Issued} one */
+function describeCorrected({ number, kind, recipient, balance, payout_run }) {
+  const owed = money({ ...balance, minor: -balance.minor }, true);
+  if (payout_run) return t('Payout run {0} still pays {1} in full. Check the run.', payout_run, number);
+  if (balance.minor >= 0) return '';
+  return kind === 'settlement'
+    ? t('{0} was already paid, and now owes you {1} on {2}.', recipient, owed, number)
+    : t('You owe {0} a refund of {1} on {2}.', recipient, owed, number);
+}
+
+/**
+ * Runs a form that corrects documents. Then says what it has issued, and who must pay money back.
+ * @param {string} sale @param {() => Promise<boolean>} form returns false if nothing was sent
+ */
+export async function withCorrections(sale, form, isFinal = () => true) {
+  fill($('notice'));
+  const before = new Map((await readDocuments(sale)).map(one => [one.number, one.balance.minor]));
+  if (!(await form())) return false;
+  // The form has reported an unknown outcome, or another step follows.
+  if ($('notice').textContent || !isFinal()) return true;
+  const after = await readDocuments(sale);
+  const issued = after.filter(one => !before.has(one.number)).map(one => one.number);
+  const debts = after
+    .filter(one => before.get(one.number) !== one.balance.minor)
+    .map(describeCorrected)
+    .filter(Boolean);
+  if (!issued.length) notice('watch', t('No document was issued.'));
+  else notice(debts.length ? 'watch' : 'lead', t('Done'), [t('Issued: {0}.', issued.join(', ')), ...debts].join(' '));
+  return true;
+}
 
 /** @param {Issued} invoice @param {string[]} chosen @param {string} reason @param {Book} book */
 async function cancelLots({ sale, lots, paddle }, chosen, reason, book) {
@@ -61,7 +93,7 @@ function aboutCredit({ sale, donations }, hasLots) {
     : t('Without lots or an amount, this cancels the whole invoice.');
 }
 
-/** @param {Issued} invoice @param {() => unknown} reissue shows the dialog that bills the sale again */
+/** @param {Issued} invoice @param {() => Promise<boolean>} reissue shows the dialog that bills the sale again */
 export async function credit(invoice, reissue) {
   const hasLots = Boolean(invoice.sale) && invoice.lots.length > 0;
   const hasChoice = hasLots || invoice.donations.length > 0;
@@ -78,46 +110,58 @@ export async function credit(invoice, reissue) {
   part.element.oninput = outcome.element.onchange = showFields;
   showFields();
   let reissues = false;
-  const done = await editMoney(
-    `${t('Credit note')}: ${invoice.number}`,
-    {
-      outcome,
-      lots: { ...only, read: () => (only.element.hidden ? [] : lotsIn(only.read())) },
-      amount: part,
-      reason: required(
-        hasLots
-          ? t('Reason (on the credit note, and public on the page of a cancelled lot)')
-          : t('Reason (the credit note prints it)'),
-      ),
-    },
-    async ({ outcome: chosen, lots, ...rest }, book) => {
-      const decides = !outcome.element.hidden;
-      if (hasChoice && !decides && !rest.amount) throw new Error(t('Enter an amount above zero.'));
-      if (!decides || chosen === 'reissue') {
-        await book('/api/ledger/corrections', { document: invoice.number, lots, ...rest });
-        reissues = decides;
-        return;
-      }
-      for (const { id } of invoice.donations)
-        if (chosen === 'all' || chosen === String(id)) await cancelPledge(invoice.sale, id, rest.reason, book);
-      if (chosen === 'all' || chosen === 'cancel') await cancelLots(invoice, lots, rest.reason, book);
-    },
-    { action: t('Issue'), check: balanceCheck(invoice), about: aboutCredit(invoice, hasLots) },
-  );
-  if (reissues) await reissue();
+  const form = () =>
+    editMoney(
+      `${t('Credit note')}: ${invoice.number}`,
+      {
+        outcome,
+        lots: { ...only, read: () => (only.element.hidden ? [] : lotsIn(only.read())) },
+        amount: part,
+        reason: required(
+          hasLots
+            ? t('Reason (on the credit note, and public on the page of a cancelled lot)')
+            : t('Reason (the credit note prints it)'),
+        ),
+      },
+      async ({ outcome: chosen, lots, ...rest }, book) => {
+        const decides = !outcome.element.hidden;
+        if (hasChoice && !decides && !rest.amount) throw new Error(t('Enter an amount above zero.'));
+        if (!decides || chosen === 'reissue') {
+          await book('/api/ledger/corrections', { document: invoice.number, lots, ...rest });
+          reissues = decides;
+          return;
+        }
+        for (const { id } of invoice.donations)
+          if (chosen === 'all' || chosen === String(id)) await cancelPledge(invoice.sale, id, rest.reason, book);
+        if (chosen === 'all' || chosen === 'cancel') await cancelLots(invoice, lots, rest.reason, book);
+      },
+      { action: t('Issue'), check: balanceCheck(invoice), about: aboutCredit(invoice, hasLots) },
+    );
+  const done = await withCorrections(invoice.sale, form, () => !reissues);
+  if (reissues && !(await reissue()))
+    notice(
+      'watch',
+      t('To be reissued'),
+      t('{0} is credited, but not replaced yet. Select Issue invoices.', invoice.number),
+    );
   return done;
 }
 
 /** @param {Issued} settlement */
-export const cancelSettlement = ({ number }) =>
-  editMoney(
-    `${t('Cancel settlement')}: ${number}`,
-    { lots: text(t('Only these lots, separated by spaces')), reason: required(t('Reason (the recipient can see it)')) },
-    ({ lots, reason }, book) => book('/api/ledger/corrections', { document: number, lots: lotsIn(lots), reason }),
-    {
-      action: t('Issue'),
-      about: t('This issues a correction. Change the commission or the fees, then issue settlements again.'),
-    },
+export const cancelSettlement = ({ number, sale }) =>
+  withCorrections(sale, () =>
+    editMoney(
+      `${t('Cancel settlement')}: ${number}`,
+      {
+        lots: text(t('Only these lots, separated by spaces')),
+        reason: required(t('Reason (the recipient can see it)')),
+      },
+      ({ lots, reason }, book) => book('/api/ledger/corrections', { document: number, lots: lotsIn(lots), reason }),
+      {
+        action: t('Issue'),
+        about: t('This issues a correction. Change the commission or the fees, then issue settlements again.'),
+      },
+    ),
   );
 
 /** @typedef {NonNullable<Body<'/api/ledger/payments'>['method']>} Method */

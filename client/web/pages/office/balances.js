@@ -1,17 +1,17 @@
 // One customer's balance across sales, and offsets between their documents.
 import { el } from '../all/dom.js';
-import { confirmed, verdictOf, whole } from '../all/site.js';
+import { confirmed, gavel, verdictOf, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { showBooked } from './booking.js';
 import { refundCheck } from './card_refunds.js';
 import { hasDatedOffsets } from './conflicts.js';
-import { editMoney, tick } from './forms.js';
+import { doubleCheck, editMoney, tick } from './forms.js';
 import { payoutNotes } from './payout_warnings.js';
 import { figures } from './view.js';
 
 /** @import { Query } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
-/** @typedef {Api['DocumentSummary']} Issued @typedef {Api['OpenDocument']} Open */
+/** @typedef {Api['DocumentSummary']} Issued @typedef {Api['OpenDocument'] & {run?: number}} Open */
 
 /** Whether the cluster has not been upgraded far enough for the request. @param {unknown} error */
 export const needsUpgrade = error =>
@@ -26,10 +26,45 @@ export const readBalance = customer =>
       needsUpgrade(error) || verdictOf(error) === 'not_open' || error.code === 'malformed' ? [] : Promise.reject(error),
   );
 
+/** @param {string} number @returns {Promise<Api['DocumentStatus']>} */
+export const readStatus = number => gavel.get(`/api/ledger/documents/${encodeURIComponent(number)}/status`);
+
+/** Fails before a form opens, because staff may transfer the money before they submit it. @param {Issued} one */
+export async function requireNoPayoutRun({ number, kind }) {
+  const run = kind === 'settlement' && (await readStatus(number)).payout_run;
+  if (run)
+    throw new Error(t('Payout run {0} is paying {1}. Do not pay it by hand. Confirm or cancel the run.', run, number));
+}
+
+/** @param {string[]} lots */
+export const stillSold = lots =>
+  t('These lots are still sold: {0}. Issue invoices, and this money pays the new invoice.', lots.join(', '));
+
+/**
+ * Asks about a refund that the house does not owe.
+ * @param {string} number @param {Api['Money']} typed @param {number} due
+ */
+export async function confirmRefund(number, typed, due) {
+  const shown = (/** @type {number} */ minor) => money({ ...typed, minor: Math.max(minor, 0) }, true);
+  if (typed.minor > Math.max(due, 0))
+    return doubleCheck(t('{0} is more than the {1} that is due back on {2}.', shown(typed.minor), shown(due), number));
+  const lots = typed.minor > 0 ? (await readStatus(number)).lots_to_invoice_again : [];
+  if (lots.length) await doubleCheck(stillSold(lots));
+}
+
+/** As readBalance, with the open payout run of each settlement. @param {Issued} one @returns {Promise<Open[]>} */
+export async function readBalanceOf({ number }) {
+  const open = await readBalance({ document: number });
+  return Promise.all(
+    open.map(async one => ({ ...one, run: one.kind === 'settlement' ? (await readStatus(one.number)).payout_run : 0 })),
+  );
+}
+
 const sizeOf = (/** @type {Pick<Open, 'owed' | 'currency'>} */ { owed, currency }) =>
   money({ minor: Math.abs(owed), currency }, true);
 const directionOf = (/** @type {number} */ owed) => (owed < 0 ? t('The house owes') : t('The customer owes'));
-const describe = (/** @type {Open} */ one) => `${one.number}: ${directionOf(one.owed)} ${sizeOf(one)}`;
+const describe = (/** @type {Open} */ one) =>
+  `${one.number}: ${directionOf(one.owed)} ${sizeOf(one)}${one.run ? `. ${t('In payout run {0}', one.run)}` : ''}`;
 
 /** One total for each currency. @param {Open[]} open @returns {[string, string][]} */
 const totalsOf = open =>
@@ -44,7 +79,7 @@ export const balanceFigures = open => open.length > 0 && figures(totalsOf(open))
 /** The documents that are open in the other direction. @param {Issued} one @param {Open[]} open */
 export function opposites({ number }, open) {
   const own = open.find(other => other.number === number);
-  return open.filter(other => own?.currency === other.currency && own.owed * other.owed < 0);
+  return open.filter(other => own?.currency === other.currency && own.owed * other.owed < 0 && !other.run);
 }
 
 /** Spreads the document's balance over `others`, oldest first. @param {Issued} one @param {Open[]} others */
@@ -79,7 +114,8 @@ export function otherBalances({ number }, open) {
 
 /** Shows the whole balance of the document's recipient, and offers to offset the document. @param {Issued} one */
 export async function showBalance(one) {
-  const open = await readBalance({ document: one.number });
+  await requireNoPayoutRun(one);
+  const open = await readBalanceOf(one);
   const title = `${t('Offset')}: ${one.number}`;
   const choices = opposites(one, open).map(other => ({ other, box: tick(describe(other), true) }));
   const summary = [

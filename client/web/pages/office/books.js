@@ -4,6 +4,7 @@ import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
+import { confirmRefund, readBalance } from './balances.js';
 import { showBooked } from './booking.js';
 import { askAboutEarlierRefunds, refundToCard } from './card_refunds.js';
 import { closingSection, readClosedPeriod } from './closing.js';
@@ -97,17 +98,24 @@ function cardActions(card) {
       },
       { about: `${money(card.amount, true)}, ${card.description || payment}` },
     );
+  const refunded = amount(t('Amount'), 0, card.amount.currency);
+  const checkRefund = async () => {
+    await askAboutEarlierRefunds(card);
+    if (!card.document) return;
+    const own = (await readBalance({ document: card.document })).find(one => one.number === card.document);
+    await confirmRefund(card.document, { ...card.amount, minor: refunded.read() }, -(own?.owed ?? 0));
+  };
   const refund = async () =>
     editMoney(
       `${t('Refund to the card')}: ${name}`,
-      { amount: amount(t('Amount'), 0, card.amount.currency) },
+      { amount: refunded },
       (values, book) => {
         if (!values.amount) throw new Error(t('Enter an amount above zero.'));
         return refundToCard(payment, values.amount, money({ ...card.amount, minor: values.amount }, true), book);
       },
       {
         action: t('Refund'),
-        check: () => askAboutEarlierRefunds(card),
+        check: checkRefund,
         about: el(
           'div',
           t('This sends money, and cannot be undone. The payment was {0}.', money(card.amount, true)),
@@ -157,8 +165,9 @@ function cardsSection() {
   );
 }
 
-const exportJournal = () =>
-  edit(
+async function exportJournal() {
+  let query = '';
+  const isChosen = await edit(
     t('Journal for your accountant'),
     {
       from: text(t('First day'), '', { type: 'date' }),
@@ -172,10 +181,14 @@ const exportJournal = () =>
     values => {
       if (values.until && values.until < values.from)
         throw new Error(t('The last day must not be before the first day.'));
-      location.assign(url(`/api/ledger/journal?${new URLSearchParams(values)}`));
+      query = String(new URLSearchParams(values));
     },
     { action: t('Download') },
   );
+  // While an edited form is open, the browser would ask whether to leave the page.
+  if (isChosen) location.assign(url(`/api/ledger/journal?${query}`));
+  return false;
+}
 
 /** @param {string[]} accounts @param {Api['AccountNumber']} [old] */
 function editAccountNumber(accounts, old) {

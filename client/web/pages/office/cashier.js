@@ -9,8 +9,9 @@ import { showBooked } from './booking.js';
 import { BuyerSearch } from './buyer_search.js';
 import { sum } from './data.js';
 import { describeHolder, duplicatesOfBuyer, mergeHolders } from './duplicate_bidders.js';
-import { amount, choice, edit, editMoney, text, tick } from './forms.js';
+import { amount, choice, doubleCheck, edit, editMoney, text, tick } from './forms.js';
 import { debitWarning, lostCorrections } from './payout_warnings.js';
+import { noTaxWarning } from './previews.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -44,7 +45,8 @@ class CashiersDesk {
   isBusy = false;
   /** Counts the requests for a buyer, so that a slow response cannot replace a later one. */
   requests = 0;
-  method = 'cash';
+  /** Whether the cashier has confirmed an invoice without tax since the desk was opened. */
+  acceptsNoTax = false;
   /** Whether the steps also cover the buyer's purchases in other sales. */
   allSales = true;
 
@@ -154,7 +156,7 @@ class CashiersDesk {
   }
 
   /** @param {Buyer} buyer */
-  bill({ bidder, name, lines, uninvoiced, has_address, credited_before_restore = [] }) {
+  bill({ bidder, name, lines, uninvoiced, has_address, lacks_tax_treatment, credited_before_restore = [] }) {
     const row = (/** @type {string} */ label, /** @type {number} */ minor) =>
       el('p.spread', el('span', label), el('span.fig', this.money(minor)));
     return ask(
@@ -166,7 +168,11 @@ class CashiersDesk {
         credited_before_restore.length > 0 && el('p.wrong', lostCorrections(credited_before_restore)),
       ],
       t('Issue'),
-      () => gavel.post(`${this.api(bidder.paddle)}/bill`, { uninvoiced, all_sales: this.allSales }),
+      async () => {
+        if (lacks_tax_treatment && !this.acceptsNoTax) await doubleCheck(noTaxWarning());
+        this.acceptsNoTax ||= lacks_tax_treatment;
+        await gavel.post(`${this.api(bidder.paddle)}/bill`, { uninvoiced, all_sales: this.allSales });
+      },
     );
   }
 
@@ -174,16 +180,12 @@ class CashiersDesk {
   async pay({ name, balance, invoices, has_transfers }) {
     const fields = {
       received: amount(t('Amount received'), balance, this.sale.currency),
-      method: choice(
-        t('Method'),
-        [
-          ['cash', t('Cash')],
-          ['terminal', t('Card terminal')],
-          ['cheque', t('Cheque')],
-          ['bank', t('Bank transfer')],
-        ],
-        this.method,
-      ),
+      method: choice(t('Method'), [
+        ['cash', t('Cash')],
+        ['terminal', t('Card terminal')],
+        ['cheque', t('Cheque')],
+        ['bank', t('Bank transfer')],
+      ]),
       reference: text(t('Reference')),
     };
     const answer = editMoney(
@@ -198,7 +200,6 @@ class CashiersDesk {
         const parts = this.spread(received, invoices);
         if (has_transfers) await book('/api/ledger/transfers', { ...how, parts });
         else for (const part of parts) await book('/api/ledger/payments', { ...how, ...part });
-        this.method = method;
         const paid = sum(parts, part => part.amount);
         const booked = [this.money(paid), methodName(method), name];
         if (paid === received) showBooked(...booked);

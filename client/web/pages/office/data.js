@@ -155,6 +155,15 @@ export const currentPerson = async ({ id }) =>
 /** @param {Api['Account']} seen */
 export const currentAccount = async ({ name }) => existing((await listAccounts()).find(one => one.name === name));
 
+/** @param {string} sale empty for the shop @returns {Promise<Api['DocumentSummary'][]>} */
+export async function readDocuments(sale) {
+  const { documents } = await gavel
+    .get(sale ? `/api/sales/${sale}/documents` : '/api/ledger/shop/documents')
+    // The ledger keeps the documents of a sale that no longer exists.
+    .catch(error => (error.status === 404 ? { documents: [] } : Promise.reject(error)));
+  return documents;
+}
+
 /**
  * Returns a check that reports a payment or a correction that was booked after the document was shown.
  * @param {Api['DocumentSummary']} seen
@@ -162,12 +171,7 @@ export const currentAccount = async ({ name }) => existing((await listAccounts()
 export function balanceCheck(seen) {
   const check = stateCheck(seen, one => `${t('Balance')}: ${money(one.balance, true)}`);
   return async () => {
-    /** @type {Api['DocumentSummaries']} */
-    const { documents } = await gavel
-      .get(seen.sale ? `/api/sales/${seen.sale}/documents` : '/api/ledger/shop/documents')
-      // The ledger keeps the documents of a sale that no longer exists.
-      .catch(error => (error.status === 404 ? { documents: [] } : Promise.reject(error)));
-    check(documents.find(one => one.number === seen.number) ?? seen);
+    check((await readDocuments(seen.sale)).find(one => one.number === seen.number) ?? seen);
   };
 }
 

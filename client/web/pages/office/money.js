@@ -12,13 +12,25 @@ import {
   paymentMethods,
   reverse,
   reversible,
+  withCorrections,
 } from './adjustments.js';
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
-import { bookOffset, offsetParts, opposites, otherBalances, readBalance, showBalance } from './balances.js';
+import {
+  bookOffset,
+  confirmRefund,
+  offsetParts,
+  opposites,
+  otherBalances,
+  readBalanceOf,
+  readStatus,
+  requireNoPayoutRun,
+  showBalance,
+  stillSold,
+} from './balances.js';
 import { showBooked } from './booking.js';
 import { refundCheck, refundToCard } from './card_refunds.js';
 import { paymentDay } from './closing.js';
-import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
+import { Sale, balanceCheck, nameOf, personFinder, readDocuments, readPeople } from './data.js';
 import { amount, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
 import { debitWarning, payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
@@ -28,7 +40,7 @@ import { readUninvoiced, results } from './results.js';
 import { ListState, action, h, heading, orEmpty, rowAction, runTask, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
-/** @typedef {Api['DocumentSummary']} Issued */
+/** @typedef {Api['DocumentSummary'] & {awaitsReissue?: boolean}} Issued */
 
 const [invoiceList, settlementList, shopList] = [new ListState(), new ListState(), new ListState()];
 const isSettlement = (/** @type {Issued} */ one) => one.kind.startsWith('settlement');
@@ -38,6 +50,8 @@ const isOverdue = (/** @type {Issued} */ one) => one.overdue;
 /** @param {Issued} one */
 function stateOf(one) {
   if (isCorrection(one)) return status('done', isSettlement(one) ? t('Correction') : t('Credit note'));
+  if (one.payout_run) return status('move', t('In payout run {0}', one.payout_run));
+  if (one.awaitsReissue) return status('watch', t('To be reissued'));
   if (one.payments.some(payment => payment.state === 'pending')) return status('move', t('Processing'));
   if (one.balance.minor < 0) return status('out', isSettlement(one) ? t('Repayment due') : t('Refund due'));
   const paid = one.payments.reduce((all, payment) => all + (payment.state === 'made' ? payment.amount : 0), 0);
@@ -55,11 +69,25 @@ async function isPaidByCard({ number, payments }) {
 }
 
 /**
+ * How the latest payment that staff recorded was made. A reissued document has its money through an offset.
+ * @param {Issued} one @returns {Promise<string | undefined>}
+ */
+async function methodOfPayment(one) {
+  const ownMethod = (/** @type {Issued} */ { payments, payment_kinds }) =>
+    payments.findLast((payment, i) => payment.amount > 0 && payment_kinds[i].reversible)?.method;
+  const source = one.payment_kinds.findLast((row, i) => row.kind === 'offset' && one.payments[i].amount > 0);
+  if (ownMethod(one) || !source) return ownMethod(one);
+  const earlier = (await readDocuments(one.sale)).find(other => other.number === source.counterpart);
+  return earlier && ownMethod(earlier);
+}
+
+/**
  * Offers to deduct the consignor's debts first. The payout's own dialog then shows what is left to transfer.
  * @param {Issued} one @param {string} title
  */
 async function recordPayout(one, title) {
-  const open = await readBalance({ document: one.number });
+  await requireNoPayoutRun(one);
+  const open = await readBalanceOf(one);
   const debts = opposites(one, open);
   if (!debts.length) return recordPayment(one, title, false);
   const deducted = offsetParts(one, debts).reduce((sum, part) => sum + part.amount, 0);
@@ -88,12 +116,21 @@ async function recordPayout(one, title) {
 /** @param {Issued} one @param {string} title @param {boolean} refund */
 async function recordPayment(one, title, refund, chosenDay = 0) {
   const byCard = refund && (await isPaidByCard(one));
-  const about = otherBalances(one, await readBalance({ document: one.number }));
+  const about = otherBalances(one, await readBalanceOf(one));
   const leavesHouse = isSettlement(one) ? !refund : refund;
   const restored = leavesHouse && (await restoreNote());
   const notes = refund ? await refundNotes(one.number) : isSettlement(one) ? await payoutNotes(one.number) : [];
+  const sold = refund ? (await readStatus(one.number)).lots_to_invoice_again : [];
+  if (sold.length) notes.push(el('p.wrong', stillSold(sold)));
   const methods = paymentMethods();
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
+  const paidBy = refund && !byCard ? await methodOfPayment(one) : undefined;
+  const typed = amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency);
+  const checkBalance = refund ? refundCheck(one) : balanceCheck(one);
+  const check = async () => {
+    await checkBalance();
+    if (refund) await confirmRefund(one.number, { ...one.total, minor: typed.read() }, -one.balance.minor);
+  };
   /** @type {Record<string, ReturnType<typeof tick>>} */
   const exceptions = {};
   if (!refund && isSettlement(one)) exceptions.force = tick(t('Even if it is out of date or a payment is disputed'));
@@ -102,8 +139,8 @@ async function recordPayment(one, title, refund, chosenDay = 0) {
   return editMoney(
     `${title}: ${one.number}`,
     {
-      amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
-      method: choice(t('Method'), methods),
+      amount: typed,
+      method: choice(t('Method'), methods, paidBy),
       reference: text(t('Reference')),
       date: paymentDay(one, chosenDay),
       ...exceptions,
@@ -119,10 +156,7 @@ async function recordPayment(one, title, refund, chosenDay = 0) {
       await book('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
       showBooked(shown, new Map(methods).get(method), one.number, one.recipient);
     },
-    {
-      about: restored || notes.length ? el('div', restored, ...notes, about) : about,
-      check: refund ? refundCheck(one) : balanceCheck(one),
-    },
+    { about: restored || notes.length ? el('div', restored, ...notes, about) : about, check },
   );
 }
 
@@ -150,20 +184,22 @@ const writeOff = one =>
 
 /** @param {Sale} sale */
 const takeBack = sale =>
-  editMoney(
-    t('Take back a lot'),
-    { lot: required(t('Lot')), reason: reason() },
-    ({ lot, ...rest }, book) => {
-      // The paddle protects a lot that has been sold to another buyer since.
-      const paddle = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase())?.view.leader;
-      return book.withoutKey(() => gavel.command(`${sale.lotApi(lot)}/cancel`, { ...rest, paddle }));
-    },
-    {
-      action: t('Take back'),
-      about: t(
-        'This cancels the lot’s sale, credits the buyer and corrects the settlement. You can then sell the lot again.',
-      ),
-    },
+  withCorrections(sale.id, () =>
+    editMoney(
+      t('Take back a lot'),
+      { lot: required(t('Lot')), reason: reason() },
+      ({ lot, ...rest }, book) => {
+        // The paddle protects a lot that has been sold to another buyer since.
+        const paddle = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase())?.view.leader;
+        return book.withoutKey(() => gavel.command(`${sale.lotApi(lot)}/cancel`, { ...rest, paddle }));
+      },
+      {
+        action: t('Take back'),
+        about: t(
+          'This cancels the lot’s sale, credits the buyer and corrects the settlement. You can then sell the lot again.',
+        ),
+      },
+    ),
   );
 
 /** @param {Issued[]} documents @param {boolean} reminders */
@@ -202,6 +238,7 @@ function remind(unpaid) {
 
 /** @param {Issued} one */
 function actionsFor(one) {
+  const hasBalance = !isCorrection(one) && one.balance.minor !== 0 && !one.payout_run;
   const [payment, refund] = [
     isSettlement(one) ? t('Record payout') : t('Record payment'),
     isSettlement(one) ? t('Record repayment') : t('Refund'),
@@ -209,7 +246,8 @@ function actionsFor(one) {
   return h(
     'div.line',
     null,
-    !isCorrection(one) &&
+    one.payout_run > 0 && h('a', { href: `#/books/payouts/${one.payout_run}` }, t('Payout run {0}', one.payout_run)),
+    hasBalance &&
       one.balance.minor > 0 &&
       rowAction(payment, one.number, () =>
         isSettlement(one) ? recordPayout(one, payment) : recordPayment(one, payment, false),
@@ -220,11 +258,11 @@ function actionsFor(one) {
     one.kind === 'invoice' &&
       rowAction(t('Credit'), one.number, () => credit(one, async () => billWithPreview(await Sale.load(one.sale)))),
     one.kind === 'settlement' && rowAction(t('Cancel settlement'), one.number, () => cancelSettlement(one)),
-    one.balance.minor !== 0 &&
+    hasBalance &&
       one.balance.minor > 0 === isSettlement(one) &&
       rowAction(t('Offset'), one.number, () => showBalance(one)),
     reversible(one).length > 0 && rowAction(t('Reverse'), one.number, () => reverse(one)),
-    !isCorrection(one) && one.balance.minor !== 0 && rowAction(t('Write off'), one.number, () => writeOff(one)),
+    hasBalance && rowAction(t('Write off'), one.number, () => writeOff(one)),
     rowAction(t('Send'), one.number, () => sendAgain(one)),
   );
 }
@@ -352,7 +390,7 @@ const handOver = sale =>
 function filteredTable(list, label, documents, paddlesOf = () => []) {
   /** @type {[string, (one: Issued) => boolean][]} */
   const overpaid = [
-    [t('Refund due'), one => one.kind === 'invoice' && one.balance.minor < 0],
+    [t('Refund due'), one => one.kind === 'invoice' && one.balance.minor < 0 && !one.awaitsReissue],
     [t('Repayment due'), one => one.kind === 'settlement' && one.balance.minor < 0],
   ];
   const [tabs, shown] = list.filtered(documents, [
@@ -372,6 +410,7 @@ function filteredTable(list, label, documents, paddlesOf = () => []) {
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function invoicesTab(sale) {
+  /** @type {Issued[]} */
   const invoices = (await sale.documents()).filter(one => !isSettlement(one));
   const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
   const [extras, agreements, [uninvoiced]] = await Promise.all([
@@ -383,6 +422,11 @@ export async function invoicesTab(sale) {
   const winners = new Map(sale.lots.map(({ terms, view }) => [terms.number, view.leader]));
   const donors = new Map(extras.map(one => [one.id, one.paddle]));
   const latest = new Map(invoices.flatMap(one => one.lots.map(lot => [lot, one])));
+  const sold = new Set(sale.lots.filter(({ view }) => view.state === 'sold').map(({ terms }) => terms.number));
+  for (const one of invoices)
+    one.awaitsReissue =
+      one.balance.minor < 0 &&
+      one.lots.some(lot => sold.has(lot) && winners.get(lot) === one.paddle && latest.get(lot)?.kind === 'credit_note');
   const paddlesOf = (/** @type {Issued} */ one) => [
     ...one.lots.map(lot => (!isCorrection(one) && latest.get(lot) === one && winners.get(lot)) || one.paddle),
     ...one.donations.map(({ id }) => donors.get(id) ?? one.paddle),

@@ -4,7 +4,7 @@ import { ask, explain, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { askForRetry, mayHaveRun } from './booking.js';
 import { personFinder, readPeople, sum } from './data.js';
-import { tick } from './forms.js';
+import { doubleCheck, tick } from './forms.js';
 import { describeLots, lostCorrections } from './payout_warnings.js';
 import { render } from './preact.js';
 import { h, runTask, table } from './view.js';
@@ -12,6 +12,11 @@ import { h, runTask, table } from './view.js';
 /** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' @import { Field } from './forms.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DraftSummary']} Draft */
+
+export const noTaxWarning = () =>
+  t(
+    'The sale has no tax treatment and no tax rate, so its lots are invoiced without tax. An admin can change that under Edit terms.',
+  );
 
 /** @param {Draft[]} drafts */
 function draftTable(drafts) {
@@ -32,7 +37,14 @@ function draftTable(drafts) {
         [t('Name'), one => [one.paddle > 0 && h('span.paddle', null, one.paddle), ' ', one.recipient]],
         [t('Kind'), one => [kinds[one.kind], h('span.cap', null, one.corrects)]],
         [t('Lots'), one => one.lots.join(', ')],
-        [t('Total'), one => money(one.total, true), 'num fig'],
+        [
+          t('Total'),
+          one => [
+            money(one.total, true),
+            one.kind === 'invoice' && h('span.cap', null, `${t('Tax')}: ${money(one.tax, true)}`),
+          ],
+          'num fig',
+        ],
       ],
       { empty: t('Nothing to issue') },
     ),
@@ -74,6 +86,7 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
     /** @type {Selection} */ (Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()])));
   const preview = el('div.preview.stack');
   let shown = '';
+  let [lacksTax, acceptsNoTax] = [false, false];
   /** Returns whether the same documents were already shown. @param {Selection} values */
   const refresh = async values => {
     const {
@@ -87,7 +100,9 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
     const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
     const withoutVatId = drafts.filter(one => one.lacks_vat_id).map(one => one.recipient);
+    lacksTax = drafts.some(one => one.lacks_tax_treatment);
     const warnings = [
+      lacksTax && noTaxWarning(),
       warning(drafts, left_out),
       credited_before_restore.length > 0 && lostCorrections(credited_before_restore),
       lost.length > 0 &&
@@ -127,6 +142,8 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
   let isUncertain = false;
   const issue = async () => {
     const values = valuesOf(selection);
+    if (lacksTax && !acceptsNoTax) await doubleCheck(noTaxWarning());
+    acceptsNoTax ||= lacksTax;
     if (!(await refresh(values)))
       throw new Error(
         isUncertain

@@ -19,6 +19,7 @@ async function printConsignorReceipt(sale) {
     if (person) consignors.set(String(person.id), `${nameOf(person)} (${person.id})`);
     else if (seller) consignors.set(seller, shownName(seller, personFor));
   }
+  let pdf = '';
   await edit(
     t('Consignor’s receipt'),
     {
@@ -46,13 +47,15 @@ async function printConsignorReceipt(sale) {
       const response = await fetch(address('csv'));
       if (!response.ok) throw new Error((await response.json()).message);
       if (!(await response.text()).trim().includes('\n')) throw new Error(t('No lot matches this choice.'));
-      location.assign(address('pdf'));
+      pdf = address('pdf');
     },
     {
       action: t('Download PDF'),
       about: t('Without lot numbers, a return lists the lots that are unsold or withdrawn.'),
     },
   );
+  // While an edited form is open, the browser would ask whether to leave the page.
+  if (pdf) location.assign(pdf);
   return false;
 }
 

@@ -39,6 +39,20 @@ const headings = () => ({
   unsettled: t('Not settled'),
   settled: t('Settled, not paid out'),
   held: t('Total'),
+  payout_run: t('Open payout run'),
+});
+
+/** Any other text, such as the name of a tax treatment, stays as it is. @returns {Record<string, Record<string, string>>} */
+const cellWords = () => ({
+  method: {
+    bank: t('Bank transfer'),
+    cash: t('Cash'),
+    'card online': t('Card, online'),
+    'card terminal': t('Card terminal'),
+    cheques: t('Cheque'),
+  },
+  supply_code: { taxed: t('Taxed'), margin: t('Margin scheme'), untaxed: t('No tax') },
+  consignor: { '(no seller)': t('No consignor') },
 });
 
 /** @typedef {{from?: string, until?: string}} Period */
@@ -92,8 +106,11 @@ function periodForm(name, period) {
 
 /** @param {string} title @param {Api['ReportTable']} report @param {Api['ReportRow'][]} rows */
 function reportTable(title, { columns, totals }, rows) {
+  const words = cellWords();
   const cell = (/** @type {Api['ReportRow']} */ row, /** @type {number} */ i) => {
-    const shown = i < row.texts.length ? row.texts[i] : money(row.amounts[i - row.texts.length], true);
+    const text = row.texts[i];
+    const shown =
+      i < row.texts.length ? (words[columns[i]]?.[text] ?? text) : money(row.amounts[i - row.texts.length], true);
     return totals.includes(row) && (!i || shown) ? h('b', null, i ? shown : t('Total')) : shown;
   };
   /** @type {[string, (row: Api['ReportRow']) => View, string?][]} */
@@ -138,5 +155,8 @@ export async function reportScreen(name = 'takings') {
     periodForm(name, period),
     name === 'tax' && treatmentSwitch(),
     list.paged(report.rows, rows => reportTable(titles()[name], report, rows)),
+    name === 'tax' &&
+      report.rows.some(row => row.texts[1].startsWith('input-')) &&
+      h('p.quiet', null, t('The total tax base counts only sales. The total tax is after deducting input tax.')),
   ];
 }

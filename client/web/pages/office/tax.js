@@ -168,12 +168,20 @@ const editTreatment = (settings, old) =>
   );
 
 /** @param {Api['Settings']} settings @param {Api['Treatment']} old */
-const removeTreatment = async (settings, old) =>
-  (await confirmed(
-    old.name,
-    [el('p', t('Lots with this treatment cannot be billed until you give them another one.'))],
-    t('Remove'),
-  )) && saveLedgerSettings(settings, 'tax', { treatments: settings.tax.treatments.filter(one => one !== old) });
+async function removeTreatment(settings, old) {
+  const { services, shop, rules, treatments } = settings.tax;
+  const uses = [
+    ...([services, shop].includes(old.name) ? [t('Default treatments')] : []),
+    ...(rules.some(rule => [rule.lot, rule.treatment].includes(old.name)) ? [t('Tax rules')] : []),
+  ];
+  if (uses.length)
+    throw new Error(
+      t('{0} is still in use, so it was not removed. First change it under: {1}.', old.name, uses.join(', ')),
+    );
+  const warning = el('p', t('Lots with this treatment cannot be billed until you give them another one.'));
+  if (!(await confirmed(old.name, [warning], t('Remove')))) return false;
+  return saveLedgerSettings(settings, 'tax', { treatments: treatments.filter(one => one !== old) });
+}
 
 /** @param {Api['Settings']} settings */
 export const issuerSection = settings =>

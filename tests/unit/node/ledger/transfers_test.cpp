@@ -54,6 +54,46 @@ RecordTransfer cheque_for_both() {
   return {{{"winter-0001", 10'000}, {"winter-0002", 6'000}}, ledger::Method::cheque, "77"};
 }
 
+TEST_CASE("a payment is refused if no key, reference or date tells it apart from an earlier one") {
+  TransferRoom room;
+  const auto refusal_of = [&room](const ledger::RecordPayment& payment) {
+    return wire::refusal_code_in(room.to_ledger(wire::encode_as<ledger::Command>(payment)));
+  };
+  const ledger::RecordPayment ten{.document = "winter-0001", .amount = 1'000, .method = ledger::Method::cash};
+  room.record(ten);
+  SECTION("a repeat books nothing, also in a transfer or after a restart") {
+    room.restore_ledger(*BilledRoom::copy_of(*room.database), 0);
+    CHECK(refusal_of(ten) == "payment_repeated");
+    CHECK(room.submit(RecordTransfer{{{"winter-0002", 1'000}, {"winter-0001", 1'000}}, ten.method}) ==
+          "payment_repeated");
+    CHECK(room.balances() == Balances{90, 100});
+  }
+  SECTION("so does a repeated refund") {
+    const ledger::RecordPayment refund{.document = "winter-0001", .amount = 500, .refund = true};
+    room.record(refund);
+    CHECK(refusal_of(refund) == "payment_repeated");
+  }
+  SECTION("a key, a reference, a method or a date makes it another payment") {
+    std::vector others(4, ten);
+    others[0].idempotency_key = "second";
+    others[1].reference = "receipt 7";
+    others[2].method = ledger::Method::terminal;
+    others[3].date = room.now + -kTwoDays;
+    for (const ledger::RecordPayment& other : others) room.record(other);
+    CHECK(refusal_of(others[3]) == "payment_repeated");
+    CHECK(room.balances() == Balances{50, 100});
+  }
+  SECTION("a reversed payment can be recorded again") {
+    REQUIRE(room.submit(ReverseTransfer{"winter-0001"}) == "");
+    CHECK(refusal_of(ten) == "");
+  }
+  SECTION("an older log replays as before") {
+    room.level = level_of(Feature::checked_refunds) - 1;
+    room.record(ten);
+    CHECK(room.balances() == Balances{80, 100});
+  }
+}
+
 TEST_CASE("a cheque for two invoices is reversed as a whole and only once, which frees its reference") {
   TransferRoom room;
   REQUIRE(room.submit(cheque_for_both()) == "");
