@@ -36,8 +36,15 @@ TEST_CASE("an outage concerns an auction only if it reached its end or came clos
   SECTION("long before the end") { floor.served_again(170, 60s); }
   SECTION("after the end: it was over, and nobody had said so yet") { floor.served_again(500, 300s); }
   SECTION("no outage") { floor.served_again(199, {}); }
-  SECTION("a clock's mistake") { floor.served_again(500, 24h * 400); }
+  SECTION("longer than any clock can measure") { floor.served_again(500, Duration::max() / 2); }
   CHECK(floor.end() == at_seconds(200));
+}
+
+TEST_CASE("from level 10, an outage of over a year extends an auction too") {
+  Lot floor;
+  floor.level = GENERATE(Level{9}, kLevel);
+  floor.served_again(150 + 400 * 86'400, 24h * 400);
+  CHECK(floor.end() == at_seconds(floor.level == kLevel ? 200 + 400 * 86'400 + 25 : 200));
 }
 
 TEST_CASE("everybody hears of it, the room too, and the auctioneer calls anew before the new end") {

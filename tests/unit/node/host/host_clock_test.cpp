@@ -121,6 +121,7 @@ TEST_CASE("a synchronized clock does not confirm the later date of the other nod
   CHECK_THAT(cluster.reason_to_wait(1), Catch::Contains("the other nodes' clocks say 2024-12-18 (UTC)"));
   cluster.world.at(2).off = {};
   REQUIRE(cluster.serves());
+  cluster.world.run(3s);
   check_all_right(cluster.world);
 }
 

@@ -139,7 +139,8 @@ TEST_CASE("an auction that is restored after its closing time reopens with the t
   REQUIRE(world.run_until([&] { return cluster.leads(4); }));
   const GroupId group = cluster.now().group;
   CHECK(std::chrono::abs(world.node(4).auction(group)->book().end() - restored - left) < 1s);
-  CHECK(verdict_of(world.call(1, "ann", command(group, cluster.session, 6, bid_of(9000)))).ordinal == 6);
+  const SessionId session = world.open_session(1, "ann", group);
+  CHECK(verdict_of(world.call(1, "ann", command(group, session, 1, bid_of(9000)))).ordinal == 6);
 }
 
 TEST_CASE("a founder that dies before it has founded founds nothing afterwards, and the operator begins again") {

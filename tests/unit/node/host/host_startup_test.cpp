@@ -65,13 +65,14 @@ TEST_CASE("a node that lost its disk is ready only when it votes in place of its
   }
 }
 
-TEST_CASE("a node that became a fourth voter beside its predecessor is ready only after that is removed") {
+TEST_CASE("a node that became a fourth voter beside its predecessor is ready only after that is dropped") {
   StartingCluster cluster(3, 0);
   cluster.lose_disk();
-  CHECK_FALSE(cluster.becomes_ready(4));
+  cluster.run(3s);
+  CHECK(record_of(cluster, 1, cluster.auction).members.size() == 4);
   CHECK_THAT(cluster.reason(4), Catch::StartsWith("waiting to replace node"));
-  cluster.operate(directory::RemoveNode{.uid = {3}, .shrink = true});
-  CHECK(cluster.becomes_ready(4));
+  REQUIRE(cluster.becomes_ready(4));
+  CHECK(cluster.node(4).replica(cluster.auction)->config().voters == std::vector<Uid>{{1}, {2}, {4}});
 }
 
 TEST_CASE("a node without replicas becomes ready, even if a running node has its name") {
