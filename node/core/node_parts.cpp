@@ -445,6 +445,8 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
   integrity_watch.add_alarms(out);
   if (setup.more_alarms) setup.more_alarms(out);
   outboxes.add_alarms(out);
+  if (auto text = gateway.missing_font(now.at); !text.empty())
+    out.push_back({.code = finding::kFontMissing, .text = std::move(text), .notice = true});
   for (const auto& [group, hosted] : replicas.all()) {
     add_mail_alarms(*hosted.replica, now, out);
     if (!hosted.replica->leads() || !hosted.machine().is_held()) continue;

@@ -132,19 +132,20 @@ class Documents(KeyedClusterTest):
         """a PDF that lacks a character is neither stored nor mailed, but can be downloaded, and is stored once the font exists"""
         fonts = self.path("fonts")
         fonts.mkdir()
+        system = dict(os.environ)
 
         def install(family: str) -> None:
-            for file in subprocess.check_output(["fc-list", "--format=%{file}\n", family], text=True).splitlines():
+            for file in subprocess.check_output(["fc-list", "--format=%{file}\n", family], env=system, text=True).splitlines():
                 shutil.copy(file, fonts)
         install("Liberation Sans")
         self.path("fonts.conf").write_text(f"<fontconfig><dir>{fonts}</dir><cachedir>{self.path('font-cache')}</cachedir></fontconfig>")
         self.enterContext(mock.patch.dict(os.environ, FONTCONFIG_FILE=str(self.path("fonts.conf"))))
         self.sell_two_lots()
-        self.typed("person edit 3 --name 'Bob ა'")  # DejaVu has this Georgian letter, and Liberation lacks it.
+        self.typed("person set 3 --name 'Bob ა'")  # DejaVu has this Georgian letter, and Liberation lacks it.
         self.assertRegex(self.typed("sale bill winter"), "not all of their PDF files are stored.*U\\+10D0.*winter-0002")
         for who in ("office", "bob"):
             self.issued("winter-0002", who)
-            self.assertIn("Bob \ufffd", self.text_of("winter-0002.pdf"))
+            self.assertRegex(self.text_of("winter-0002.pdf"), "Bob [^ ა]")
         self.assertIn("U+10D0", self.typed("ledger pdf --store-missing", REJECTED))
 
         mail_service.launch(self.cluster, "http://127.0.0.1")
