@@ -1,5 +1,6 @@
 // The back office's imports stop at lost prices and replaced records, and words for none do not remove tax.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { browserFor, fillIn, logIn, look, press, shows } from './browser.js';
 import { inHouse } from './house.js';
 
@@ -76,6 +77,17 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual((await house.gavel('sale export gala results')).flatMap(row => row.hammer_minor ?? []), [40000]);
   });
 
+  await claim('a photograph is found without its accents, unless they tell two files apart', async () => {
+    const buffer = readFileSync(new URL('../../tools/docs/sample/logo.png', import.meta.url));
+    await page.goto(`${url}/office#/sales/gala/import`);
+    await page.getByLabel('Drop a spreadsheet').setInputFiles(sheet('Lot,Title,Start,Picture', '6,Pub,5,bar.png', '7,Map,5,LODZ.PNG', '8,Cub,5,BÄR.png'));
+    await page.getByLabel('Drop photographs').setInputFiles(['Łódź.png', 'Bär.png', 'Bar.png'].map(name => ({ name, mimeType: 'image/png', buffer })));
+    await press(page, 'Import');
+    await shows(page, '#notice', 'Rows imported: 3');
+    const { lots } = await admin.get('/api/sales/gala/catalogue');
+    assert.deepEqual(lots.slice(-3).map(lot => lot.photos.map(photo => photo.name)), [['Bar.png'], ['Łódź.png'], ['Bär.png']]);
+  });
+
   await claim('a file in a code page is refused until staff choose it, and the preview shows its letters', async () => {
     const legacy = (/** @type {string} */ text) => ({ ...sheet(), buffer: Buffer.from(text.replace('NAME', 'Micha\xb3 Wa\xb3\xeasik'), 'latin1') });
     for (const [path, label, text, picture] of [
@@ -84,7 +96,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       ['books/bank', 'Drop a', 'Date,Amount (USD),Name\n2026-01-05,5.00,NAME', 'bank']]) {
       await page.goto(`${url}/office#/${path}`);
       await page.getByLabel(label).setInputFiles(legacy(text));
-      await shows(page, 'body', /line 2 is not UTF-8.*choose its character encoding in the import options/);
+      await shows(page, 'body', /line 2 is not UTF-8.*choose its character encoding in the import options/i);
       await look(page, `office-encoding-${picture}-refused`);
       await fillIn(page, 'Import options', { 'Character encoding': 'Windows-1250' });
       await shows(page, 'main', 'Michał Wałęsik');

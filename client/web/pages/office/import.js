@@ -1,6 +1,6 @@
 // Imports lots or people from a spreadsheet. The server plans the import again after each change to a column or a row.
 import { el } from '../all/dom.js';
-import { confirmed, notice } from '../all/site.js';
+import { confirmed, explain, notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { encodingChoice } from './encodings.js';
 import { amount, choice, count, edit, text, tick } from './forms.js';
@@ -110,6 +110,8 @@ class Import {
   name = '';
   /** @type {Api['ImportPlan'] | undefined} */
   plan;
+  /** Why there is no plan. */
+  problem = '';
   /** @type {File[]} */
   photos = [];
   list = new ListState();
@@ -139,8 +141,11 @@ class Import {
     Object.assign(this.request, change);
     this.isBusy = true;
     screen.draw();
-    const plan = await runTask(this.path, { ...this.request, ...this.fixed }).catch(report);
-    if (own === this.#plans) Object.assign(this, { plan, isBusy: false });
+    const outcome = await runTask(this.path, { ...this.request, ...this.fixed }).then(
+      plan => ({ plan, problem: '' }),
+      error => ({ plan: undefined, problem: explain(error) }),
+    );
+    if (own === this.#plans) Object.assign(this, { ...outcome, isBusy: false });
     screen.draw();
     return false;
   }
@@ -384,6 +389,7 @@ class Import {
         section(
           t('Columns'),
           action(t('Import options'), () => this.editOptions()),
+          this.problem && h('p.wrong', { role: 'alert' }, this.problem),
           plan && [
             plan.questions
               .filter(question => question.column === null)
