@@ -5,6 +5,7 @@
 #include "client/office/bank/stored_layouts.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/remote/remote_sale.hpp"
 #include "client/staff/bank_lines.hpp"
 #include "client/staff/closing.hpp"
@@ -45,6 +46,7 @@ cli::ClusterResult<void> add_lines_and_runs(cli::Cluster& cluster, bank::LedgerV
   if (!level) return cli::fail(level.error());
   books.keeps_lines = has(*level, Feature::open_bank_lines);
   books.keeps_all_debits = has(*level, Feature::kept_debits);
+  books.explains_debits = has(*level, Feature::explained_debits);
   auto lines = read_statement_lines(cluster, false);
   if (!lines) return cli::fail(lines.error());
   books.lines = *std::move(lines);
@@ -69,6 +71,41 @@ cli::ClusterResult<void> send_lines_to_keep(cli::Cluster& cluster, std::vector<l
     if (!kept) return cli::fail(kept.error());
     last = kept->last;
     in_step(progress, "storing the lines")(++done, commands.size());
+  }
+  return {};
+}
+
+/// The people who have lots in a sale that is not archived.
+cli::ClusterResult<std::set<people::PersonId>> current_sellers(cli::Cluster& cluster) {
+  const auto sales = cluster.current_sales();
+  if (!sales) return cli::fail(sales.error());
+  std::set<people::PersonId> ids;
+  for (const directory::Sale& listed : *sales) {
+    if (listed.archived) continue;
+    const auto parties = cli::RemoteSale(cluster, listed).parties();
+    if (!parties) return cli::fail(parties.error());
+    for (const SaleParty& one : *parties)
+      if (one.paddle == 0 && one.key.person != 0) ids.insert(one.key.person);
+  }
+  return ids;
+}
+
+cli::ClusterResult<void> read_payees(cli::Cluster& cluster, const std::set<ledger::Amount>& debited,
+                                     bank::LedgerView& books) {
+  auto ids = books.explains_debits ? current_sellers(cluster) : std::set<people::PersonId>();
+  if (!ids) return cli::fail(ids.error());
+  if (const auto added = add_consignors(cluster, *ids, books); !added) return cli::fail(added.error());
+  const bank::BookIndex index(books);
+  const auto is_debited = [&debited](const ledger::BankRecord& one) { return debited.contains(one.amount.minor); };
+  for (const ledger::Statement& one : books.documents)
+    if (one.document.kind == ledger::DocumentKind::settlement &&
+        (ledger::balance_of(one) > 0 || std::ranges::any_of(index.records_on({one.document.number}), is_debited)))
+      ids->insert(ledger::recipient_of(one.document).person);
+  ids->erase(0);
+  for (const people::PersonId person : *ids) {
+    const auto stored = cluster.call(people::AskBankAccount{person});
+    if (!stored && stored.error().kind != cli::ErrorKind::not_found) return cli::fail(stored.error());
+    books.holders[person] = stored ? stored->bank_account.holder : "";
   }
   return {};
 }
@@ -116,29 +153,31 @@ bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& opt
   return bank::read_statement_file(bytes, options, bank::facts_of(books, bus::wall_now()));
 }
 
+cli::ClusterResult<void> add_consignors(cli::Cluster& cluster, const std::set<people::PersonId>& ids,
+                                        bank::LedgerView& books) {
+  if (ids.empty()) return {};
+  std::vector<people::PersonRef> refs;
+  for (const people::PersonId id : ids) refs.push_back({id});
+  const auto found = cli::find_people(cluster, refs);
+  if (!found) return cli::fail(found.error());
+  for (const people::Person& one : *found)
+    if (one.id != 0 && one.state != people::State::deleted)
+      books.consignors[one.id] = {.person = one.id, .name = one.details.name, .company = one.details.company};
+  return {};
+}
+
 cli::ClusterResult<void> add_account_holders(cli::Cluster& cluster, const bank::StatementFile& file,
                                              bank::LedgerView& books) {
   std::set<ledger::Amount> debited;
   for (const bank::Line& line : file.lines)
     if (line.amount.minor < 0) debited.insert(line.amount.minor);
   if (debited.empty() || !books.keeps_lines) return {};
-  const bank::BookIndex index(books);
-  const auto is_debited = [&debited](const ledger::BankRecord& one) { return debited.contains(one.amount.minor); };
-  for (const ledger::Statement& one : books.documents) {
-    const people::PersonId person = ledger::recipient_of(one.document).person;
-    if (one.document.kind != ledger::DocumentKind::settlement || person == 0 || books.holders.contains(person) ||
-        (ledger::balance_of(one) <= 0 && std::ranges::none_of(index.records_on({one.document.number}), is_debited)))
-      continue;
-    auto stored = cluster.call(people::AskBankAccount{person});
-    if (!stored && stored.error().kind != cli::ErrorKind::not_found) {
-      stored.error().message = "cannot read the consignors' account holders: " + stored.error().message +
-                               ". A debit that fits nothing may be a payout to one of them, so import the file again "
-                               "before you dismiss or pay anything";
-      return cli::fail(stored.error());
-    }
-    books.holders[person] = stored ? stored->bank_account.holder : "";
-  }
-  return {};
+  auto read = read_payees(cluster, debited, books);
+  if (!read)
+    read.error().message = "cannot read the consignors' names and account holders: " + read.error().message +
+                           ". A debit that fits nothing may be a payout to one of them, so import the file again "
+                           "before you dismiss or pay anything";
+  return read;
 }
 
 Result<std::vector<bank::Proposal>> preview_bank_lines(const bank::StatementFile& file, const bank::LedgerView& books,

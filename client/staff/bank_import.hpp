@@ -18,8 +18,13 @@ cli::ClusterResult<std::vector<ledger::BankLayout>> read_bank_layouts(cli::Clust
 /// Applies the stored layout. Uses the books and today's date to rule out readings of an ambiguous file.
 bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& options, const bank::LedgerView& books);
 
-/// Sets `books.holders` for the consignors whom the file's debits can pay. A failure stops no import, because a debit
-/// that then fits nothing is still stored. It may be a payout, so show a warning and dismiss no unmatched debits.
+/// Adds these people's names to `books.consignors`.
+cli::ClusterResult<void> add_consignors(cli::Cluster& cluster, const std::set<people::PersonId>& ids,
+                                        bank::LedgerView& books);
+
+/// Adds the names and account holders of the consignors whom the file's debits can pay. A failure stops no import,
+/// because a debit that then fits nothing is still stored. It may be a payout, so show a warning and dismiss no
+/// unmatched debits.
 cli::ClusterResult<void> add_account_holders(cli::Cluster& cluster, const bank::StatementFile& file,
                                              bank::LedgerView& books);
 

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "client/office/bank/book_index.hpp"
+#include "client/office/bank/dismissed_debits.hpp"
 #include "client/office/books/ledger_books.hpp"
 #include "client/remote/pages.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/staff/bank_import.hpp"
 #include "common/requests/bank.hpp"
 #include "common/requests/payouts.hpp"
@@ -16,11 +18,24 @@ cli::ClusterResult<std::vector<ledger::StatementLine>> read_statement_lines(cli:
                                                    &ledger::AskStatementLines::after, &ledger::StatementLines::lines));
 }
 
+cli::ClusterResult<std::vector<payouts::DueSettlement>> read_due_summaries(cli::Cluster& cluster) {
+  return cli::empty_before_upgrade(cli::read_pages(cluster, payouts::AskDueSettlements{},
+                                                   &payouts::AskDueSettlements::after,
+                                                   &payouts::DueSettlements::settlements));
+}
+
 cli::ClusterResult<bank::LedgerView> read_view_for_open_lines(cli::Cluster& cluster) {
   const auto first = cli::empty_before_upgrade(cluster.call(ledger::AskStatementLines{.only_open = true}));
   if (!first) return cli::fail(first.error());
   if (first->lines.empty()) return bank::LedgerView();
-  return read_ledger_view(cluster);
+  auto books = read_ledger_view(cluster);
+  if (!books) return books;
+  std::set<people::PersonId> ids;
+  for (const ledger::StatementLine& line : books->lines)
+    if (line.state == ledger::BankLineState::open) ids.insert(line.people.begin(), line.people.end());
+  // The names are only shown, so the lines can do without them.
+  if (!add_consignors(cluster, ids, *books)) books->consignors.clear();
+  return books;
 }
 
 cli::ClusterResult<bank::LinePlan> plan_bank_line(cli::Cluster& cluster, const bank::LineChoice& choice) {
@@ -47,54 +62,86 @@ cli::ClusterResult<void> book_planned_line(cli::Cluster& cluster, const bank::Li
   return refused;
 }
 
-cli::ClusterResult<std::vector<ledger::StatementLine>> lines_to_dismiss(cli::Cluster& cluster,
-                                                                        const std::vector<std::uint64_t>& ids,
-                                                                        const std::string& before) {
-  if (ids.empty() == before.empty())
+cli::ClusterResult<std::vector<ledger::StatementLine>> read_unexplained_debits(cli::Cluster& cluster) {
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  const ledger::AskStatementLines ask{.only_open = true, .only_unexplained = has(*level, Feature::explained_debits)};
+  auto lines = cli::empty_before_upgrade(
+      cli::read_pages(cluster, ask, &ledger::AskStatementLines::after, &ledger::StatementLines::lines));
+  if (lines) std::erase_if(*lines, [](const ledger::StatementLine& one) { return !ledger::is_unmatched_debit(one); });
+  return lines;
+}
+
+cli::ClusterResult<Dismissal> plan_dismissal(cli::Cluster& cluster, const DismissalChoice& choice) {
+  if (choice.ids.empty() == choice.before.empty())
     return cli::fail(cli::ErrorKind::misused,
                      "specify either the lines to dismiss, or the day before which to dismiss all");
-  if (const auto valid = office::check_period({.to = before}); !valid)
+  if (const auto valid = office::check_period({.to = choice.before}); !valid)
     return cli::fail(cli::ErrorKind::misused, valid.error().message);
-  const auto lines = read_statement_lines(cluster, ids.empty());
+  Dismissal dismissal{.by_name = choice.before.empty() && !choice.in_bulk};
+  const auto lines = read_statement_lines(cluster, choice.ids.empty());
   if (!lines) return cli::fail(lines.error());
-  std::set<std::uint64_t> missing(ids.begin(), ids.end());
-  std::vector<ledger::StatementLine> chosen;
+  const auto unexplained = dismissal.by_name ? std::vector<ledger::StatementLine>() : read_unexplained_debits(cluster);
+  if (!unexplained) return cli::fail(unexplained.error());
+  std::set<std::uint64_t> missing(choice.ids.begin(), choice.ids.end());
   for (const ledger::StatementLine& line : *lines) {
-    if ((missing.erase(line.id) == 0 && line.day >= before) || line.state == ledger::BankLineState::dismissed) continue;
-    if (line.state != ledger::BankLineState::open)
+    if (missing.erase(line.id) == 0 && line.day >= choice.before) continue;
+    if (line.state != ledger::BankLineState::open) {
+      if (line.state == ledger::BankLineState::dismissed || !dismissal.by_name) continue;
       return cli::fail("bank_line_closed"_code, cli::ErrorKind::rejected,
                        "nothing was dismissed, because bank line " + std::to_string(line.id) + " is no longer open");
-    chosen.push_back(line);
+    }
+    if (dismissal.by_name || line.amount.minor > 0 ||
+        std::ranges::binary_search(*unexplained, line.id, {}, &ledger::StatementLine::id))
+      dismissal.lines.push_back(line);
+    else
+      dismissal.skipped.push_back(line.id);
   }
-  if (missing.empty()) return chosen;
+  if (missing.empty()) return dismissal;
   return cli::fail("unknown_bank_line"_code, cli::ErrorKind::not_found,
                    "nothing was dismissed, because there is no bank line " + std::to_string(*missing.begin()));
 }
 
-cli::ClusterResult<void> dismiss_bank_lines(cli::Cluster& cluster, const std::vector<ledger::StatementLine>& lines) {
-  ledger::DismissBankLines command;
-  for (const ledger::StatementLine& line : lines) {
+cli::ClusterResult<void> dismiss_bank_lines(cli::Cluster& cluster, const Dismissal& dismissal) {
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  ledger::DismissBankLines command{.by_name = dismissal.by_name && has(*level, Feature::explained_debits)};
+  for (const ledger::StatementLine& line : dismissal.lines) {
     command.lines.push_back(line.id);
-    if (command.lines.size() < ledger::kMaxLineItems && &line != &lines.back()) continue;
+    if (command.lines.size() < ledger::kMaxLineItems && &line != &dismissal.lines.back()) continue;
     if (const auto done = cluster.call(command); !done) return cli::fail(done.error());
     command.lines.clear();
   }
   return {};
 }
 
-cli::ClusterResult<std::vector<ledger::StatementLine>> read_closed_debits(cli::Cluster& cluster) {
+cli::ClusterResult<people::Person> mark_advance(cli::Cluster& cluster, std::uint64_t line,
+                                                const people::PersonRef& person) {
+  auto found = cli::find_person(cluster, person);
+  if (!found) return found;
+  if (const auto done = cluster.call(ledger::MarkAdvance{.line = line, .person = found->id}); !done)
+    return cli::fail(done.error());
+  return found;
+}
+
+cli::ClusterResult<std::vector<ReopenableDebit>> read_closed_debits(cli::Cluster& cluster) {
   const auto books = read_ledger_view(cluster);
   if (!books) return cli::fail(books.error());
+  const auto due = read_due_summaries(cluster);
+  if (!due) return cli::fail(due.error());
+  std::map<std::uint64_t, std::vector<std::string>> equals;
+  for (const bank::EqualDebit& one : bank::equal_dismissed_debits(books->lines, *due))
+    equals[one.debit->id].push_back(one.settlement);
   const bank::BookIndex index(*books);
   const auto is_reversed = [&records = index.records()](ledger::TransferId id) {
     return records.contains(id) && records.at(id).reversed_by != 0;
   };
-  std::vector<ledger::StatementLine> closed;
-  std::copy_if(books->lines.rbegin(), books->lines.rend(), std::back_inserter(closed), [&](const auto& line) {
-    return line.amount.minor < 0 && line.state != ledger::BankLineState::open && line.duplicate_of == 0 &&
-           std::ranges::all_of(line.transfers, is_reversed);
-  });
-  std::ranges::stable_sort(closed, std::greater(), &ledger::StatementLine::day);
+  std::vector<ReopenableDebit> closed;
+  for (auto line = books->lines.rbegin(); line != books->lines.rend(); ++line)
+    if (line->amount.minor < 0 && line->state != ledger::BankLineState::open && line->duplicate_of == 0 &&
+        std::ranges::all_of(line->transfers, is_reversed))
+      closed.push_back({.line = *line, .equals = equals[line->id]});
+  std::ranges::stable_sort(closed, std::greater(), [](const ReopenableDebit& one) { return one.line.day; });
   return closed;
 }
 

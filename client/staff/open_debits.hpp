@@ -1,18 +1,25 @@
-// Warns a payout run of the open debits that may have paid its consignors already.
+// The debits that stop a payout run, or keep it from selecting a settlement.
 #pragma once
+
+#include <map>
 
 #include "client/remote/cluster.hpp"
 
 namespace gavel::staff {
 
+/// The open debits that fit nothing.
 struct DebitWarning {
   std::vector<std::uint64_t> lines = {};
-  std::string message = {};  ///< Empty if there is nothing to check.
+  std::string message = {};  ///< Empty if there are none.
   GAVEL_FIELDS(lines, message);
 };
 
 /// Debits of any age count, because an advance can be older than its sale.
-/// A failure is also a warning, because open debits must not stop a run.
-DebitWarning check_open_debits(cli::Cluster& cluster);
+cli::ClusterResult<DebitWarning> check_open_debits(cli::Cluster& cluster);
+/// Fails while there is such a debit. `action` is a phrase such as "create the run".
+cli::ClusterResult<void> require_explained_debits(cli::Cluster& cluster, const std::string& action);
+
+/// For each due settlement that a dismissed debit may have paid, the latest such line.
+cli::ClusterResult<std::map<std::string, std::uint64_t>> dismissed_debits_by_settlement(cli::Cluster& cluster);
 
 }  // namespace gavel::staff

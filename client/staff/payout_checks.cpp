@@ -205,8 +205,10 @@ ClusterResult<RunFindings> check_payout_run(cli::Cluster& cluster, const payouts
   if (!findings) return findings;
   const auto checks = check_run_parts(cluster, run, latest, *findings);
   if (!checks) return cli::fail(checks.error());
-  if (const DebitWarning debits = check_open_debits(cluster); !debits.message.empty())
-    add_run_finding(*findings, debits.lines.empty() ? "debits_unchecked" : "open_debits", false, 0, debits.message);
+  const auto debits = check_open_debits(cluster);
+  if (!debits) return cli::fail(debits.error());
+  if (!debits->lines.empty())
+    findings->push_back({.problem = "open_debits", .stops = true, .message = debits->message, .lines = debits->lines});
   auto to_refund = lots_awaiting_refund(cluster, *checks, run.created);
   if (!to_refund) return cli::fail(to_refund.error());
   const auto own = cluster.call(payouts::AskHouseAccount{});

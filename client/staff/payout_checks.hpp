@@ -24,13 +24,14 @@ bool needs_payer_address(const payouts::HouseAccount& house, const people::BankA
 
 struct RunFinding {
   /// One of unchecked, account_changed, house_account_changed, balance_changed, held, lots, invalid_iban, past_date,
-  /// no_payer_address, house_outside_sepa, open_debits and debits_unchecked.
+  /// no_payer_address, house_outside_sepa and open_debits.
   std::string problem = {};
-  bool stops = false;          ///< The file leaves only if staff override this.
+  bool stops = false;          ///< The file leaves only if staff override this. They cannot override open_debits.
   std::uint32_t transfer = 0;  ///< Counted from 1. 0: the whole run.
   std::string message = {};
   std::optional<payouts::LotWarning> warning = {};  ///< Set if the problem is `lots`.
-  GAVEL_FIELDS(problem, stops, transfer, message, warning);
+  std::vector<std::uint64_t> lines = {};            ///< Set if the problem is `open_debits`.
+  GAVEL_FIELDS(problem, stops, transfer, message, warning, lines);
 };
 using RunFindings = std::vector<RunFinding>;
 

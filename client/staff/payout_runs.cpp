@@ -8,6 +8,7 @@
 #include "client/print/zones.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
+#include "client/staff/open_debits.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/directory.hpp"
 #include "common/requests/people.hpp"
@@ -79,7 +80,6 @@ DuePayout due_payout_of(const payouts::PayoutCheck& check, const people::BankAcc
   due.bounced =
       settlement.returned > stored.changed || (settlement.returned != WallTime{} && check.returned == due.bank_account);
   due.payable = settlement.hold.empty();
-  due.proposed = is_acceptable(due, {});
   return due;
 }
 
@@ -100,6 +100,9 @@ ClusterResult<const DuePayout*> still_due(const std::vector<DuePayout>& all, con
   if (now.balance.minor != seen.balance || (now.unpaid && !seen.unpaid) || (due->paid_before && !seen.paid_before) ||
       (seen.debt != 0 && seen.debt != now.debt))
     return refuse("payout_changed"_code, "a payment or a correction has affected it. Review what is due again");
+  if (due->dismissed_debit != 0 && due->dismissed_debit != seen.dismissed_debit)
+    return refuse("payout_changed"_code, "the dismissed bank line " + std::to_string(due->dismissed_debit) +
+                                             " has its amount. Review what is due again");
   return &*due;
 }
 
@@ -128,7 +131,7 @@ std::string printed_bank_details(const payouts::HouseAccount& house) {
 }  // namespace
 
 bool is_acceptable(const DuePayout& due, const AcceptedWarnings& accepted) {
-  if (!due.payable || due.bounced || due.paid_before || due.invalid_iban) return false;
+  if (!due.payable || due.bounced || due.paid_before || due.invalid_iban || due.dismissed_debit != 0) return false;
   return (accepted.new_accounts || !(due.new_account || due.other_account)) &&
          (accepted.unpaid || !due.settlement.unpaid) && (accepted.csv || !(due.needs_csv || due.needs_address));
 }
@@ -142,6 +145,8 @@ ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const D
   if (!own) return cli::fail(own.error());
   const auto address = payer_address(cluster);
   if (!address) return cli::fail(address.error());
+  const auto dismissed = dismissed_debits_by_settlement(cluster);
+  if (!dismissed) return cli::fail(dismissed.error());
   std::vector<DuePayout> due;
   std::map<people::PersonId, people::BankAccountNow> accounts{{0, {}}};
   for (const payouts::PayoutCheck& one : *checks) {
@@ -155,6 +160,9 @@ ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const D
     due.push_back(
         due_payout_of(one, account->second,
                       address->country.empty() && needs_payer_address(own->house, account->second.bank_account)));
+    if (const auto debit = dismissed->find(one.settlement.number); debit != dismissed->end())
+      due.back().dismissed_debit = debit->second;
+    due.back().proposed = is_acceptable(due.back(), {});
   }
   return due;
 }
@@ -163,6 +171,8 @@ ClusterResult<payouts::PayoutRun> create_payout_run(cli::Cluster& cluster, const
                                                     const NewPayoutRun& request) {
   const auto day = payout_day(cluster, request.day);
   if (!day) return cli::fail(day.error());
+  if (const auto explained = require_explained_debits(cluster, "create the run"); !explained)
+    return cli::fail(explained.error());
   payouts::CreatePayoutRun create{.day = *day};
   for (const ChosenPayout& chosen : request.chosen) {
     const auto found = still_due(due, chosen);
@@ -208,6 +218,10 @@ ClusterResult<Bytes> payout_file(cli::Cluster& cluster, const payouts::PayoutRun
   if (format == "xml" &&
       !(run.sepa && std::ranges::all_of(run.transfers, office::is_sepa_account, &payouts::Payout::bank_account)))
     return cli::fail("payout_run_invalid"_code, ErrorKind::rejected, "this run has no SEPA file. Export it as CSV");
+  if (run.state == payouts::RunState::open)
+    if (const auto explained = require_explained_debits(cluster, "export payout run " + std::to_string(run.run));
+        !explained)
+      return cli::fail(explained.error());
   auto checked = check_payout_run(cluster, run, !force);
   if (!checked && !(force && checked.error().kind == ErrorKind::unavailable)) return cli::fail(checked.error());
   findings = checked ? *std::move(checked)

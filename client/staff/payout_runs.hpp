@@ -21,9 +21,10 @@ struct DuePayout {
   bool paid_before = false;    ///< One of the warnings is about an earlier payout. The others set `settlement.unpaid`.
   bool other_account = false;  ///< The last run paid this person to another account.
   bool invalid_iban = false;
-  bool needs_address = false;  ///< A SEPA transfer to this account needs the house's address, which is not set.
+  bool needs_address = false;         ///< A SEPA transfer to this account needs the house's address, which is not set.
+  std::uint64_t dismissed_debit = 0;  ///< A dismissed bank line that has its amount, and may have paid it.
   GAVEL_FIELDS(settlement, bank_account, account_changed, new_account, bounced, needs_csv, payable, proposed, warnings,
-               paid_before, other_account, invalid_iban, needs_address);
+               paid_before, other_account, invalid_iban, needs_address, dismissed_debit);
 };
 /// The warnings that staff accept for all settlements. Each accepts nothing else.
 struct AcceptedWarnings {
@@ -53,7 +54,8 @@ struct ChosenPayout {
   bool unpaid = false;
   sale::Amount debt = 0;  ///< The person's debt if the run is to deduct it, and otherwise 0.
   bool paid_before = false;
-  GAVEL_FIELDS(settlement, balance, holder, number, bank, unpaid, debt, paid_before);
+  std::uint64_t dismissed_debit = 0;
+  GAVEL_FIELDS(settlement, balance, holder, number, bank, unpaid, debt, paid_before, dismissed_debit);
 };
 struct NewPayoutRun {
   std::vector<ChosenPayout> chosen = {};
@@ -61,14 +63,15 @@ struct NewPayoutRun {
   bool csv = false;      ///< Needs no IBANs, and has no SEPA file. Other currencies than the euro imply it.
   GAVEL_FIELDS(chosen, day, csv);
 };
-/// Fails if a chosen settlement is held, or differs from what `due` has. Read `due` just before.
+/// Fails while a debit fits nothing, and if a chosen settlement is held or differs from what `due` has. Read `due` just
+/// before.
 cli::ClusterResult<payouts::PayoutRun> create_payout_run(cli::Cluster& cluster, const std::vector<DuePayout>& due,
                                                          const NewPayoutRun& request);
 
 cli::ClusterResult<payouts::PayoutRun> find_payout_run(cli::Cluster& cluster, std::uint64_t id);
 
 /// `format` is "xml" or "csv". Checks an open run, and fails if one of its `findings` stops it. `force` overrides
-/// that, and waits for no sale.
+/// that, except for a debit that fits nothing, and waits for no sale.
 cli::ClusterResult<Bytes> payout_file(cli::Cluster& cluster, const payouts::PayoutRun& run, const std::string& format,
                                       bool force, RunFindings& findings);
 

@@ -30,8 +30,10 @@ GAVEL_REQUEST(ledger::ReopenBankLine, ledger::Done, Group::ledger, needs(Role::h
               log_as("reopen_bank_line", std::to_string(request.line)), secret_except("line"),
               post("/api/ledger/bank/lines/reopen",
                    "Reopen a debit that is dismissed, or whose bookings are reversed"));
+GAVEL_REQUEST(ledger::MarkAdvance, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
+              log_as("mark_advance", std::to_string(request.line)), secret_except("line"), kNoRoute);
 GAVEL_REQUEST(ledger::AskStatementLines, ledger::StatementLines, Group::ledger, needs(Role::house, "keeping the books"),
-              kNoSubject, kNotLogged, secret_except("after only_open"), kNoRoute);
+              kNoSubject, kNotLogged, secret_except("after only_open only_unexplained"), kNoRoute);
 GAVEL_REQUEST(ledger::AskDebitedLots, ledger::DebitedLots, Group::ledger, needs(Role::cashier, "the cashier's desk"),
               kNoSubject, kNotLogged, secret_except("sale"),
               get("/api/ledger/debited-lots", "List a sale's lots whose payment an open debit may take back"));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/bank.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/ledger/payouts.hpp"
@@ -36,8 +37,11 @@ std::optional<wire::Answer> standing_for(const DirectoryState& directory, Slot a
 }
 
 void fit_documents_to_level(Bytes& response, Level level) {
-  if (has(level, Feature::waiting_lots)) return;
+  if (has(level, Feature::explained_debits)) return;
   const std::uint64_t kind = wire::claimed_kind(response).value_or(0);
+  if (kind == ledger::StatementLines::kKind)
+    if (const wire::Decoded<ledger::BankAnswer> page(response); page) response = wire::encode_any_at(*page, level);
+  if (has(level, Feature::waiting_lots)) return;
   if (kind == ledger::Documents::kKind) {
     if (const wire::Decoded<ledger::Answer> page(response); page) response = wire::encode_any_at(*page, level);
   } else if (kind == ledger::SaleEntries::kKind || kind == ledger::StandingTermsList::kKind) {

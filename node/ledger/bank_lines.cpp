@@ -28,7 +28,7 @@ BankLines::BankLines(SQLite::Database& database, shop::RowSum& sum, Store& store
 
 std::optional<Bytes> BankLines::apply(const Context& context, BytesView bytes) {
   if (!wire::claims_to_be<BankCommand>(bytes)) return {};
-  static_assert(std::variant_size_v<BankCommand> == 7, "handle the new request, then update this count");
+  static_assert(std::variant_size_v<BankCommand> == 8, "handle the new request, then update this count");
   const wire::Decoded<BankCommand> decoded_command(bytes, context.level);
   if (const auto* store = decoded_command.get_if<StoreBankLayout>())
     return wire::encode_any(layouts_.store(store->layout, context.level));

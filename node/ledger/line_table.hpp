@@ -18,6 +18,8 @@ class LineTable {
   StatementLines page(const AskStatementLines& ask) const;
   /// The open lines that fit a document or a run, oldest first.
   std::vector<StatementLine> fitting() const;
+  /// Oldest first.
+  std::vector<StatementLine> open_debits() const;
   bool is_linked(TransferId transfer) const { return links_.find(transfer).has_value(); }
 
   /// Adds or replaces the line. A closed line and an unmatched debit lose their name and text.
@@ -25,7 +27,7 @@ class LineTable {
   /// Opens the line, and frees its transfers to explain other lines.
   void reopen(StatementLine line);
 
-  std::uint64_t count() const { return rows_.count() + links_.count(); }
+  std::uint64_t count() const { return rows_.count() + links_.count() + debits_.count(); }
 
  private:
   struct Row {
@@ -49,9 +51,24 @@ class LineTable {
     std::uint64_t line = 0;
     GAVEL_FIELDS(transfer, line);
   };
+  /// The fields that a debit has gained with feature level 10. Most lines have no such row.
+  struct DebitRow {
+    static constexpr std::string_view kTable = "statement_debits";
+    static constexpr Level kTableLevel = level_of(Feature::explained_debits);
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 1;
+    std::uint64_t line = 0;
+    shop::Blob people = {};
+    bool is_advance = false;
+    WallTime dismissed_by_name = {};
+    GAVEL_FIELDS(line, people, is_advance, dismissed_by_name);
+  };
+
+  StatementLine line_in(const Row& row) const;
 
   shop::Table<Row> rows_;
   shop::Table<LinkRow> links_;
+  shop::Table<DebitRow> debits_;
   shop::Selection<Row> with_key_;
   shop::Selection<Row> page_;
   shop::Selection<Row> open_page_;

@@ -5,17 +5,49 @@
 #include "common/ledger/balances.hpp"
 #include "common/ledger/reversals.hpp"
 #include "common/sale/mistakes.hpp"
+#include "node/ledger/customers.hpp"
 
 namespace gavel::ledger {
+namespace {
+
+/// Adds the unpaid settlements of this document's recipient, unless `compared` has it.
+void compare_consignor_of(const DocumentRow& row, const DocumentTable& documents, std::set<DocumentId>& compared,
+                          EqualAmounts& amounts) {
+  if (row.position != 0 || row.for_account || compared.contains(row.id)) return;
+  std::vector<DocumentRow> rows = documents_of_customer(documents, customer_of(documents, row));
+  if (std::ranges::count(rows, row.id, &DocumentRow::id) == 0) rows.push_back(row);
+  std::vector<UnpaidSettlement> unpaid;
+  for (const DocumentRow& one : rows)
+    if (one.position == 0 && compared.insert(one.id).second) add_if_unpaid(unpaid, documents.statement(one));
+  amounts.add_consignor(std::move(unpaid));
+}
+
+}  // namespace
+
+std::vector<StatementLine> unexplained_among(std::vector<StatementLine> open, const Store& store) {
+  std::erase_if(open, [](const StatementLine& line) { return !is_unmatched_debit(line); });
+  if (open.empty()) return open;
+  const DocumentTable& documents = store.documents();
+  EqualAmounts amounts;
+  std::set<DocumentId> compared;
+  for (auto rows = documents.select({}); !rows.empty(); rows = documents.select({.after = rows.back().id}))
+    for (const DocumentRow& row : rows) compare_consignor_of(row, documents, compared, amounts);
+  std::erase_if(open, [&amounts](const StatementLine& line) { return !amounts.held_by(line).empty(); });
+  return open;
+}
 
 OpenDebits::OpenDebits(const Store& store, const Transfers& transfers, const ProceedsBook& proceeds,
-                       const PayoutBook& runs)
+                       const PayoutBook& runs, Level level)
     : store_(store), transfers_(transfers), proceeds_(proceeds) {
   for (const StatementLine& line : store.lines().fitting()) {
     if (line.amount.minor > 0) continue;
     add(line, line.documents);
     for (const std::uint64_t run : line.runs) add(line, runs.contents_of(run).settlements);
   }
+  if (has(level, Feature::explained_debits)) debits_ = store.lines().open_debits();
+  for (std::size_t i = 0; i < debits_.size(); ++i)
+    for (const std::uint64_t person : debits_[i].people)
+      by_person_.emplace(store.parties().resolve(PartyKey::of_person(person)).person, i);
 }
 
 void OpenDebits::add(const StatementLine& line, std::vector<std::string> numbers) {
@@ -62,14 +94,34 @@ const OpenDebits::Debit* OpenDebits::debit_behind(const Document& settlement) co
   return nullptr;
 }
 
-std::string OpenDebits::hold_on(const std::string& settlement) const {
-  const auto statement = by_document_.empty() ? std::nullopt : store_.find(settlement);
-  const Debit* debit = statement ? debit_behind(statement->document) : nullptr;
-  if (debit == nullptr) return {};
-  return "payout runs omit " + statement->document.number + ": bank line " + std::to_string(debit->line) +
-         ", a debit of " + format(debit->amount) + " on " + debit->day +
-         (debit->is_payout ? ", may have paid it already" : ", may take back a buyer's payment") +
-         ". Book or dismiss that line, or record a single payout";
+const StatementLine* OpenDebits::debit_to_consignor(const DocumentRow& settlement) {
+  const DocumentTable& documents = store_.documents();
+  if (const auto found = by_person_.find(customer_of(documents, settlement).person); found != by_person_.end())
+    return &debits_[found->second];
+  if (compared_.empty())
+    for (const StatementLine& line : debits_)
+      for (const std::string& number : line.documents)
+        compare_consignor_of(documents.row(number).value(), documents, compared_, amounts_);
+  compare_consignor_of(settlement, documents, compared_, amounts_);
+  for (const StatementLine& line : debits_)
+    if (std::ranges::count(amounts_.held_by(line), settlement.number) > 0) return &line;
+  return nullptr;
+}
+
+std::string OpenDebits::hold_on(const std::string& settlement) {
+  const auto row = by_document_.empty() && debits_.empty() ? std::nullopt : store_.documents().row(settlement);
+  if (!row) return {};
+  const auto describe = [&row](const Debit& debit) {
+    return "payout runs omit " + row->number + ": bank line " + std::to_string(debit.line) + ", a debit of " +
+           format(debit.amount) + " on " + debit.day +
+           (debit.is_payout ? ", may have paid it already" : ", may take back a buyer's payment") +
+           ". Book or dismiss that line, or record a single payout";
+  };
+  if (const Debit* debit = debit_behind(store_.documents().statement(*row).document)) return describe(*debit);
+  const StatementLine* line = debits_.empty() ? nullptr : debit_to_consignor(*row);
+  if (line == nullptr) return {};
+  return describe(
+      {.line = line->id, .day = line->day, .amount = {-line->amount.minor, line->amount.currency}, .is_payout = true});
 }
 
 std::vector<std::string> OpenDebits::debited_lots(const std::string& sale) const {

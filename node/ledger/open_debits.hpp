@@ -4,19 +4,24 @@
 #include <map>
 #include <set>
 
+#include "common/ledger/equal_amounts.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "node/ledger/line_table.hpp"
 #include "node/ledger/payout_runs.hpp"
 
 namespace gavel::ledger {
 
+/// The open debits that fit nothing, not even by their amount. This can read every settlement.
+std::vector<StatementLine> unexplained_among(std::vector<StatementLine> open, const Store& store);
+
 /// Reads the open debits once. Use it within one command or query.
 class OpenDebits {
  public:
-  OpenDebits(const Store& store, const Transfers& transfers, const ProceedsBook& proceeds, const PayoutBook& runs);
+  OpenDebits(const Store& store, const Transfers& transfers, const ProceedsBook& proceeds, const PayoutBook& runs,
+             Level level);
 
   /// Why a payout run must not pay this settlement, or an empty text. It has no name or text of the line.
-  std::string hold_on(const std::string& settlement) const;
+  std::string hold_on(const std::string& settlement);
   std::vector<std::string> debited_lots(const std::string& sale) const;
 
  private:
@@ -30,6 +35,8 @@ class OpenDebits {
   void add(const StatementLine& line, std::vector<std::string> numbers);
   std::vector<std::string> paid_with_money_of(const Statement& invoice, Amount debited) const;
   const Debit* debit_behind(const Document& settlement) const;
+  /// Null unless a debit fits the settlement's consignor or amount.
+  const StatementLine* debit_to_consignor(const DocumentRow& settlement);
 
   const Store& store_;
   const Transfers& transfers_;
@@ -37,6 +44,10 @@ class OpenDebits {
   std::map<DocumentId, Debit> by_document_;
   std::map<std::pair<std::string, Item>, Debit> by_lot_;
   std::map<std::string, std::set<std::string>> invoiced_lots_;  ///< By sale.
+  std::vector<StatementLine> debits_;                           ///< Empty below feature level 10.
+  std::map<std::uint64_t, std::size_t> by_person_;              ///< Positions in `debits_`.
+  EqualAmounts amounts_;
+  std::set<DocumentId> compared_;  ///< The documents that `amounts_` has seen.
 };
 
 }  // namespace gavel::ledger

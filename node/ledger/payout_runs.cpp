@@ -101,6 +101,9 @@ class PayoutBook::Runs {
       return fail("house_account_missing"_code,
                   "a SEPA file needs the house's IBAN and account holder. Set them with gavel ledger house --iban IBAN "
                   "--account-holder NAME");
+    if (has(context.level, Feature::explained_debits))
+      if (const auto debits = unexplained_among(store_.lines().open_debits(), store_); !debits.empty())
+        return fail("debits_unexplained"_code, "cannot create the run, because " + describe_unexplained(debits));
     const auto plan = plan_payout_run(store_, create, context.time);
     if (!plan) return tl::unexpected(plan.error());
     if (const auto payable = check_not_held(context, create); !payable) return tl::unexpected(payable.error());
@@ -185,7 +188,7 @@ class PayoutBook::Runs {
   Result<payouts::DueSettlements> on(const payouts::AskDueSettlements& ask) const {
     payouts::DueSettlements page = due_.page(ask, facts_for(0));
     if (!ask.with_checks || page.settlements.empty()) return page;
-    const OpenDebits debits = open_debits();
+    OpenDebits debits = open_debits(kLevel);
     for (payouts::DueSettlement& due : page.settlements)
       if (due.hold.empty()) due.hold = debits.hold_on(due.number);
     return page;
@@ -198,7 +201,7 @@ class PayoutBook::Runs {
   Result<payouts::PayoutChecks> on(const payouts::AskPayoutChecks& ask) const {
     auto checks = due_.check(ask.settlements, facts_for(ask.run));
     if (!checks) return tl::unexpected(checks.error());
-    const OpenDebits debits = open_debits();
+    OpenDebits debits = open_debits(kLevel);
     for (payouts::PayoutCheck& check : *checks) {
       add_paid_accounts(check);
       if (check.settlement.hold.empty()) check.settlement.hold = debits.hold_on(check.settlement.number);
@@ -301,7 +304,7 @@ class PayoutBook::Runs {
     const auto row = house_.find(1);
     return row ? decoded<payouts::HouseAccount>(row->record) : payouts::HouseAccount();
   }
-  OpenDebits open_debits() const { return {store_, transfers_, proceeds_, book_}; }
+  OpenDebits open_debits(Level level) const { return {store_, transfers_, proceeds_, book_, level}; }
   HeaderRow header(std::uint64_t run) const { return headers_.find(run).value_or(HeaderRow{}); }
   HeaderRow last() const { return newest_.first(0, 1).value_or(HeaderRow{}); }
   bool is_restored() const { return checks_.find(1).value_or(CheckRow{}).series != store_.numbering().series(); }
@@ -347,7 +350,7 @@ class PayoutBook::Runs {
   /// A dispute can arrive after the client has read what is due. This reads each sale once.
   Result<void> check_not_held(const Context& context, const payouts::CreatePayoutRun& create) const {
     std::map<std::string, std::set<DocumentId>> payable;
-    const OpenDebits debits = open_debits();
+    OpenDebits debits = open_debits(context.level);
     for (const payouts::Payout& payout : create.transfers)
       for (const payouts::PayoutPart& part : payout.parts) {
         const DocumentRow row = settlement_of(part);

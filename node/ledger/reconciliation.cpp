@@ -9,6 +9,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/payouts.hpp"
+#include "node/ledger/customers.hpp"
 #include "node/ledger/open_debits.hpp"
 
 namespace gavel::ledger {
@@ -39,7 +40,8 @@ std::optional<Bytes> Reconciliation::apply(const Context& context, BytesView byt
   if (!wire::claims_to_be<BankCommand>(bytes)) return {};
   const wire::Decoded<BankCommand> command(bytes, context.level);
   if (const auto* one = command.get_if<ReconcileBankLine>()) return done_or_refused(reconcile(context, *one));
-  if (const auto* some = command.get_if<DismissBankLines>()) return done_or_refused(dismiss(*some));
+  if (const auto* some = command.get_if<DismissBankLines>()) return done_or_refused(dismiss(*some, context.time));
+  if (const auto* one = command.get_if<MarkAdvance>()) return done_or_refused(mark_advance(*one));
   if (const auto* one = command.get_if<ReopenBankLine>()) return done_or_refused(reopen(*one));
   const auto* lines = command.get_if<KeepBankLines>();
   if (lines == nullptr) return {};
@@ -50,12 +52,19 @@ std::optional<Bytes> Reconciliation::apply(const Context& context, BytesView byt
 std::optional<Bytes> Reconciliation::query(BytesView bytes) const {
   if (!wire::claims_to_be<BankQuestion>(bytes)) return {};
   const wire::Decoded<BankQuestion> question(bytes);
-  if (const auto* ask = question.get_if<AskStatementLines>())
-    return wire::encode_as<BankAnswer>(store_.lines().page(*ask));
+  if (const auto* ask = question.get_if<AskStatementLines>()) return wire::encode_as<BankAnswer>(page(*ask));
   if (const auto* ask = question.get_if<AskDebitedLots>())
     return wire::encode_as<BankAnswer>(
-        DebitedLots{OpenDebits(store_, transfers_, proceeds_, runs_).debited_lots(ask->sale)});
+        DebitedLots{OpenDebits(store_, transfers_, proceeds_, runs_, kLevel).debited_lots(ask->sale)});
   return {};
+}
+
+StatementLines Reconciliation::page(const AskStatementLines& ask) const {
+  StatementLines found = store_.lines().page({.after = ask.after, .only_open = ask.only_open || ask.only_unexplained});
+  if (ask.only_unexplained) found.lines = unexplained_among(std::move(found.lines), store_);
+  for (StatementLine& line : found.lines)
+    for (std::uint64_t& person : line.people) person = store_.parties().resolve(PartyKey::of_person(person)).person;
+  return found;
 }
 
 void Reconciliation::follow(const Context& context, BytesView command, std::uint64_t last_payment) {
@@ -97,7 +106,8 @@ bool Reconciliation::is_valid(const StatementLine& line, Level level) const {
       !is_plain_text(line.date_order, 0, 3) || !is_plain_text(line.day, 10, 10) ||
       !is_plain_text(line.name, 0, kMaxLineNameBytes) || !is_plain_text(line.text, 0, kMaxLineTextBytes) ||
       amount == 0 || amount > sale::kMaxAmount || amount < -sale::kMaxAmount ||
-      std::max(line.documents.size(), line.runs.size()) > kMaxLineItems)
+      std::max({line.documents.size(), line.runs.size(), line.people.size()}) > kMaxLineItems ||
+      (!line.people.empty() && (amount > 0 || std::ranges::count(line.people, 0U) > 0)))
     return false;
   for (const std::string& number : line.documents)
     if (const auto row = store_.documents().row(number); !row || row->number != number) return false;
@@ -130,6 +140,8 @@ Result<void> Reconciliation::keep(const KeepBankLines& command, Level level) {
     line.id = stored ? stored->id : table.last_id() + 1;
     line.state = line.duplicate_of != 0 ? BankLineState::duplicate : BankLineState::open;
     line.transfers.clear();
+    line.is_advance = false;
+    line.dismissed_by_name = {};
     table.put(line);
     close_if_paid(line.key);
     if (!find_open(line.id)) continue;
@@ -148,7 +160,7 @@ Result<void> Reconciliation::keep(const KeepBankLines& command, Level level) {
   return {};
 }
 
-Result<void> Reconciliation::dismiss(const DismissBankLines& command) {
+Result<void> Reconciliation::dismiss(const DismissBankLines& command, WallTime now) {
   if (command.lines.size() > kMaxLineItems) return too_many_line_items();
   std::vector<StatementLine> lines;
   for (const std::uint64_t id : command.lines) {
@@ -156,8 +168,29 @@ Result<void> Reconciliation::dismiss(const DismissBankLines& command) {
     const auto line = find_open(id);
     if (!line) return tl::unexpected(line.error());
     lines.emplace_back(*line).state = BankLineState::dismissed;
+    if (command.by_name && line->amount.minor < 0) lines.back().dismissed_by_name = now;
   }
   for (StatementLine& line : lines) store_.lines().put(std::move(line));
+  return {};
+}
+
+Result<void> Reconciliation::mark_advance(const MarkAdvance& command) {
+  auto line = find(command.line);
+  if (line && line->state != BankLineState::dismissed) line = find_open(command.line);
+  if (!line) return tl::unexpected(line.error());
+  if (line->amount.minor > 0 || command.person == 0)
+    return fail("bank_line_invalid"_code, "an advance needs a debit and a person. Check gavel ledger bank lines");
+  const PartyKey payee = store_.parties().resolve(PartyKey::of_person(command.person));
+  // Only this person's settlements stay, so that no other record can close the line.
+  std::erase_if(line->documents, [&](const std::string& number) {
+    const DocumentRow row = store_.documents().row(number).value();
+    return customer_of(store_.documents(), row) != payee ||
+           !is_for_consignor(store_.documents().statement(row).document.kind);
+  });
+  line->runs.clear();
+  line->people = {command.person};
+  line->is_advance = true;
+  store_.lines().reopen(*std::move(line));
   return {};
 }
 

@@ -31,10 +31,12 @@ class Reconciliation {
   Result<StatementLine> find(std::uint64_t id) const;
   Result<StatementLine> find_open(std::uint64_t id) const;
   bool is_valid(const StatementLine& line, Level level) const;
+  StatementLines page(const AskStatementLines& ask) const;
   void close_if_paid(const std::string& key);
 
   Result<void> keep(const KeepBankLines& command, Level level);
-  Result<void> dismiss(const DismissBankLines& command);
+  Result<void> dismiss(const DismissBankLines& command, WallTime now);
+  Result<void> mark_advance(const MarkAdvance& command);
   Result<void> reopen(const ReopenBankLine& command);
   Result<void> reconcile(const Context& context, const ReconcileBankLine& command);
 

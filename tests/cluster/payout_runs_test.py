@@ -95,6 +95,8 @@ class OpenBankLines(PayoutTest):
         self.assertEqual(self.data("ledger bank lines"), [])
         self.assertEqual([(row["id"], row["state"]) for row in self.data(statement + " --yes")],
                          [(1, "open"), (2, "open"), (3, "open"), (4, "open")])
+        self.assertIn(f"bank line 4 (70.00 EUR on {day})", self.typed("ledger payouts create --new-accounts", REJECTED))
+        self.assertEqual(self.data(f"ledger bank dismiss --before {today}"), {"dismissed": [3, 4], "skipped": [1, 2]})
         self.assertRegex(self.typed("ledger payouts create --new-accounts"), r"(?s)may-S0001: bank line 1.*may-S0002: bank line 2")
         self.assertEqual(self.transfers(1), {iban(3): 270})
         for line in ("sale cashier may 2", "ledger collected may 2"):
@@ -102,9 +104,11 @@ class OpenBankLines(PayoutTest):
             self.assertIn("take back the payment for lot 2", warning)
             self.assertNotIn("Secret", warning)
         self.assertRegex(self.typed("ledger payout may-S0002 10 --by cash"), "warning: .*may-S0002: bank line 2")
-        self.assertIn("3 open bank lines", self.run_line(f"ledger close {day}").stderr)
+        self.assertIn("2 open bank lines", self.run_line(f"ledger close {day}").stderr)
 
+        self.typed("ledger bank advance 4 2")
         before = self.data("ledger bank lines")
+        self.assertEqual(before[-1]["people"], ["Jörg Weiß 2"])
         self.typed("cluster backup --to lines.gavel")
         [node] = self.cluster.nodes
         self.kill(node)
@@ -114,16 +118,18 @@ class OpenBankLines(PayoutTest):
         self.assertEqual(self.data("ledger bank lines"), before)
 
         for line, code in (("book 1 --dry-run", 0), ("book 1", 0), ("book 1", REJECTED), ("book 9", NOT_FOUND), ("book 2", REJECTED),
-                           ("book 2 --as reversal", 0), ("dismiss", USAGE), ("dismiss 3 9", NOT_FOUND), ("dismiss --before soon", USAGE)):
+                           ("book 2 --as reversal", 0), ("dismiss", USAGE), ("dismiss 4 9", NOT_FOUND), ("dismiss --before soon", USAGE),
+                           ("advance 1 2", REJECTED), ("advance 3 2", REJECTED), ("advance 4 99", NOT_FOUND), ("advance 4", USAGE)):
             self.typed("ledger bank " + line, code)
-        for limit, dismissed in ((day, []), (today, [3, 4])):
-            self.assertEqual(self.data(f"ledger bank dismiss --before {limit}"), {"dismissed": dismissed})
+        for limit, skipped in ((day, []), (today, [4])):
+            self.assertEqual(self.data(f"ledger bank dismiss --before {limit}"), {"dismissed": [], "skipped": skipped})
+        self.typed("ledger bank dismiss 4")
         self.assertNotIn("ledger reverse", self.typed(statement))
         self.assertEqual(self.data("ledger bank lines"), [])
         self.assertEqual(self.balances(), {"may-0002": 20000, "may-S0002": 17000, "may-S0003": 27000})
 
     def test_unusual_payouts(self) -> None:
-        """every debit is a line that holds or warns a run, and staff dismiss wages in one step and reopen mistakes"""
+        """every debit is a line that holds or stops a run, and staff dismiss wages in one step and reopen mistakes"""
         self.typed(HOUSE)
         self.add_people(3, 1)
         self.typed(f"person bank 2 --holder 'Miller Client Account' --number {iban(2)}")
@@ -138,15 +144,13 @@ class OpenBankLines(PayoutTest):
         def selected() -> list[str]:
             return [row["settlement"] for row in self.data("ledger payouts due --new-accounts") if row["selected"]]
 
-        self.assertEqual(len(selected()), 3)
-        self.assertRegex(self.typed("ledger payouts due"), "warning: 5 open debits .* line 1, line 2, line 3, line 4, line 5\\.")
+        self.assertEqual(selected(), ["may-S0001", "may-S0002"])
+        self.assertRegex(self.typed("ledger payouts due"), "4 open debits fit nothing .* line 5 .* line 4 .* line 2 .* line 1 ")
         self.assertRegex(self.typed(statement), r"bank line 4: \S+ -70.00 EUR, Lee Lord, Wages")
         self.assertEqual([(row["text"] or "", row["book_as"] or "") for row in self.data("ledger bank lines")],
                          [("", ""), ("Advance", ""), ("Proceeds", ""), ("", ""), ("", "")])
-        self.assertEqual(selected(), ["may-S0003"])
-        for line in ("create --new-accounts", "export 1"):
-            self.assertIn("warning: 5 open debits", self.typed("ledger payouts " + line))
-        self.typed("ledger payouts cancel 1")
+        self.assertEqual(selected(), [])
+        self.assertIn("2 open debits", self.typed("ledger payouts create --new-accounts", REJECTED))
 
         self.typed(statement + " --dismiss-unmatched-debits --dry-run")
         self.assertEqual(self.data("ledger bank lines --closed"), [])
@@ -163,12 +167,12 @@ class OpenBankLines(PayoutTest):
         self.assertEqual([row["id"] for row in self.data("ledger bank lines --closed")], [4, 3, 5])
         for line, code in (("reopen 9", NOT_FOUND), ("reopen 3", 0), ("reopen 4", 0), ("book 3 may-S0003", 0)):
             self.typed("ledger bank " + line, code)
-        self.assertIn("1 open debit may", self.typed("ledger payouts due"))
+        self.assertIn("1 open debit fits nothing", self.typed("ledger payouts due"))
         self.assertEqual(self.balances(), {"may-S0001": 60000, "may-S0002": 3000})
         self.typed("verify house/ledger")
 
     def test_wages(self) -> None:
-        """an import prints each wage once, its advice to dismiss works, and a run warns of the newest debits"""
+        """an import prints each wage once, its advice to dismiss works, and a refused run lists the newest debits"""
         self.add_people(1, 1)
         self.hold_sale("may", [(1, 2, 1000)])
         self.typed("sale paid may-0001 --by cash")
@@ -188,11 +192,54 @@ class OpenBankLines(PayoutTest):
         self.assertIn("with --dismiss-unmatched-debits and without --preview", imported)
         self.assertIn("gavel ledger bank dismiss ID", self.typed("ledger bank lines"))
         self.assertIn("gavel ledger bank dismiss 1", self.typed("ledger bank book 1", REJECTED))
-        self.assertRegex(self.typed("ledger payouts due"), "12 open debits .*: bank line 3, .* line 12 and 2 older ones")
+        self.assertRegex(self.typed("ledger payouts due"), r"11 open debits .*: bank line 12 \(.* line 3 \(.* and 1 more\.")
 
         self.assertIn("dismissed 11 debits", shown_once(statement + " --dismiss-unmatched-debits"))
         self.typed("ledger bank dismiss 1")
         self.assertEqual([row["selected"] for row in self.data("ledger payouts due --new-accounts")], [True])
+
+    def test_cheques(self) -> None:
+        """an import asks once about the debits that fit nothing, and no run pays again what a cheque or an advance has paid"""
+        self.typed(HOUSE)
+        self.add_people(4, 1)
+        self.typed("sale add june June")
+        self.typed("lot add june/1 --title Desk --start 100 --seller person:4")
+        today = datetime.datetime.now(datetime.timezone.utc).date()
+
+        def statement(*rows: str) -> str:
+            name = self.write("bank.csv", "Date,Amount (EUR),Name,Text", [f"{today},{row}" for row in rows])
+            return f"ledger bank import {self.directory / name}"
+
+        def warnings() -> dict[str, str]:
+            return {row["settlement"]: row["warnings"] for row in self.data("ledger payouts due --new-accounts") if not row["selected"]}
+
+        early = statement("-900.00,,Cheque 1", "-70.00,Lee Lord,Wages", "-50.00,JOERG WEISS 4,Advance")
+        for answer, left in (("", [1, 2, 3]), ("y", [3])):
+            terminal = self.terminal(early + " --yes")
+            terminal.wait_for("Lee Lord, Wages")
+            terminal.wait_for("dismiss 2 debits?")
+            terminal.type(answer + "\n")
+            self.assertEqual(terminal.wait_for_end(), 0)
+            self.assertEqual([row["id"] for row in self.data("ledger bank lines")], left)
+
+        self.hold_sale("may", [(1, 5, 1000), (2, 5, 200), (3, 5, 300), (4, 5, 400)])
+        self.typed("sale paid may-0001 --by cash")
+        rows = self.data(statement("-180.00,WEISS,Proceeds", "-12.50,,Fee") + " --dismiss-unmatched-debits")
+        self.assertEqual([(row["reason"], row["state"]) for row in rows], [("payout_amount", "open"), (None, "dismissed")])
+        self.assertRegex(str(warnings()), "S0001': 'dismissed debit.*S0002': 'held.*S0004': 'held")
+        self.assertEqual({row["id"]: row["equals"] for row in self.data("ledger bank lines --closed")}, {1: ["may-S0001"], 2: [], 5: []})
+        self.typed("ledger payouts create --new-accounts")
+        self.assertEqual(self.transfers(1), {iban(3): 270})
+
+        self.typed(statement("-33.00,,Cheque 2") + " --yes")
+        for options in ("", " --force"):
+            self.assertIn("gavel ledger bank advance", self.typed("ledger payouts export 1" + options, REJECTED))
+        self.typed("ledger bank advance 6 person:4")
+        self.assertEqual(self.transfers(1), {iban(3): 270})
+        for line in ("book 3 --as payout", "book 6", "dismiss 4"):
+            self.typed("ledger bank " + line)
+        self.typed("ledger payouts create --new-accounts --include may-S0001")
+        self.assertEqual(self.transfers(2), {iban(1): 900, iban(2): 180, iban(4): 277})
 
 
 class PayoutRuns(PayoutTest):

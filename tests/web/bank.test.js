@@ -50,6 +50,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await submit(page, { 'Search by': 'cyd', 'winter-0003': true });
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 2. Already recorded: 1.');
+    await press(page, 'Keep them open');
     await shows(page, '.commit', '0 of 0');
     assert.deepEqual(await balances(), [0, 5, 250]);
     await page.reload();
@@ -75,7 +76,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.goto(`${url}/office#/books/reports`);
     await page.getByLabel('First day').fill(day);
     await press(page, 'Show');
-    await shows(page, 'tr', /bank.*office.*245\.00/);
+    await shows(page, 'tr', /Bank transfer.*office.*245\.00/);
     await look(page, 'office-takings');
     assert.deepEqual((await house.gavel('sale export winter payments')).map(row => row.cashier), [null, 'office', 'office']);
     await follow(page, 'Money held for consignors');
@@ -120,6 +121,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await screenshot(page, 'how-to/bank-import');
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 2.');
+    await press(page, 'Keep them open');
     await shows(page, '.commit', '0 of 1');
     assert.deepEqual(await balances(), [0, 0, 0]);
   });
@@ -138,6 +140,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'office-bank-words');
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 1.');
+    await press(page, 'Dismiss the lines');
     assert.deepEqual(await balances(), [0, 0, 40]);
     await shows(page, '.commit', '0 of 1');
   });

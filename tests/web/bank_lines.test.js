@@ -24,7 +24,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const rows = ['-1200.00,Jan,Proceeds', '-1008.00,Ann,Cheque may-0001', '50.00,<b>Gallery</b>,Deposit', '1.20,,Interest', '7.00,,Rebate', '-900.00,Lee,Wages'];
     const csv = `Date,Amount,Name,Text\n${rows.map(row => `${daysAgo(3)},${row}\n`).join('')}`;
     await page.setInputFiles('input[type=file]:enabled', { name: 'bank.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
-    await shows(page, 'td', /The books lack this debit.*dismiss it/);
+    await shows(page, 'td', /It may be a payout.*dismiss it/);
     assert.deepEqual(await house.gavel('ledger bank lines'), []);
     await look(page, 'office-bank-debits');
     await page.route('**/api/ledger/bank/import', async route => {
@@ -118,7 +118,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal((await house.gavel('ledger list')).at(-1).open_minor, -90000);
   });
 
-  await claim('a payout run warns of an open debit that fits nothing', async () => {
+  await claim('an open debit that fits nothing stops every run, until it is marked as an advance', async () => {
     writeFileSync(`${house.directory}/cheque.csv`, `Date,Amount,Text\n${new Date().toISOString().slice(0, 10)},-77.00,Cheque 12`);
     for (const line of ['person add --name Eva', 'person bank 4 --holder Eva --number 12345678', 'sale add june June',
       'lot add june/1 --title Desk --start 100 --seller person:4', 'sale register june --person 3 --paddle 1',
@@ -130,11 +130,60 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.getByLabel('june-S0001').check();
     await look(page, 'office-payouts-open-debit');
     await press(page, 'Create a payout run');
+    await shows(page, '#notice', /no run can be created.*Bank line 7/);
+    await follow(page, 'Open bank lines');
+    await press(page, 'Mark as an advance: Bank line 7');
+    await press(page, 'Save');
+    await shows(page, 'dialog', 'Choose the consignor.');
+    await page.getByLabel('Consignor').selectOption('1');
+    await look(page, 'office-bank-advance');
+    await submit(page);
+    await shows(page, 'tr', /It is an advance.*Jan/);
+    await press(page, 'Dismiss older lines');
+    await page.getByLabel('All lines before').fill(daysAgo(-2));
+    await press(page, 'Preview');
+    await shows(page, 'dialog', 'stay open because they fit something: 1');
+    await press(page, 'Cancel');
+  });
+
+  await claim('an import asks about the debits that fit nothing, and a run omits what equals a dismissed one', async () => {
+    const csv = `Date,Amount,Name,Text\n${['-300.00,,Cheque 13', '-12.00,,Fee', '-200.00,,Returned transfer may-0002'].map(row => `${daysAgo(0)},${row}\n`).join('')}`;
+    await page.goto(`${url}/office#/books/bank`);
+    await page.setInputFiles('input[type=file]:enabled', { name: 'more.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+    await shows(page, 'tr', /Cheque 13.*amount of an unpaid settlement.*june-S0001/);
+    await shows(page, 'tr', /may-0002.*The bank returned this transfer/);
+    await press(page, 'Keep the open lines');
+    assert.doesNotMatch(await read(page, 'dialog', 'Fee').then(() => page.locator('dialog').innerText()), /Cheque 13/);
+    await confirm('Fee');
+    await shows(page, 'tr', /Fee.*dismissed earlier/);
+    await look(page, 'office-bank-equal-amount');
+    await follow(page, 'Open bank lines');
+    for (const line of [8, 10]) await page.getByLabel(`Select bank line ${line}`).check();
+    await page.getByLabel('Search').fill('may-0002');
+    await page.getByLabel('Select bank line 8').waitFor({ state: 'detached' });
+    await press(page, 'Dismiss the selected lines');
+    await confirm(/Bank line 10.*Debits: 1/);
+    await page.getByLabel('Search').fill('');
+    await shows(page, 'tr', /Bank line 8.*june-S0001/);
+    await look(page, 'office-bank-lines-advance');
+    for (const line of ['ledger bank dismiss 8', 'ledger credit june-S0001 --reason Address', 'ledger settle june']) await house.gavel(line);
+    await page.goto(`${url}/office#/books/payouts`);
+    await shows(page, 'tr', 'The dismissed bank line 8 has this amount');
+    await press(page, 'Accept new bank accounts');
+    assert.equal(await page.getByLabel('june-S0003').isChecked(), false);
+    await page.getByLabel('june-S0003').check();
+    await look(page, 'office-payouts-dismissed-debit');
+    await press(page, 'Create a payout run');
     await page.getByLabel('Format').selectOption('csv');
-    await confirm('An open debit');
+    await confirm('dismissed bank line 8');
     await shows(page, 'h1', 'Payout run 1');
+    await house.gavel('ledger bank reopen 9');
+    await page.reload();
     await shows(page, 'p.wrong', 'An open debit');
+    await follow(page, 'CSV file');
+    await shows(page, '#notice', /no run can be created or downloaded.*Bank line 9/);
     await look(page, 'office-payout-run-open-debit');
+    await house.gavel('ledger bank dismiss 9');
   });
 
   await claim('an outdated page does not dismiss a debit that fits a newer settlement', async () => {
@@ -142,7 +191,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.goto(`${url}/office#/books/bank`);
     await page.setInputFiles('input[type=file]:enabled', { name: 'late.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
     await press(page, 'Keep the open lines');
-    await shows(page, 'button', 'Dismiss the debits that fit nothing (2)');
+    await press(page, 'Keep them open');
     for (const line of ['person add --name Uma', 'lot add june/2 --title Lamp --start 100 --seller person:5',
       'lot sell june/2 --paddle 1 --price 100 --reason Sheet', 'sale bill june', 'ledger settle june --consignor 5',
     ]) await house.gavel(line);

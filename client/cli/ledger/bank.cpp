@@ -138,6 +138,7 @@ std::string bank_note(const bank::Proposal& proposal) {
   if (proposal.is_unmatched_debit())
     return proposal.kept_id() == 0 ? "fits nothing" : "fits nothing, bank line " + std::to_string(proposal.kept_id());
   std::string note(bank_reason_note(proposal.reason));
+  if (proposal.shares.empty() && !proposal.people.empty()) note += " to " + joined(proposal.people, " or ");
   if (const std::string& words = proposal.line.unknown_words;
       !words.empty() && proposal.status != bank::Status::imported)
     note += (note.empty() ? "unknown word in " : ", unknown word in ") + words;
@@ -233,27 +234,38 @@ void show_unmatched_debits(Context& context, const std::vector<bank::Proposal>& 
   }
   if (list.empty()) return;
   if (context.output().for_people())
-    context.output().text("These debits fit nothing in the books, so they hold no payout:" + list);
+    context.output().text("These debits fit nothing in the books. No payout run is possible while they are open:" +
+                          list);
   else
-    std::cerr << "gavel: these debits fit nothing in the books, so they hold no payout:" << list << '\n';
+    std::cerr << "gavel: these debits fit nothing in the books. No payout run is possible while they are open:" << list
+              << '\n';
 }
 
-std::vector<ledger::StatementLine> stored_unmatched_debits(const std::vector<bank::Proposal>& proposals) {
-  std::vector<ledger::StatementLine> stored;
+std::vector<std::uint64_t> stored_unmatched_debits(const std::vector<bank::Proposal>& proposals) {
+  std::vector<std::uint64_t> ids;
   for (const bank::Proposal& one : proposals)
-    if (one.is_unmatched_debit() && one.kept_id() != 0) stored.push_back(one.kept);
-  return stored;
+    if (one.is_unmatched_debit() && one.kept_id() != 0) ids.push_back(one.kept_id());
+  return ids;
 }
 
+/// `--yes` does not answer this question, because one of the debits may be a payout.
 void dismiss_unmatched_debits(Context& context, const TypedWords& typed, std::vector<bank::Proposal>& proposals) {
-  const auto stored = stored_unmatched_debits(proposals);
-  if (stored.empty()) return;
-  const std::string counted = plural(stored.size(), "debit");
-  if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, "dismiss " + counted + "?")) return;
-  need(staff::dismiss_bank_lines(context.cluster(), stored));
-  for (bank::Proposal& one : proposals)
-    if (one.is_unmatched_debit()) one.state = ledger::BankLineState::dismissed;
-  std::cerr << "gavel: dismissed " << counted << ". To reopen one, run gavel ledger bank reopen ID\n";
+  const auto ids = stored_unmatched_debits(proposals);
+  if (ids.empty()) return;
+  if (!typed.has("--dismiss-unmatched-debits") &&
+      !(somebody_is_there(context) && agrees(context, "dismiss " + plural(ids.size(), "debit") +
+                                                          "? Answer no if one is a payout, an advance or a refund.")))
+    return;
+  const staff::Dismissal dismissal = need(staff::plan_dismissal(context.cluster(), {.ids = ids, .in_bulk = true}));
+  need(staff::dismiss_bank_lines(context.cluster(), dismissal));
+  for (bank::Proposal& one : proposals) {
+    if (!one.is_unmatched_debit()) continue;
+    if (std::ranges::binary_search(dismissal.lines, one.kept_id(), {}, &ledger::StatementLine::id))
+      one.state = ledger::BankLineState::dismissed;
+  }
+  report_skipped_debits(dismissal.skipped);
+  std::cerr << "gavel: dismissed " << plural(dismissal.lines.size(), "debit")
+            << ". To reopen one, run gavel ledger bank reopen ID\n";
 }
 
 void report_unmatched_debits(const TypedWords& typed, const std::vector<bank::Proposal>& proposals,
@@ -264,7 +276,8 @@ void report_unmatched_debits(const TypedWords& typed, const std::vector<bank::Pr
     if (typed.has(option)) obstacles.emplace_back(option);
   if (!stored_unmatched_debits(proposals).empty() && knows_holders)
     std::cerr << "gavel: if a debit that fits nothing is a payout or a refund, run gavel ledger bank book ID DOCUMENT "
-                 "with its bank line. To dismiss the rest, repeat this import with --dismiss-unmatched-debits"
+                 "with its bank line. If it is an advance, run gavel ledger bank advance ID PERSON. To dismiss the "
+                 "rest, repeat this import with --dismiss-unmatched-debits"
               << (obstacles.empty() ? "" : " and without ") << joined(obstacles, " or ") << '\n';
   if (books.keeps_lines && !books.keeps_all_debits &&
       std::ranges::any_of(proposals, &bank::Proposal::is_unmatched_debit))
@@ -414,8 +427,8 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   // People see the debits before they dismiss them. Programs get each line's final state.
   const bool for_people = context.output().for_people();
   if (!prompts && for_people) list_bank_lines(context, proposals);
-  if (for_people || prompts || wants_dismissal) show_unmatched_debits(context, proposals);
-  if (wants_dismissal && holders) dismiss_unmatched_debits(context, typed, proposals);
+  if (for_people || wants_dismissal || somebody_is_there(context)) show_unmatched_debits(context, proposals);
+  if (!typed.has("--dry-run") && holders) dismiss_unmatched_debits(context, typed, proposals);
   if (!prompts && !for_people) list_bank_lines(context, proposals);
   if (!prompts) explain_bank_dates(proposals, books);
   report_kept_lines(proposals, books, typed.has("--dry-run"));
@@ -423,7 +436,7 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   if (!holders) std::cerr << "gavel: warning: " << harmless(holders.error().message) << '\n';
   summarize_bank_lines(proposals, books);
   if (wants_dismissal && !holders)
-    fail_with(Exit::rejected, "imported the file, but dismissed no debit, because the account holders are unknown");
+    fail_with(Exit::rejected, "imported the file, but dismissed no debit, because the consignors could not be read");
   if (typed.has("--dry-run") && !proposals.empty())
     std::cerr << "gavel: to book only if this preview is still current, add --preview " << fingerprint << '\n';
 }
@@ -442,14 +455,15 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       "ledger bank import export.csv --currency GBP --map Memo=text --booked-word Status=Final")
       .needs("FILE", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, with at most 50,000 lines and 64 MiB")
       .flag("--dry-run", "Show the preview and change nothing")
-      .flag("--yes", "Do not prompt for confirmation")
+      .flag("--yes", "Book without a prompt. This dismisses no debit")
       .takes("--accept LINES",
              "Confirm these suggestions and already recorded lines, such as 3,7. name_and_amount confirms all "
              "suggestions in which both agree")
       .takes("--preview CODE", "Book nothing unless the lines are still as the dry run with this code showed them")
       .takes("--assign LINE=INVOICES", "Book a line on these invoices, separated by commas (repeatable)")
       .takes("--skip LINES", "Do not book these lines")
-      .flag("--dismiss-unmatched-debits", "Show this file's debits that fit nothing, such as wages, and dismiss them")
+      .flag("--dismiss-unmatched-debits",
+            "Dismiss this file's debits that fit nothing, such as wages, without a prompt")
       .takes("--currency CODE", "Use this currency if the file names none (default: the house's, if it has only one)")
       .takes("--map COLUMN=FIELD",
              "Read a CSV column, by header or position, as one of these fields (repeatable): " +
@@ -460,7 +474,7 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       .one_of({"dmy", "mdy", "ymd"})
       .takes("--decimal MARK", "Read CSV amounts with this decimal mark, or as whole cents")
       .one_of({"comma", "point", "cents"})
-      .takes("--encoding NAME", "Read a CSV file in this encoding (default: Unicode or Windows-1252)");
+      .takes("--encoding NAME", "Name the code page of a file that is not Unicode, such as windows-1252");
   for (const char* repeatable : {"--accept", "--assign", "--skip", "--map", "--booked-word"})
     noun.find_subcommand("import")->find_option(repeatable)->join('\n');
   add_bank_lines(noun, context);

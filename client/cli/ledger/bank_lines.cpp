@@ -4,6 +4,7 @@
 #include <iostream>
 
 #include "client/cli/ledger/commands.hpp"
+#include "client/cli/person/registrar.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/sheet/text_file.hpp"
@@ -16,8 +17,8 @@ namespace {
 std::string note_on_plan(const bank::LinePlan& plan) {
   std::vector<std::string> notes;
   if (plan.reason != bank::Reason::assigned) notes.emplace_back(bank_reason_note(plan.reason));
-  if (plan.action == bank::LineAction::none && ledger::is_unmatched_debit(plan.line))
-    notes.emplace_back("fits nothing, so only its file has its text");
+  if (plan.action == bank::LineAction::none && !plan.people.empty()) notes.push_back("fits " + joined(plan.people));
+  if (plan.fits_nothing) notes.emplace_back("fits nothing, so only its file has its text");
   if (plan.line.has_unknown_word)
     notes.emplace_back("its row had an unknown word, so check that the money has arrived");
   if (plan.confirmation)
@@ -48,6 +49,7 @@ Row open_line_row(const bank::LinePlan& plan) {
       .text("note", note_on_plan(plan));
   Row& documents = one.row["documents"] = Row::array();
   for (const bank::Share& share : plan.shares) documents.push_back(share.invoice);
+  one.row["people"] = plan.people;
   return std::move(one.row);
 }
 
@@ -63,12 +65,13 @@ std::string describe_line_plan(const bank::LinePlan& plan) {
 }
 
 void list_closed_debits(Context& context) {
-  Section section = sale_section("lines", "id date amount state documents", "no debit can be reopened");
-  for (const ledger::StatementLine& line : need(staff::read_closed_debits(context.cluster()))) {
+  Section section = sale_section("lines", "id date amount state documents equals", "no debit can be reopened");
+  for (const auto& [line, equals] : need(staff::read_closed_debits(context.cluster()))) {
     SaleRow one(line.amount.currency);
     one.count("id", line.id).text("date", line.day).money("amount", line.amount.minor);
     one.text("state", words_for(line.state));
     one.row["documents"] = line.documents;
+    one.row["equals"] = equals;
     section.rows.push_back(std::move(one.row));
   }
   context.output().list(section);
@@ -83,7 +86,7 @@ void list_open_bank_lines(Context& context, const TypedWords& typed) {
   context.output().list(section);
   if (context.output().for_people() &&
       std::ranges::any_of(plans, [](const bank::LinePlan& plan) { return plan.line.amount.minor < 0; }))
-    std::cerr << "gavel: a debit can fit by its name alone. " << advice_on_debit("ID") << '\n';
+    std::cerr << "gavel: a debit can fit by its name or amount alone. " << advice_on_debit("ID") << '\n';
 }
 
 void book_open_bank_line(Context& context, const TypedWords& typed) {
@@ -108,18 +111,32 @@ void dismiss_open_bank_lines(Context& context, const TypedWords& typed) {
     one.words["ID"] = word;
     ids.push_back(one.number("ID"));
   }
-  const auto lines = need(staff::lines_to_dismiss(context.cluster(), ids, typed["--before"]));
+  const staff::Dismissal dismissal =
+      need(staff::plan_dismissal(context.cluster(), {.ids = ids, .before = typed["--before"]}));
+  const std::vector<ledger::StatementLine>& lines = dismissal.lines;
+  report_skipped_debits(dismissal.skipped);
   Row dismissed = Row::array();
   std::size_t debits = 0;
   for (const ledger::StatementLine& line : lines) {
     dismissed.push_back(line.id);
     debits += line.amount.minor < 0 ? 1 : 0;
   }
-  if (debits > 0) std::cerr << "gavel: warning: payout runs ignore a dismissed debit, and can pay its settlements\n";
+  if (debits > 0)
+    std::cerr << "gavel: warning: if a dismissed debit was a payout, a run can pay that consignor again\n";
   const std::string counted = plural(lines.size() - debits, "credit") + " and " + plural(debits, "debit");
   if (!lines.empty()) confirm(context, "dismiss " + counted + "?");
-  need(staff::dismiss_bank_lines(context.cluster(), lines));
-  context.output().record(Row{{"dismissed", dismissed}}, "dismissed " + counted);
+  need(staff::dismiss_bank_lines(context.cluster(), dismissal));
+  context.output().record(Row{{"dismissed", dismissed}, {"skipped", dismissal.skipped}}, "dismissed " + counted);
+}
+
+void mark_bank_advance(Context& context, const TypedWords& typed) {
+  const std::uint64_t id = typed.number("ID");
+  const people::Person person = need(staff::mark_advance(context.cluster(), id, person_named(typed["PERSON"])));
+  const std::string& name = person.details.name.empty() ? person.details.company : person.details.name;
+  context.output().record(Row{{"advance", id}, {"person", person.id}},
+                          "bank line " + std::to_string(id) + " is an advance to " + harmless(name) +
+                              "\nPayout runs omit their settlements until you book it with: gavel ledger bank book " +
+                              std::to_string(id));
 }
 
 void reopen_bank_line(Context& context, const TypedWords& typed) {
@@ -154,8 +171,19 @@ std::string_view bank_reason_note(bank::Reason reason) {
                                                                                "may be a payout",
                                                                                "a returned payout or a repayment",
                                                                                "the date is in the future",
-                                                                               "dismissed earlier"};
+                                                                               "dismissed earlier",
+                                                                               "same amount as a settlement",
+                                                                               "an advance"};
   return kBankNotes[static_cast<std::size_t>(reason)];
+}
+
+void report_skipped_debits(const std::vector<std::uint64_t>& ids) {
+  if (ids.empty()) return;
+  std::vector<std::string> listed;
+  listed.reserve(ids.size());
+  for (const std::uint64_t id : ids) listed.push_back(std::to_string(id));
+  std::cerr << "gavel: these debits stay open, because they fit something in the books: bank line "
+            << joined(listed, ", line ") << ". Book each one, or dismiss it by its ID\n";
 }
 
 std::string advice_on_debit(const std::string& id) {
@@ -173,7 +201,7 @@ void add_bank_lines(args::Command& noun, Context& context) {
   SaleCommand(noun, context, list_open_bank_lines, "lines",
               "List the lines that imports have left open, with suggestions",
               "ledger bank lines\nledger bank lines --closed")
-      .flag("--closed", "List the debits that you can reopen instead");
+      .flag("--closed", "List the debits that you can reopen instead, with the due settlements that they equal");
   SaleCommand(noun, context, book_open_bank_line, "book", "Book an open line, or link it to a recorded transfer",
               "ledger bank book 12\nledger bank book 13 --as reversal\nledger bank book 14 winter-S0002 --as payout")
       .needs("ID", "An ID from gavel ledger bank lines")
@@ -185,7 +213,12 @@ void add_bank_lines(args::Command& noun, Context& context) {
   SaleCommand(noun, context, dismiss_open_bank_lines, "dismiss", "Close open lines without booking them",
               "ledger bank dismiss 15 16\nledger bank dismiss --before 2026-12-01")
       .takes_many("ID", "IDs from gavel ledger bank lines")
-      .takes("--before DATE", "Dismiss all open lines before this day");
+      .takes("--before DATE", "Dismiss the open lines before this day, except the debits that fit something");
+  SaleCommand(noun, context, mark_bank_advance, "advance",
+              "Mark a debit as an advance, which holds that person's settlements until you book it",
+              "ledger bank advance 15 person:7")
+      .needs("ID", "An ID from gavel ledger bank lines, or from the import")
+      .needs("PERSON", "The consignor's ID or login");
   SaleCommand(noun, context, reopen_bank_line, "reopen",
               "Reopen a debit that is dismissed, or whose bookings are all reversed", "ledger bank reopen 15")
       .needs("ID", "An ID from gavel ledger bank lines --closed, or from the import");

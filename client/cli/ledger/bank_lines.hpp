@@ -14,5 +14,7 @@ void add_bank_lines(args::Command& noun, Context& context);
 // The import's table has these cells too.
 std::string_view bank_reason_note(bank::Reason reason);
 std::string short_bank_text(const Row& value);
+/// Names the debits that a dismissal in bulk has left open.
+void report_skipped_debits(const std::vector<std::uint64_t>& ids);
 
 }  // namespace gavel::cli

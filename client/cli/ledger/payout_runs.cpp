@@ -24,6 +24,7 @@ std::string payout_warnings(const staff::DuePayout& due) {
   if (due.bank_account.number.empty()) warnings.emplace_back("no bank account");
   if (due.settlement.unpaid) warnings.emplace_back("unpaid lots");
   if (due.paid_before) warnings.emplace_back("paid before");
+  if (due.dismissed_debit != 0) warnings.emplace_back("dismissed debit");
   if (due.new_account) warnings.emplace_back("new bank account");
   if (due.other_account) warnings.emplace_back("not the account last paid");
   if (due.invalid_iban) warnings.emplace_back("invalid IBAN");
@@ -35,6 +36,10 @@ std::string payout_warnings(const staff::DuePayout& due) {
 
 void print_payout_reasons(const staff::DuePayout& due) {
   if (!due.settlement.hold.empty()) std::cerr << "gavel: " << harmless(due.settlement.hold) << '\n';
+  if (due.dismissed_debit != 0)
+    std::cerr << "gavel: the dismissed bank line " << due.dismissed_debit << " has the amount of "
+              << due.settlement.number << ". If it is a payout, run gavel ledger bank reopen " << due.dismissed_debit
+              << ", and book it. Otherwise add --include " << due.settlement.number << '\n';
   for (const ledger::LotWarning& one : due.warnings)
     std::cerr << "gavel: " << due.settlement.number << ", " << harmless(ledger::describe_warning(one)) << '\n';
 }
@@ -42,11 +47,6 @@ void print_payout_reasons(const staff::DuePayout& due) {
 void print_run_findings(const staff::RunFindings& findings) {
   for (const staff::RunFinding& one : findings)
     std::cerr << "gavel: " << (one.stops ? "" : "warning: ") << harmless(one.message) << '\n';
-}
-
-void warn_of_open_debits(Context& context) {
-  if (const std::string warning = staff::check_open_debits(context.cluster()).message; !warning.empty())
-    std::cerr << "gavel: warning: " << harmless(warning) << '\n';
 }
 
 /// What is due, and which of it the options select.
@@ -111,6 +111,7 @@ void print_due_payouts(Context& context, const TypedWords& typed) {
                                .flag("selected", one.payable && selection.selects(one))
                                .text("warnings", payout_warnings(one))
                                .text("hold", settlement.hold)
+                               .number("dismissed_debit", one.dismissed_debit)
                                .row);
     Row& lots = section.rows.back()["lot_warnings"] = Row::array();
     for (const ledger::LotWarning& warning : one.warnings)
@@ -118,7 +119,8 @@ void print_due_payouts(Context& context, const TypedWords& typed) {
     print_payout_reasons(one);
   }
   context.output().list(section);
-  warn_of_open_debits(context);
+  if (const staff::DebitWarning debits = need(staff::check_open_debits(context.cluster())); !debits.lines.empty())
+    std::cerr << "gavel: you cannot create a run yet, because " << harmless(debits.message) << '\n';
   if (!section.rows.empty()) warn_of_lost_payouts(context);
 }
 
@@ -135,6 +137,7 @@ void print_payout_transfers(Context& context, std::vector<Row> rows) {
 }
 
 void start_payout_run(Context& context, const TypedWords& typed) {
+  need(staff::require_explained_debits(context.cluster(), "create the run"));
   const PayoutSelection selection(context, typed, true);
   staff::NewPayoutRun request{{}, typed["--date"], typed.has("--csv")};
   for (const staff::DuePayout& one : selection.due()) {
@@ -147,7 +150,7 @@ void start_payout_run(Context& context, const TypedWords& typed) {
     }
     request.chosen.push_back({settlement.number, settlement.balance.minor, one.bank_account.holder,
                               one.bank_account.number, one.bank_account.bank, settlement.unpaid,
-                              typed.has("--deduct") ? settlement.debt : 0, one.paid_before});
+                              typed.has("--deduct") ? settlement.debt : 0, one.paid_before, one.dismissed_debit});
     if (settlement.debt > 0 && !typed.has("--deduct"))
       std::cerr << "gavel: the consignor of " << settlement.number << " owes "
                 << format({settlement.debt, settlement.balance.currency})
@@ -164,7 +167,6 @@ void start_payout_run(Context& context, const TypedWords& typed) {
   for (const staff::ChosenPayout& chosen : request.chosen)
     if (!paid.contains(chosen.settlement))
       std::cerr << "gavel: all of " << chosen.settlement << " was set against a debt\n";
-  warn_of_open_debits(context);
   print_run_findings(staff::check_payout_file(context.cluster(), run).value_or(staff::RunFindings()));
   print_payout_run(context, run, "\nWrite its bank file with: gavel ledger payouts export " + std::to_string(run.run));
 }
@@ -218,7 +220,7 @@ void export_payout_run(Context& context, const TypedWords& typed) {
 void confirm_payout_run(Context& context, const TypedWords& typed) {
   const payouts::PayoutRun run = typed_payout_run(context, typed);
   staff::RunFindings findings = need(staff::check_payout_run(context.cluster(), run, false));
-  std::erase_if(findings, [](const staff::RunFinding& one) { return !one.stops; });
+  std::erase_if(findings, [](const staff::RunFinding& one) { return !one.stops || one.problem == "open_debits"; });
   print_run_findings(findings);
   const auto confirmed =
       need(context.cluster().call(payouts::ConfirmPayoutRun{run.run, typed_payout_date(context, typed, run)}));

@@ -7,6 +7,7 @@
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
 #include "common/ledger/balances.hpp"
+#include "common/ledger/parties.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::bank {
@@ -19,6 +20,8 @@ BookIndex::BookIndex(const LedgerView& books) : books_(books) {
     const std::string& number = statement.document.number;
     by_number_[number] = &statement;
     by_sale_[statement.document.sale].push_back(&statement);
+    if (statement.document.kind == ledger::DocumentKind::settlement)
+      settlements_by_person_.emplace(ledger::recipient_of(statement.document).person, &statement);
     for (const ledger::Payment& payment : statement.payments) {
       auto part = ledger::bank_record_of(statement, payment);
       if (!part) continue;
@@ -31,6 +34,7 @@ BookIndex::BookIndex(const LedgerView& books) : books_(books) {
     }
   }
   for (const ledger::StatementLine& line : books.lines) mark_linked(line.transfers);
+  if (books.explains_debits) amounts_ = ledger::EqualAmounts(books.documents);
 }
 
 const ledger::Statement* BookIndex::find(const std::string& number) const {
@@ -81,6 +85,43 @@ Share BookIndex::share_of(const std::string& number, ledger::Amount amount) cons
   const ledger::Statement* one = find(number);
   if (one == nullptr) return {number};
   return {one->document.number, ledger::display_name(one->document.party), amount, ledger::balance_of(*one)};
+}
+
+std::vector<const ledger::Statement*> BookIndex::settlements_to_people(const ledger::StatementLine& debit) const {
+  std::vector<const ledger::Statement*> found;
+  for (const people::PersonId person : debit.people)
+    for (auto [one, last] = settlements_by_person_.equal_range(person); one != last; ++one)
+      if (one->second->document.currency == debit.amount.currency) found.push_back(one->second);
+  return found;
+}
+
+std::vector<std::string> BookIndex::names_of_people(const ledger::StatementLine& debit) const {
+  std::vector<std::string> names;
+  for (const people::PersonId person : debit.people) {
+    if (const auto record = books_.consignors.find(person); record != books_.consignors.end())
+      names.push_back(ledger::display_name(record->second));
+    else if (const auto settled = settlements_by_person_.find(person); settled != settlements_by_person_.end())
+      names.push_back(ledger::display_name(settled->second->document.party));
+    else
+      names.push_back(PartyKey::of_person(person).text());
+  }
+  return names;
+}
+
+void BookIndex::add_held_shares(const ledger::StatementLine& debit, std::vector<Share>& shares) const {
+  DocumentNumbers numbers;
+  for (const ledger::Statement* one : settlements_to_people(debit))
+    if (ledger::balance_of(*one) > 0) add_numbers(numbers, {one->document.number});
+  add_numbers(numbers, held_by_amount(debit));
+  for (const std::string& number : numbers)
+    if (std::ranges::count(shares, number, &Share::invoice) == 0) shares.push_back(share_of(number));
+}
+
+Reason BookIndex::reason_for_holds(const ledger::StatementLine& debit) const {
+  if (debit.is_advance) return Reason::advance;
+  if (!debit.documents.empty() || !debit.runs.empty()) return Reason::none;
+  if (!debit.people.empty()) return Reason::payout;
+  return held_by_amount(debit).empty() ? Reason::none : Reason::payout_amount;
 }
 
 ledger::LinkFacts BookIndex::facts_for(const ledger::StatementLine& line) const {

@@ -3,6 +3,7 @@
 
 #include "client/office/bank/matcher.hpp"
 #include "common/ledger/bank_records.hpp"
+#include "common/ledger/equal_amounts.hpp"
 
 namespace gavel::bank {
 
@@ -26,6 +27,16 @@ class BookIndex {
   std::vector<ledger::TransferPart> moved_excess(const std::string& invoice) const;
   Share share_of(const std::string& number, ledger::Amount amount = 0) const;
 
+  /// The settlements of the people whom the debit fits, in its currency.
+  std::vector<const ledger::Statement*> settlements_to_people(const ledger::StatementLine& debit) const;
+  std::vector<std::string> names_of_people(const ledger::StatementLine& debit) const;
+  /// The settlements that an open debit holds because it has their amount.
+  DocumentNumbers held_by_amount(const ledger::StatementLine& debit) const { return amounts_.held_by(debit); }
+  /// Appends those, and the unpaid settlements of its people, unless `shares` has them.
+  void add_held_shares(const ledger::StatementLine& debit, std::vector<Share>& shares) const;
+  /// Explains a debit that is marked as an advance, or fits only a person or an amount.
+  Reason reason_for_holds(const ledger::StatementLine& debit) const;
+
   ledger::LinkFacts facts_for(const ledger::StatementLine& line) const;
   bool is_linked(ledger::TransferId id) const { return linked_.contains(id); }
   void mark_linked(const std::vector<ledger::TransferId>& ids) { linked_.insert(ids.begin(), ids.end()); }
@@ -38,6 +49,8 @@ class BookIndex {
   std::map<ledger::TransferId, DocumentNumbers> documents_of_;
   std::multimap<std::string, ledger::TransferId> records_by_document_;
   std::set<ledger::TransferId> linked_;
+  std::multimap<people::PersonId, const ledger::Statement*> settlements_by_person_;
+  ledger::EqualAmounts amounts_;
 };
 
 /// Appends the numbers that `to` lacks.

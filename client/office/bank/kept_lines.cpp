@@ -62,6 +62,8 @@ class LineKeeper {
       proposal.kept = {};
       proposal.is_new = false;
       proposal.state.reset();
+      proposal.has_due_amount = false;
+      proposal.people.clear();
       lines.push_back(proposal.line);
     }
     for (const bool is_duplicate : {false, true})
@@ -120,6 +122,7 @@ class LineKeeper {
     LineFit fit = fits_.fit_of(line);
     fit.documents.resize(std::min(fit.documents.size(), ledger::kMaxLineItems));
     fit.runs.resize(std::min(fit.runs.size(), ledger::kMaxLineItems));
+    fit.people.resize(std::min(fit.people.size(), ledger::kMaxLineItems));
     const std::uint64_t id = proposal.kept.id;
     proposal.kept = {.id = id,
                      .key = line.key,
@@ -134,7 +137,8 @@ class LineKeeper {
                      .has_unknown_word = line.amount.minor > 0 && !line.unknown_words.empty(),
                      .resembles_import = proposal.reason == Reason::other_statement,
                      .documents = fit.documents,
-                     .runs = fit.runs};
+                     .runs = fit.runs,
+                     .people = fit.people};
     // A suggestion needs the number, which may be in an unused column or beyond the limit.
     if (fit.is_by_settlement_number && !has_settlement_number(proposal.kept))
       proposal.kept.text = storable_text(fit.documents.front() + ' ' + line.text, ledger::kMaxLineTextBytes);
@@ -155,7 +159,7 @@ class LineKeeper {
         if (index_.records().contains(id)) add_numbers(known, index_.documents_of(id));
       return std::ranges::find_first_of(line.documents, index_.with_reissues(known)) != line.documents.end();
     }
-    if (line.amount.minor < 0) return false;
+    if (line.amount.minor < 0) return std::ranges::find_first_of(line.people, stored.people) != line.people.end();
     const Line earlier = line_from(stored);
     if (!(earlier.name + earlier.text).empty() && !(line.name + line.text).empty())
       return repeats_words_of(earlier, proposal.line) || repeats_words_of(proposal.line, earlier);
@@ -209,6 +213,14 @@ class LineKeeper {
       }
   }
 
+  void add_further_holds(Proposal& proposal) const {
+    const StatementLine& line = proposal.kept;
+    proposal.has_due_amount = !index_.held_by_amount(line).empty();
+    proposal.people = index_.names_of_people(line);
+    index_.add_held_shares(line, proposal.shares);
+    if (line.is_advance || proposal.reason == Reason::none) proposal.reason = index_.reason_for_holds(line);
+  }
+
   void conclude(Proposal& proposal) const {
     if (is_in_books(proposal)) {
       proposal.state = BankLineState::reconciled;
@@ -223,9 +235,11 @@ class LineKeeper {
       proposal.shares.clear();
       for (const std::string& number : proposal.kept.documents) proposal.shares.push_back(index_.share_of(number));
       const ledger::Statement* first = proposal.shares.empty() ? nullptr : index_.find(proposal.shares.front().invoice);
-      if (proposal.reason == Reason::none && (first == nullptr || ledger::is_for_consignor(first->document.kind)))
+      if (proposal.reason == Reason::none &&
+          (first == nullptr ? !proposal.kept.runs.empty() : ledger::is_for_consignor(first->document.kind)))
         proposal.reason = Reason::payout;
     }
+    if (proposal.status == Status::debit && proposal.state == BankLineState::open) add_further_holds(proposal);
     if (!books_.keeps_lines && proposal.state == BankLineState::open) proposal.state.reset();
     proposal.is_new = proposal.is_new && books_.keeps_lines;
   }

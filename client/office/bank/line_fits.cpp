@@ -30,13 +30,6 @@ bool spells_whole_name(const std::vector<std::string>& text, const Words& name) 
   return false;
 }
 
-/// Single letters alone are not enough, because they are also a legal form, as in "e.K.".
-bool has_two_words_of(const Words& text, const Words& name) {
-  std::vector<std::string> shared;
-  std::ranges::set_intersection(text, name, std::back_inserter(shared));
-  return shared.size() > 1 && std::ranges::any_of(shared, [](const std::string& word) { return word.size() > 1; });
-}
-
 /// Whether the debit has the amount of this payment or refund. A return may also include the bank's fee.
 bool has_amount_of(const Line& debit, ledger::Amount paid) {
   return std::abs(paid) == -debit.amount.minor ||
@@ -51,8 +44,10 @@ LineFits::LineFits(const LedgerView& books, const Receivables& receivables, cons
   for (std::size_t i = 0; i < books.documents.size(); ++i) {
     const ledger::Document& document = books.documents[i].document;
     if (document.kind == ledger::DocumentKind::credit_note) credit_notes_.add(document.number, i);
-    if (document.kind == ledger::DocumentKind::settlement) add_payee(document);
+    if (document.kind == ledger::DocumentKind::settlement)
+      add_payee(document.party, ledger::recipient_of(document).person, {document.number});
   }
+  for (const auto& [person, party] : books.consignors) add_payee(party, person, {});
   for (const auto& [id, record] : index.records()) add_reference(record.reference, index.documents_of(id));
   for (const payouts::PayoutRun& run : books.runs)
     for (std::size_t i = 0; i < run.transfers.size(); ++i)
@@ -67,12 +62,14 @@ LineFits::LineFits(const LedgerView& books, const Receivables& receivables, cons
     if (one.state == ledger::BankLineState::open && !keys.contains(one.key)) add_credit(line_from(one), {});
 }
 
-void LineFits::add_payee(const ledger::Document& settlement) {
-  std::set<Words> names{name_words(ledger::display_name(settlement.party)), name_words(settlement.party.name)};
-  if (const auto holder = books_.holders.find(ledger::recipient_of(settlement).person); holder != books_.holders.end())
+void LineFits::add_payee(const ledger::Party& party, people::PersonId person, const DocumentNumbers& settlements) {
+  std::set<Words> names{name_words(ledger::display_name(party)), name_words(party.name)};
+  if (const auto holder = books_.holders.find(person); holder != books_.holders.end())
     names.insert(name_words(holder->second));
   for (const Words& name : names) {
-    settlements_by_payee_[name].push_back(settlement.number);
+    Payee& payee = payees_[name];
+    payee.settlements.insert(payee.settlements.end(), settlements.begin(), settlements.end());
+    if (person != 0) payee.people.insert(person);
     for (const std::string& word : name) payees_by_word_[word].insert(name);
   }
 }
@@ -135,28 +132,45 @@ DocumentNumbers LineFits::by_typed_reference(const Line& line, const std::vector
   return numbers;
 }
 
+bool LineFits::has_due_amount(const Line& debit) const {
+  const std::string zone = books_.documents.empty() ? "" : books_.documents.back().document.zone;
+  return !index_.held_by_amount({.date = noon_in_zone(debit.day, zone), .amount = debit.amount}).empty();
+}
+
+/// A confirmed run would close the line, although its amount may as well be a cheque for a due settlement.
 std::vector<std::uint64_t> LineFits::by_total(const Line& line) const {
   std::vector<std::uint64_t> ids;
   for (const payouts::PayoutRun& run : books_.runs)
     if (run.total == Money{-line.amount.minor, line.amount.currency} && line.day >= day_in_utc(run.created) - 1 &&
-        (run.state == payouts::RunState::open || line.day <= parse_day(run.day, "ymd").value_or(0) + kDaysFromPayout))
+        (run.state == payouts::RunState::open || line.day <= parse_day(run.day, "ymd").value_or(0) + kDaysFromPayout) &&
+        (run.state != payouts::RunState::confirmed || !has_due_amount(line)))
       ids.push_back(run.run);
   return ids;
 }
 
 /// A payee can have further words, such as a middle name, but "Miller Supplies" is not the consignor "Miller".
-DocumentNumbers LineFits::settlements_of_payee(const Line& line, bool in_text) const {
+LineFits::Payee LineFits::payee_of(const Line& line) const {
+  const bool in_text = line.name.empty();
   const auto words = words_without_titles(in_text ? line.text + ' ' + line.extra_text : line.name);
-  const Words payee(words.begin(), words.end());
-  DocumentNumbers numbers;
-  for (const std::string& word : payee) {
+  const Words written(words.begin(), words.end());
+  Payee all;
+  for (const std::string& word : written) {
     if (!payees_by_word_.contains(word)) continue;
-    for (const Words& name : payees_by_word_.at(word))
-      if (in_text ? spells_whole_name(words, name)
-                  : has_whole_name(payee, name) && (name.size() > 1 || payee.size() == 1))
-        add_numbers(numbers, settlements_by_payee_.at(name));
+    const std::set<Words>& names = payees_by_word_.at(word);
+    for (const Words& name : names) {
+      if (!(in_text ? spells_whole_name(words, name)
+                    : has_whole_name(written, name) && (name.size() > 1 || written.size() == 1)))
+        continue;
+      // Banks cut names, so "Peter Hansen" can also be "Peter Hansen Antiques".
+      for (const Words& longer : names) {
+        if (!std::ranges::includes(longer, name)) continue;
+        const Payee& payee = payees_.at(longer);
+        add_numbers(all.settlements, payee.settlements);
+        all.people.insert(payee.people.begin(), payee.people.end());
+      }
+    }
   }
-  return numbers;
+  return all;
 }
 
 /// The ledger links reversals and cheques of any age, but only a number shows that an old one is this line's own.
@@ -184,7 +198,8 @@ LineFit LineFits::by_consignor(const Line& line, const DocumentNumbers& settleme
     if (balance > 0) unpaid.push_back(number);
     if (std::ranges::count(index_.records_on({number}), line.amount, &ledger::BankRecord::amount) > 0)
       recorded.push_back(number);
-    if (balance > 0 && day_in_utc(one.document.issued) <= line.day) due.push_back(-balance);
+    if (balance > 0 && one.document.issued <= noon_in_zone(line.day, one.document.zone) + std::chrono::hours(12))
+      due.push_back(-balance);
   }
   if (unpaid.empty()) return {.documents = recorded};
   // A consignor can get the same amount twice, so a record must not explain the payout of a due settlement.
@@ -194,24 +209,6 @@ LineFit LineFits::by_consignor(const Line& line, const DocumentNumbers& settleme
   const bool is_by_name_alone = !was_due && recorded.empty();
   add_numbers(recorded, unpaid);
   return {.documents = without_old_links(line, recorded, kDaysFromPayout), .is_by_name_alone = is_by_name_alone};
-}
-
-/// Any text can mention a name, and banks shorten names, so the amount must agree. A whole name outranks two words.
-DocumentNumbers LineFits::by_amount_and_consignor(const Line& line) const {
-  const LineFit whole = by_consignor(line, settlements_of_payee(line, true));
-  if (!whole.documents.empty() && !whole.is_by_name_alone) return whole.documents;
-  const Words words = name_words(line.name + ' ' + line.text + ' ' + line.extra_text);
-  DocumentNumbers numbers;
-  for (const std::string& word : words) {
-    if (!payees_by_word_.contains(word)) continue;
-    for (const Words& name : payees_by_word_.at(word)) {
-      if (!has_two_words_of(words, name)) continue;
-      const LineFit fit = by_consignor(line, settlements_by_payee_.at(name));
-      if (!fit.is_by_name_alone) add_numbers(numbers, fit.documents);
-    }
-  }
-  // One consignor's recorded payout must not explain the payout that is due to another.
-  return by_consignor(line, numbers).documents;
 }
 
 /// The payee is the buyer, or someone who has paid for the buyer. A return of no known amount fits all their invoices.
@@ -309,9 +306,10 @@ LineFit LineFits::fit_of(const Line& line) const {
   fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
   if (fit.documents.empty()) fit = by_number(line, clues, text);
   if (fit.documents.empty() && !names_run) {
-    fit = by_consignor(line, settlements_of_payee(line, line.name.empty()));
-    if (fit.documents.empty()) fit = {.documents = by_amount_and_consignor(line)};
+    const Payee payee = payee_of(line);
+    fit = by_consignor(line, payee.settlements);
     if (fit.documents.empty()) fit = {.documents = by_typed_reference(line, words)};
+    if (books_.explains_debits) fit.people.assign(payee.people.begin(), payee.people.end());
     add_numbers(fit.documents, by_buyer(line, clues));
   }
   if (names_run && (fit.documents.empty() || named->total.minor == -line.amount.minor)) {
@@ -328,7 +326,8 @@ LineFit LineFits::fit_of(const Line& line) const {
 
 LineFits::Closeness LineFits::closeness_of(const Line& debit) const {
   const LineFit fit = fit_of(debit);
-  if (fit.documents.empty() && fit.runs.empty()) return Closeness::none;
+  if (fit.documents.empty() && fit.runs.empty())
+    return has_due_amount(debit) ? Closeness::same_amount : Closeness::none;
   const ledger::Amount size = -debit.amount.minor;
   std::set<ledger::Amount> amounts;
   ledger::Amount sum = 0;

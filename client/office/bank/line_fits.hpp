@@ -1,5 +1,5 @@
-// Finds the documents and payout runs that a line fits. That decides what an open debit holds, and not whether the
-// ledger stores it.
+// Finds the documents, payout runs and consignors that a line's words fit. That decides what an open debit holds, and
+// not whether the ledger stores it.
 #pragma once
 
 #include "client/office/bank/book_index.hpp"
@@ -12,6 +12,7 @@ struct LineFit {
   std::vector<std::uint64_t> runs = {};
   bool is_by_settlement_number = false;
   bool is_by_name_alone = false;
+  std::vector<people::PersonId> people = {};
 };
 
 class LineFits {
@@ -34,17 +35,23 @@ class LineFits {
 
   enum class Closeness : std::uint8_t { none, other_amount, same_amount };
 
-  void add_payee(const ledger::Document& settlement);
+  /// Everyone who has one name.
+  struct Payee {
+    DocumentNumbers settlements = {};
+    std::set<people::PersonId> people = {};
+  };
+
+  void add_payee(const ledger::Party& party, people::PersonId person, const DocumentNumbers& settlements);
   void add_credit(const Line& line, const std::vector<Share>& shares);
   void add_reference(const std::string& reference, const DocumentNumbers& documents);
   DocumentNumbers invoices_of_payers(const Line& line, const Clues& clues) const;
-  DocumentNumbers settlements_of_payee(const Line& line, bool in_text) const;
+  Payee payee_of(const Line& line) const;
 
   LineFit by_number(const Line& line, const Clues& clues, const std::string& text) const;
   DocumentNumbers by_typed_reference(const Line& line, const std::vector<std::string>& words) const;
+  bool has_due_amount(const Line& debit) const;
   std::vector<std::uint64_t> by_total(const Line& line) const;
   LineFit by_consignor(const Line& line, const DocumentNumbers& settlements) const;
-  DocumentNumbers by_amount_and_consignor(const Line& line) const;
   DocumentNumbers by_buyer(const Line& line, const Clues& clues) const;
   DocumentNumbers by_overpayment(const Line& line, const std::map<DocumentNumbers, ledger::Amount>& unbooked) const;
   DocumentNumbers by_amount_alone(const Line& line) const;
@@ -57,7 +64,7 @@ class LineFits {
   const BookIndex& index_;
   InvoiceNumbers credit_notes_;
   std::map<std::string, DocumentNumbers> references_;
-  std::map<Words, DocumentNumbers> settlements_by_payee_;
+  std::map<Words, Payee> payees_;
   std::map<std::string, std::set<Words>> payees_by_word_;
   std::vector<UnbookedCredit> credits_;
   std::multimap<std::string, std::size_t> credits_by_invoice_;

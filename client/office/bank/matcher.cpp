@@ -143,6 +143,7 @@ class Matcher {
     for (const std::size_t i : invoices) {
       const Amount amount = i == invoices.back() ? rest : std::clamp<Amount>(books_.invoices[i].left, 0, rest);
       if (amount == 0) continue;
+      if (amount > books_.invoices[i].left) repeats_.insert(&proposal);
       mention(proposal, {i});
       proposal.shares.back().amount = amount;
       books_.invoices[i].left -= amount;
@@ -427,6 +428,10 @@ class Matcher {
   void suggest_by_number(Credit& credit) {
     const InvoiceList& named = credit.named.invoices;
     if (named.empty()) return;
+    if (credit.named.is_exact && std::ranges::all_of(named, [this](std::size_t i) {
+          return books_.invoices[i].balance > 0 && books_.invoices[i].left <= 0;
+        }))
+      repeats_.insert(&credit.proposal);
     Reason reason = credit.named.is_exact ? Reason::other_amount : Reason::similar_number;
     InvoiceList meant;
     for (const std::size_t one : named)
@@ -531,7 +536,7 @@ class Matcher {
       proposal.reason = doubt;
     } else {
       proposal.has_name_and_amount =
-          proposal.reason != Reason::other_payer && credit.has_full_name &&
+          proposal.reason != Reason::other_payer && credit.has_full_name && !repeats_.contains(&proposal) &&
           std::ranges::all_of(invoices,
                               [&](std::size_t i) { return credit.payers.contains(books_.invoices[i].buyer); }) &&
           std::ranges::all_of(proposal.shares, [](const Share& share) { return share.amount == share.open; });
@@ -581,6 +586,7 @@ class Matcher {
   std::multimap<std::size_t, const Proposal*> debited_;  ///< The debits that name each invoice.
   std::set<const Proposal*> reversed_debits_;
   std::map<const Proposal*, InvoiceList> proposed_;
+  std::set<const Proposal*> repeats_;  ///< They pay or name an invoice that has less left after the file's other lines.
   std::multimap<std::string, ledger::TransferId> known_;
   std::multimap<std::pair<Amount, Currency>, const Proposal*> returns_;  ///< Those that no credit is paired with.
   std::map<std::pair<Amount, Currency>, InvoiceList> open_by_amount_;

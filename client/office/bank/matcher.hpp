@@ -25,6 +25,9 @@ struct LedgerView {
   std::vector<payouts::PayoutRun> runs = {};
   bool keeps_all_debits = false;                         ///< False below feature level 9.
   std::map<people::PersonId, std::string> holders = {};  ///< Of the bank accounts of consignors.
+  bool explains_debits = false;                          ///< False below feature level 10.
+  /// The records of the sellers in current sales, who may have no settlement yet, and of the people of open lines.
+  std::map<people::PersonId, ledger::Party> consignors = {};
 };
 
 /// `books` must outlive the result.
@@ -70,9 +73,11 @@ enum class Reason : std::uint8_t {
   payout,
   payout_returned,
   future_date,
-  dismissed
+  dismissed,
+  payout_amount,
+  advance
 };
-inline constexpr std::array<std::string_view, 24> kReasonNames{"",
+inline constexpr std::array<std::string_view, 26> kReasonNames{"",
                                                                "assigned",
                                                                "similar_number",
                                                                "replaced",
@@ -95,7 +100,9 @@ inline constexpr std::array<std::string_view, 24> kReasonNames{"",
                                                                "payout",
                                                                "payout_returned",
                                                                "future_date",
-                                                               "dismissed"};
+                                                               "dismissed",
+                                                               "payout_amount",
+                                                               "advance"};
 constexpr std::string_view words_for(Reason reason) { return kReasonNames[static_cast<std::size_t>(reason)]; }
 
 struct Share {
@@ -122,12 +129,14 @@ struct Proposal {
   bool is_new = false;  ///< The import adds `kept` to the ledger, or refits the stored line.
   /// For a duplicate, the state of its original. Nothing if the ledger does not keep the line.
   std::optional<ledger::BankLineState> state = {};
+  bool has_due_amount = false;           ///< It is an open debit that holds a settlement by its amount.
+  std::vector<std::string> people = {};  ///< The names of the consignors whom an open debit fits.
 
   /// The ID under which staff find the line. 0 until the ledger has it.
   std::uint64_t kept_id() const { return kept.duplicate_of != 0 ? kept.duplicate_of : kept.id; }
   /// Whether it is a debit that fits nothing, and that staff have not finished.
   bool is_unmatched_debit() const {
-    return ledger::is_unmatched_debit(kept) && (!state || state == ledger::BankLineState::open);
+    return ledger::is_unmatched_debit(kept) && !has_due_amount && (!state || state == ledger::BankLineState::open);
   }
   std::string_view state_name() const { return state ? words_for(*state) : ""; }
 };

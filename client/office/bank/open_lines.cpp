@@ -25,6 +25,7 @@ class LinePlanner {
       line_.documents = chosen;
       line_.runs.clear();
     }
+    if (!is_chosen_) add_later_settlements();
     facts_ = index.facts_for(line_);
     candidates_ = is_chosen_ ? line_.documents : index.with_reissues(line_.documents);
     if (line_.amount.minor < 0) follow_moved_excess();
@@ -62,6 +63,18 @@ class LinePlanner {
 
  private:
   using Limit = std::function<ledger::Amount(const ledger::Statement&)>;
+
+  /// An advance precedes its settlement. Staff may since have recorded it there.
+  void add_later_settlements() {
+    for (const ledger::Statement* one : index_.settlements_to_people(line_)) {
+      const DocumentNumbers number{one->document.number};
+      if ((line_.is_advance || one->document.issued + std::chrono::hours(12) > line_.date) &&
+          (ledger::balance_of(*one) > 0 ||
+           (line_.documents.empty() &&
+            std::ranges::count(index_.records_on(number), line_.amount, &ledger::BankRecord::amount) > 0)))
+        add_numbers(line_.documents, number);
+    }
+  }
 
   /// Finds the invoices that have the excess of the line's own. Staff may have recorded the refund there.
   void follow_moved_excess() {
@@ -141,7 +154,7 @@ class LinePlanner {
     LinePlan paid = spread(
         LineAction::payout, candidates_, ledger::DocumentKind::settlement,
         [](const ledger::Statement& one) { return ledger::balance_of(one); }, is_wanted);
-    if (paid.action == LineAction::none || is_chosen_ || has_settlement_number(line_)) return paid;
+    if (paid.action == LineAction::none || is_chosen_ || line_.is_advance || has_settlement_number(line_)) return paid;
     // A name alone also fits a wage or a namesake, so it must single out one consignor's whole balances.
     const auto is_rival = [&](const std::string& number) {
       const ledger::Statement& one = *index_.find(number);
@@ -318,6 +331,17 @@ LinePlan with_booking_day(LinePlan plan, const LedgerView& books) {
   return plan;
 }
 
+/// An equal amount only holds. So it is listed, but gives the plan no action.
+LinePlan with_holds(LinePlan plan, const ledger::StatementLine& line, const BookIndex& index) {
+  if (line.amount.minor > 0) return plan;
+  plan.people = index.names_of_people(line);
+  plan.fits_nothing = ledger::is_unmatched_debit(line) && index.held_by_amount(line).empty();
+  if (plan.action != LineAction::none) return plan;
+  index.add_held_shares(line, plan.shares);
+  plan.reason = line.is_return && !line.is_advance ? Reason::returned : index.reason_for_holds(line);
+  return plan;
+}
+
 LinePlan plan_chosen_payment(const LedgerView& books, const ledger::StatementLine& stored, LineAction action,
                              DocumentNumbers numbers) {
   Line line = line_from(stored);
@@ -371,10 +395,11 @@ std::vector<LinePlan> suggest_for_open_lines(const LedgerView& books) {
   const BookIndex index(books);
   std::vector<LinePlan> plans;
   for (const ledger::StatementLine* line : open)
-    plans.push_back(with_booking_day(is_buyers_credit(*line, line->documents, index)
-                                         ? unless_bounced(plan_of_payment(*line, proposals[plans.size()]), books, index)
-                                         : LinePlanner(books, index, *line, {}).plan(LineAction::none),
-                                     books));
+    plans.push_back(
+        with_booking_day(is_buyers_credit(*line, line->documents, index)
+                             ? unless_bounced(plan_of_payment(*line, proposals[plans.size()]), books, index)
+                             : with_holds(LinePlanner(books, index, *line, {}).plan(LineAction::none), *line, index),
+                         books));
   return plans;
 }
 
@@ -398,7 +423,7 @@ Result<LinePlan> plan_open_line(const LedgerView& books, const LineChoice& choic
   };
   if (choice.documents.empty() && is_wanted(*suggested)) return *suggested;
 
-  const ledger::StatementLine& line = suggested->line;
+  const ledger::StatementLine& line = *std::ranges::find(books.lines, choice.line, &ledger::StatementLine::id);
   const BookIndex index(books);
   const auto numbers = check_chosen_documents(index, choice, line.amount.currency);
   if (!numbers) return tl::unexpected(numbers.error());

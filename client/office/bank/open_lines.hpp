@@ -13,10 +13,12 @@ constexpr std::string_view words_for(LineAction action) { return kLineActionName
 struct LinePlan {
   ledger::StatementLine line = {};
   LineAction action = LineAction::none;
-  std::vector<Share> shares = {};  ///< Without an action, the documents that the line fits.
-  Reason reason = Reason::none;    ///< What the matcher says about a credit.
-  ledger::Amount fee = 0;          ///< The bank's part of a return, which is not booked.
-  std::string moved_to = {};       ///< The first open day, if the line's own day is closed.
+  std::vector<Share> shares = {};        ///< Without an action, the documents that the line fits.
+  Reason reason = Reason::none;          ///< What the matcher says about a credit, or why a debit fits.
+  ledger::Amount fee = 0;                ///< The bank's part of a return, which is not booked.
+  std::string moved_to = {};             ///< The first open day, if the line's own day is closed.
+  std::vector<std::string> people = {};  ///< The names of the consignors whom a debit fits.
+  bool fits_nothing = false;             ///< It is a debit that stops all payout runs.
 
   // A plan with an action has one of these commands.
   std::optional<ledger::BookBankLines> payment = {};

@@ -78,13 +78,17 @@ struct BankPreviewLine {
   std::uint64_t id = 0;
   bool is_duplicate = false;
   bool is_unmatched_debit = false;
+  std::vector<std::string> people = {};
+  std::vector<std::uint64_t> runs = {};
   GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text, unknown_words,
-               moved_to, before_sale, new_words, state, id, is_duplicate, is_unmatched_debit);
+               moved_to, before_sale, new_words, state, id, is_duplicate, is_unmatched_debit, people, runs);
   static constexpr FieldNote kNotes[]{
       {"state", "open, reconciled or dismissed. Empty if the ledger does not keep the line"},
       {"id", "Of the stored line, or 0"},
       {"is_duplicate", "It repeats the stored line, which came from another statement"},
       {"is_unmatched_debit", "It is an unfinished debit that fits nothing. The ledger does not store its words"},
+      {"people", "The names of the consignors whom an open debit fits"},
+      {"runs", "The payout runs whose sum a debit may be"},
       {"group", "For a suggestion: name_and_amount if both agree, or else its reason"},
       {"moved_to", "The first open day, on which a line of the closed period is booked"},
       {"before_sale", "The day of the sale, if the line is dated before it"},
@@ -133,7 +137,7 @@ struct BankPreview {
       {"problem", "Why the file cannot be read"},
       {"layout", "The stored answers for this bank. The options of the request outrank them"},
       {"layout_problem", "Why the answers were not stored after booking"},
-      {"holder_problem", "Why the account holders are unknown. A debit that fits nothing may then be a payout"},
+      {"holder_problem", "Why the consignors could not be read. A debit that fits nothing may then be a payout"},
       {"warnings", "About missing days and pages"},
       {"choices", "The readings of an ambiguous file. Add the options of one to the request"}};
 };
@@ -161,6 +165,8 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
   shown.id = proposal.kept_id();
   shown.is_duplicate = proposal.kept.duplicate_of != 0;
   shown.is_unmatched_debit = proposal.is_unmatched_debit();
+  shown.people = proposal.people;
+  shown.runs = proposal.kept.runs;
   return shown;
 }
 
@@ -177,8 +183,13 @@ std::vector<BankOpenInvoice> open_invoices_in(const bank::LedgerView& books) {
 BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
   bank::LedgerView books = must(staff::read_ledger_view(call.cluster));
   bank::StatementFile file = staff::read_bank_file(call.file,
-                                                   {request.currency, request.columns, request.date_order,
-                                                    request.decimal_mark, request.encoding, request.booked_words},
+                                                   {.currency = request.currency,
+                                                    .columns = request.columns,
+                                                    .date_order = request.date_order,
+                                                    .decimal_mark = request.decimal_mark,
+                                                    .encoding = request.encoding,
+                                                    .booked_words = request.booked_words,
+                                                    .encoding_input = unicode::EncodingInput::form},
                                                    books);
   BankPreview preview{
       .problem = file.problem, .remarks = file.remarks, .warnings = file.warnings, .layout = file.stored_layout};
@@ -244,11 +255,15 @@ struct OpenBankLine {
   sale::Amount fee = 0;
   std::string moved_to = {};
   std::string fingerprint = {};
+  std::vector<std::string> people = {};
+  bool is_unmatched_debit = false;
   GAVEL_FIELDS(id, date, amount, name, text, book_as, documents, runs, reason, has_unknown_word, fee, moved_to,
-               fingerprint);
+               fingerprint, people, is_unmatched_debit);
   static constexpr FieldNote kNotes[]{
       {"book_as", "payment, payout, refund, reversal, run or link. Empty if there is no suggestion"},
       {"documents", "Invoices or settlements"},
+      {"people", "The names of the consignors whom a debit fits"},
+      {"is_unmatched_debit", "It is a debit that fits nothing, and so stops all payout runs"},
       {"runs", "The payout run to confirm, or those that the line resembles"},
       {"fee", "The bank's part of a return, which is not booked"},
       {"moved_to", "The first open day, on which a line of the closed period is booked"}};
@@ -272,13 +287,21 @@ struct BankLineRequest {
 struct BankDismissal {
   std::vector<std::uint64_t> lines = {};
   std::string before = {};
-  GAVEL_FIELDS(lines, before);
+  bool in_bulk = false;
+  GAVEL_FIELDS(lines, before, in_bulk);
   static constexpr FieldNote kNotes[]{
-      {"before", "Instead of lines: all open lines before this day, such as 2026-12-01"}};
+      {"before", "Instead of lines: the open lines before this day, such as 2026-12-01. It implies in_bulk"},
+      {"in_bulk", "Skips the debits that fit something. Set it unless a person has chosen each line"}};
 };
 struct DismissedBankLines {
   std::vector<std::uint64_t> dismissed = {};
-  GAVEL_FIELDS(dismissed);
+  std::vector<std::uint64_t> skipped = {};
+  GAVEL_FIELDS(dismissed, skipped);
+};
+struct BankAdvance {
+  std::uint64_t line = 0;
+  people::PersonId person = 0;
+  GAVEL_FIELDS(line, person);
 };
 
 struct OpenBankLineCount {
@@ -291,8 +314,10 @@ struct ClosedDebit {
   Money amount = {};
   std::string state = {};
   std::vector<std::string> documents = {};
-  GAVEL_FIELDS(id, date, amount, state, documents);
-  static constexpr FieldNote kNotes[]{{"state", "dismissed, or reconciled if its bookings are all reversed"}};
+  std::vector<std::string> equals = {};
+  GAVEL_FIELDS(id, date, amount, state, documents, equals);
+  static constexpr FieldNote kNotes[]{{"state", "dismissed, or reconciled if its bookings are all reversed"},
+                                      {"equals", "The due settlements that have a dismissed debit's amount"}};
 };
 struct ClosedDebits {
   std::vector<ClosedDebit> lines = {};
@@ -312,7 +337,9 @@ OpenBankLine shown_bank_plan(const bank::LinePlan& plan) {
                      .has_unknown_word = line.has_unknown_word,
                      .fee = plan.fee,
                      .moved_to = plan.moved_to,
-                     .fingerprint = bank::fingerprint_of(plan)};
+                     .fingerprint = bank::fingerprint_of(plan),
+                     .people = plan.people,
+                     .is_unmatched_debit = plan.fits_nothing};
   for (const bank::Share& share : plan.shares)
     shown.documents.push_back({share.invoice, share.buyer, share.amount, share.open});
   return shown;
@@ -331,8 +358,9 @@ OpenBankLineCount count_open_bank_lines(TaskCall& call, const NoFields& /*none*/
 
 ClosedDebits get_closed_debits(TaskCall& call, const NoFields& /*none*/) {
   ClosedDebits closed;
-  for (const ledger::StatementLine& line : must(staff::read_closed_debits(call.cluster)))
-    closed.lines.push_back({line.id, line.day, line.amount, std::string(words_for(line.state)), line.documents});
+  for (const auto& [line, equals] : must(staff::read_closed_debits(call.cluster)))
+    closed.lines.push_back(
+        {line.id, line.day, line.amount, std::string(words_for(line.state)), line.documents, equals});
   return closed;
 }
 
@@ -350,11 +378,16 @@ OpenBankLine book_chosen_bank_line(TaskCall& call, const BankLineRequest& reques
 }
 
 DismissedBankLines dismiss_chosen_bank_lines(TaskCall& call, const BankDismissal& request) {
-  const auto lines = must(staff::lines_to_dismiss(call.cluster, request.lines, request.before));
-  must(staff::dismiss_bank_lines(call.cluster, lines));
-  DismissedBankLines reply;
-  for (const ledger::StatementLine& line : lines) reply.dismissed.push_back(line.id);
+  const staff::Dismissal dismissal = must(staff::plan_dismissal(
+      call.cluster, {.ids = request.lines, .before = request.before, .in_bulk = request.in_bulk}));
+  must(staff::dismiss_bank_lines(call.cluster, dismissal));
+  DismissedBankLines reply{.skipped = dismissal.skipped};
+  for (const ledger::StatementLine& line : dismissal.lines) reply.dismissed.push_back(line.id);
   return reply;
+}
+
+BankAdvance mark_chosen_advance(TaskCall& call, const BankAdvance& request) {
+  return {request.line, must(staff::mark_advance(call.cluster, request.line, {request.person})).id};
 }
 
 }  // namespace
@@ -372,6 +405,8 @@ void add_bank_tasks(Routes& routes) {
                                                "Preview or confirm the booking of an open line"));
   routes.push_back(task<dismiss_chosen_bank_lines>("POST", "/api/ledger/bank/lines/dismiss", Access::admin,
                                                    "Close open lines without booking them"));
+  routes.push_back(task<mark_chosen_advance>("POST", "/api/ledger/bank/lines/advance", Access::admin,
+                                             "Mark a debit as an advance to a person"));
 }
 
 }  // namespace gavel::web

@@ -13,7 +13,7 @@ struct DuePayouts {
 };
 
 DuePayouts list_due_payouts(TaskCall& call, const NoFields& /*none*/) {
-  return {must(staff::due_payouts(call.cluster)), staff::check_open_debits(call.cluster)};
+  return {must(staff::due_payouts(call.cluster)), must(staff::check_open_debits(call.cluster))};
 }
 
 payouts::PayoutRun add_payout_run(TaskCall& call, const staff::NewPayoutRun& request) {

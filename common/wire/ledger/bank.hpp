@@ -89,7 +89,7 @@ struct ForgetBankLayout {
   GAVEL_FIELDS(id);
 };
 using BankCommand = std::variant<BookBankLines, StoreBankLayout, ForgetBankLayout, KeepBankLines, ReconcileBankLine,
-                                 DismissBankLines, ReopenBankLine>;
+                                 DismissBankLines, ReopenBankLine, MarkAdvance>;
 
 struct RefusedBankLine {
   std::uint32_t index = 0;  ///< In BookBankLines::lines.

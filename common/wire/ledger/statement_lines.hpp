@@ -25,7 +25,7 @@ constexpr std::string_view words_for(BankLineState state) {
   return kWords[static_cast<std::size_t>(state)];
 }
 
-/// The ledger sets `id`, `state` and `transfers`.
+/// The ledger sets `id`, `state`, `transfers`, `is_advance` and `dismissed_by_name`.
 struct StatementLine {
   std::uint64_t id = 0;
   BankLineState state = BankLineState::open;
@@ -44,13 +44,17 @@ struct StatementLine {
   std::vector<std::uint64_t> runs = {};     ///< The payout runs whose sum it may be.
   std::uint64_t duplicate_of = 0;
   std::vector<TransferId> transfers = {};  ///< The records that explain it. A buyer's payment is in KnownBankLine.
+  std::vector<std::uint64_t> people = {};  ///< The debit holds all their settlements, including later ones.
+  bool is_advance = false;                 ///< Staff have chosen its person.
+  WallTime dismissed_by_name = {};         ///< When staff dismissed this very debit, and not merely all of a kind.
   GAVEL_FIELDS(id, state, key, source, date_order, day, date, amount, name, text, is_return, has_unknown_word,
-               resembles_import, documents, runs, duplicate_of, transfers);
+               resembles_import, documents, runs, duplicate_of, transfers, people, is_advance, dismissed_by_name);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::explained_debits) ? 20 : 17; }
 };
 
-/// Whether the line is a debit that fits no document and no run, such as a wage. It holds nothing.
+/// Whether the line is a debit whose words fit no document, run or person, such as a wage. Its amount can still fit.
 inline bool is_unmatched_debit(const StatementLine& line) {
-  return line.amount.minor < 0 && line.documents.empty() && line.runs.empty();
+  return line.amount.minor < 0 && line.documents.empty() && line.runs.empty() && line.people.empty();
 }
 
 /// Stores the lines whose keys are new, and links those that a record explains. From feature level 9, it accepts
@@ -96,7 +100,9 @@ struct DismissBankLines {
   static constexpr std::uint64_t kKind = 7146;
   static constexpr Level kSince = kOpenLinesLevel;
   std::vector<std::uint64_t> lines = {};
-  GAVEL_FIELDS(lines);
+  bool by_name = false;  ///< Staff have named or ticked each line.
+  GAVEL_FIELDS(lines, by_name);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::explained_debits) ? 2 : 1; }
 };
 
 /// Opens a debit that is dismissed, or whose transfers are all reversed. The reply is Done.
@@ -107,12 +113,23 @@ struct ReopenBankLine {
   GAVEL_FIELDS(line);
 };
 
+/// Makes an open or dismissed debit an open advance, which fits only this person. The reply is Done.
+struct MarkAdvance {
+  static constexpr std::uint64_t kKind = 7149;
+  static constexpr Level kSince = level_of(Feature::explained_debits);
+  std::uint64_t line = 0;
+  std::uint64_t person = 0;
+  GAVEL_FIELDS(line, person);
+};
+
 struct AskStatementLines {
   static constexpr std::uint64_t kKind = 7152;
   static constexpr Level kSince = kOpenLinesLevel;
   std::uint64_t after = 0;
   bool only_open = false;
-  GAVEL_FIELDS(after, only_open);
+  bool only_unexplained = false;  ///< Only the open debits that fit nothing, not even by their amount.
+  GAVEL_FIELDS(after, only_open, only_unexplained);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::explained_debits) ? 3 : 2; }
 };
 struct StatementLines {
   static constexpr std::uint64_t kKind = 7157;

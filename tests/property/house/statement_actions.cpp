@@ -28,6 +28,7 @@ bank::LedgerView view_with_lines(World& world) {
   bank::LedgerView books = read_bank_view(world);
   books.keeps_lines = true;
   books.keeps_all_debits = has(world.options.level, Feature::kept_debits);
+  books.explains_debits = has(world.options.level, Feature::explained_debits);
   books.lines = stored_lines(world, false);
   for (const PayoutFile& file : world.payout_files)
     books.runs.push_back(world.client.ask<payouts::Question>(ServiceKind::ledger, payouts::AskPayoutRun{file.run})
@@ -135,7 +136,7 @@ void reissue_paper(World& world, const Paper& paper) {
 }
 
 /// Tries to pay each settlement that has an object of the debited document, as a client that ignores holds would.
-void check_runs_refuse(World& world, const Paper& debited) {
+void check_runs_refuse(World& world, const Paper& debited, bool expects_hold = true) {
   const auto is_debited = [&debited](const ledger::Line& line) {
     return is_for_object(line) && std::ranges::any_of(debited.lines, [&line](const ledger::Line& one) {
              return is_for_object(one) && one.description == line.description && one.lot == line.lot;
@@ -148,7 +149,7 @@ void check_runs_refuse(World& world, const Paper& debited) {
     const payouts::DueSettlement due = shown_before_payout(world, paper.number).settlement;
     payouts::Payout payout{due.person, {due.name, "12345678"}};
     payout.parts.push_back({due.number, due.balance.minor});
-    if (start_payout_run(world, {payout}) || due.hold.empty())
+    if (start_payout_run(world, {payout}) || (expects_hold && due.hold.empty()))
       world.violated(Rule::bank, "a run pays " + paper.number + " despite a debit for " + debited.number);
   }
 }
@@ -226,7 +227,8 @@ bool pay_out_unusually(World& world) {
               world.did("staff reopen it", send_about_bank(world, ledger::ReopenBankLine{line})));
   }
   check_runs_are_told(world);
-  if (kKind != Unusual::cheque) check_runs_refuse(world, settlement);
+  if (kKind != Unusual::cheque || has(world.options.level, Feature::explained_debits))
+    check_runs_refuse(world, settlement, kKind != Unusual::cheque);
   if (book_open_debit(world, {line, "payout", {settlement.number}})) settlement.human().paid_out += amount;
   return finish_statement(world);
 }

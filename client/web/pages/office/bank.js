@@ -1,10 +1,11 @@
 // Imports a bank statement. The server matches the lines again after each change to a column or an assignment.
 import { notice } from '../all/site.js';
 import { day, money, t, wordsFor } from '../all/words.js';
-import { dismissUnmatched, reopen } from './bank_debits.js';
+import { dismissUnmatched, markAdvance, reopen } from './bank_debits.js';
 import { DATE_ORDERS, decimalMarks, fieldNames, saveInBrowser, savedInBrowser, storedLayout } from './bank_layout.js';
 import { choice, edit, editMoney, required, text } from './forms.js';
 import { earlyNote, movedNote, readClosedPeriod } from './closing.js';
+import { encodingChoice } from './encodings.js';
 import { base64Of } from './import.js';
 import { invoicePicker } from './invoice_picker.js';
 import { dropTarget, pickFiles } from './photos.js';
@@ -61,7 +62,9 @@ export const reasonText = reason =>
     other_payer: t('It names one buyer’s invoice, but comes from another buyer who owes this amount.'),
     several_buyers: t('Several buyers fit. Assign it to one.'),
     takes_back: t('This debit names an invoice. If it takes back a booked payment, reverse that payment.'),
-    payout: t('It is a payout.'),
+    payout: t('It may be a payout.'),
+    payout_amount: t('It has the amount of an unpaid settlement, which payout runs omit for now.'),
+    advance: t('It is an advance.'),
     payout_returned: t('It names a payout. If the bank returned it, record that with the payout.'),
   })[reason];
 
@@ -70,16 +73,21 @@ const isFinished = line =>
   ['debit', 'unmatched'].includes(line.status) && line.reason !== 'reversed' && !['', 'open'].includes(line.state);
 
 /** @param {Line} line */
+function openDebitText({ reason, runs }) {
+  if (reason === 'returned' || reason === 'takes_back') return reasonText(reason);
+  if (runs.length) return t('It has the sum or the reference of payout run {0}.', runs.join(', '));
+  const advice = t('Book it after the import, or dismiss it if it is something else, such as a wage.');
+  return `${reasonText(reason) ?? t('The books lack this debit.')} ${advice}`;
+}
+
+/** @param {Line} line */
 function reasonOf(line) {
   if (line.status === 'debit' && line.is_duplicate)
     return t('It repeats bank line {0}. If it is a further transfer, import a statement that has both.', line.id);
   if (isFinished(line)) return line.state === 'dismissed' ? reasonText('dismissed') : t('It is already recorded.');
-  if (line.is_unmatched_debit && line.state) return t('It fits nothing in the books, so it holds no payout.');
+  if (line.is_unmatched_debit && line.state) return t('It fits nothing in the books, so it stops all payout runs.');
   if (line.is_unmatched_debit) return t('It fits nothing in the books, and is not kept until the upgrade is complete.');
-  if (line.status === 'debit' && line.state)
-    return t(
-      'The books lack this debit. Book it after the import, or dismiss it if it is something else, such as a wage.',
-    );
+  if (line.status === 'debit' && line.state) return openDebitText(line);
   return line.group === UNKNOWN_WORD ? unknownWordsOf(line) : reasonText(line.group || line.reason);
 }
 
@@ -142,6 +150,10 @@ const needsCheck = (/** @type {Line} */ line) =>
   line.status !== 'match' &&
   line.state !== 'dismissed' &&
   (isOpenCredit(line) || line.state === 'open' || ['returned', 'takes_back'].includes(line.reason));
+
+/** The stored debits that staff may dismiss together. @param {Api['BankPreview']} [preview] */
+const dismissibleIn = preview =>
+  !preview || preview.holder_problem ? [] : preview.lines.filter(line => line.is_unmatched_debit && line.id > 0);
 
 /** Records a second transfer that no field distinguishes from an imported one. @param {Line} line */
 async function bookAgain({ amount, date, invoices }) {
@@ -255,7 +267,7 @@ class BankImport {
           [['', layout?.decimal_mark ? t('Stored layout') : t('Automatic')], ...Object.entries(decimalMarks())],
           options.decimal_mark,
         ),
-        encoding: text(t('Character encoding'), options.encoding),
+        encoding: encodingChoice(options.encoding, layout?.encoding ? t('Stored layout') : undefined),
       },
       values => this.update({ ...options, ...values, currency: values.currency.toUpperCase() }, []),
     );
@@ -284,12 +296,14 @@ class BankImport {
   /** @param {Api['BankPreview']} preview */
   async commit(preview) {
     const numbers = (/** @type {(line: Line) => boolean} */ test) => preview.lines.filter(test).map(one => one.line);
+    let isStored = false;
     try {
       const { lines, layout, layout_problem } = await this.send({
         confirm: preview.fingerprint,
         accept: numbers(line => line.status !== 'match' && this.isTicked(line)),
         skip: numbers(line => line.status === 'match' && !this.isTicked(line)),
       });
+      isStored = true;
       const having = (/** @type {string} */ result) => lines.filter(line => line.status === result);
       this.refused = having('refused');
       this.assign = [];
@@ -310,7 +324,7 @@ class BankImport {
     } catch (error) {
       report(error);
     }
-    await this.update();
+    await (isStored ? this.askToDismiss() : this.update());
   }
 
   /** @param {Api['BankPreview']} preview */
@@ -458,6 +472,10 @@ class BankImport {
       return rowAction(t('Book again'), row, () => bookAgain(line));
     if (line.status === 'debit' && line.state === 'dismissed')
       return rowAction(t('Reopen'), row, () => this.updateAfter(reopen(line.id)));
+    if (line.status === 'debit' && line.state === 'open' && line.id > 0) {
+      const summary = [money(line.amount, true), line.name, line.text].filter(Boolean).join(', ');
+      return rowAction(t('Mark as an advance'), row, () => this.updateAfter(markAdvance(line.id, summary)));
+    }
     return isOpenCredit(line) && rowAction(t('Assign'), row, () => this.editAssignment(line));
   }
 
@@ -467,21 +485,15 @@ class BankImport {
     return false;
   }
 
-  /** @param {Line[]} lines */
-  dismissAction(lines) {
-    const storedIn = (/** @type {Line[]} */ some) => some.filter(line => line.is_unmatched_debit && line.id > 0);
-    const stored = storedIn(lines);
-    // Since the preview, a colleague may have issued a settlement that one of them fits.
-    const dismiss = async () => {
-      const preview = await this.update();
-      const current = preview.holder_problem ? [] : storedIn(preview.lines);
-      return current.length > 0 && this.updateAfter(dismissUnmatched(current));
-    };
-    return (
-      stored.length > 0 &&
-      !this.preview?.holder_problem &&
-      action(t('Dismiss the debits that fit nothing ({0})', stored.length), dismiss)
-    );
+  /** It matches the file again, because a colleague may since have issued a settlement that a debit fits. */
+  async askToDismiss() {
+    const debits = dismissibleIn(await this.update());
+    return debits.length > 0 && this.updateAfter(dismissUnmatched(debits));
+  }
+
+  dismissAction() {
+    const { length } = dismissibleIn(this.preview);
+    return length > 0 && action(t('Dismiss the debits that fit nothing ({0})', length), () => this.askToDismiss());
   }
 
   /** @param {string} label @param {Line[]} lines */
@@ -512,7 +524,7 @@ class BankImport {
             line.before_sale && h('span.cap', null, earlyNote(line.before_sale)),
           ],
         ],
-        [t('Documents'), invoicesOf],
+        [t('Documents'), line => (line.invoices.length ? invoicesOf(line) : line.people.join(', '))],
         [t('Confirm'), line => canConfirm(line) && this.tickBox([line], t('Confirm line {0}', line.line))],
         ['', line => this.actionFor(line)],
       ],
@@ -568,7 +580,7 @@ class BankImport {
     );
     return section(
       t('Transfers'),
-      [this.list.search(t('Search')), this.dismissAction(lines)],
+      [this.list.search(t('Search')), this.dismissAction()],
       filters,
       lines.some(line => line.status === 'imported') &&
         h(

@@ -3,6 +3,7 @@ import { el } from '../all/dom.js';
 import { ask, confirmed, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { reasonText } from './bank.js';
+import { markAdvance } from './bank_debits.js';
 import { dayNamed, movedNote } from './closing.js';
 import { choice, edit, text } from './forms.js';
 import { invoicePicker } from './invoice_picker.js';
@@ -16,7 +17,7 @@ const list = new ListState();
 
 const isDebit = (/** @type {Line} */ line) => line.amount.minor < 0;
 const dismissalNote = () =>
-  t('A debit can fit by its name alone. If it is something else, such as a wage, dismiss it.');
+  t('A debit can fit by its name or amount alone. If it is something else, such as a wage, dismiss it.');
 const nameOf = (/** @type {Line} */ line) => t('Bank line {0}', line.id);
 const summaryOf = (/** @type {Line} */ line) =>
   [money(line.amount, true), dayNamed(line.date), line.name, line.text].filter(Boolean).join(', ');
@@ -41,11 +42,10 @@ const kindsOf = line => ({
 /** @param {Line} line @returns {string[]} */
 const notesOf = line =>
   [
-    line.reason !== 'assigned' && reasonText(line.reason),
-    isDebit(line) &&
-      !line.documents.length &&
-      !line.runs.length &&
-      t('It fits nothing in the books. To see its name and text, import its file again.'),
+    isDebit(line) && line.reason === 'returned'
+      ? t('The bank returned this transfer. If its credit is still open, book that first.')
+      : line.reason !== 'assigned' && reasonText(line.reason),
+    line.is_unmatched_debit && t('It fits nothing in the books. To see its name and text, import its file again.'),
     line.has_unknown_word && t('Its row had an unknown word. Check that the money has arrived.'),
     line.fee > 0 && t('The bank’s fee of {0} is not booked.', money({ ...line.amount, minor: line.fee }, true)),
     line.book_as === 'payout' &&
@@ -58,6 +58,7 @@ const notesOf = line =>
 const documentsOf = line => [
   ...line.runs.map(run => t('Payout run {0}', run)),
   ...line.documents.map(one => `${one.invoice}, ${one.buyer}`),
+  ...(line.documents.length ? [] : line.people),
 ];
 
 /**
@@ -113,13 +114,16 @@ async function assign(line, invoices) {
   return next ? confirmPlan(...next) : false;
 }
 
-/** @param {Line[]} lines */
-async function dismiss(lines) {
-  if (!lines.length) throw new Error(t('No open line is selected.'));
+/** @param {Line[]} chosen @param {boolean} [in_bulk] the user has not ticked each line, so debits that fit stay open */
+async function dismiss(chosen, in_bulk = false) {
+  const lines = chosen.filter(line => !in_bulk || !isDebit(line) || line.is_unmatched_debit);
+  const skipped = chosen.length - lines.length;
+  const skipNote = skipped > 0 && t('Debits that stay open because they fit something: {0}.', skipped);
+  if (!lines.length) throw new Error(skipNote || t('No open line is selected.'));
   const debits = lines.filter(isDebit).length;
   const isSingle = lines.length === 1;
   const content = [
-    isSingle && el('p', summaryOf(lines[0])),
+    !in_bulk && el('ul', ...lines.map(line => el('li', `${nameOf(line)}, ${summaryOf(line)}`))),
     el(
       'p',
       t(
@@ -128,14 +132,15 @@ async function dismiss(lines) {
         debits,
       ),
     ),
-    debits > 0 && el('p.wrong', t('Payout runs ignore a dismissed debit, and can pay its settlements.')),
+    debits > 0 && el('p.wrong', t('If a dismissed debit was a payout, a run can pay that consignor again.')),
+    skipNote && el('p', skipNote),
   ];
   const [question, answer] = isSingle
     ? [t('Dismiss this line?'), t('Dismiss the line')]
     : [t('Dismiss these lines?'), t('Dismiss the lines')];
   if (!(await confirmed(question, content, answer))) return false;
-  await runTask('/api/ledger/bank/lines/dismiss', { lines: lines.map(line => line.id) });
-  notice('lead', t('Dismissed bank lines'), String(lines.length));
+  const { dismissed } = await runTask('/api/ledger/bank/lines/dismiss', { lines: lines.map(line => line.id), in_bulk });
+  notice('lead', t('Dismissed bank lines'), String(dismissed.length));
   return true;
 }
 
@@ -144,7 +149,11 @@ const dismissOlder = lines =>
   edit(
     t('Dismiss older lines'),
     { before: text(t('All lines before this day'), '', { type: 'date', required: '' }) },
-    ({ before }) => dismiss(lines.filter(line => line.date < before)),
+    ({ before }) =>
+      dismiss(
+        lines.filter(line => line.date < before),
+        true,
+      ),
     { action: t('Preview') },
   );
 
@@ -196,6 +205,12 @@ function linesTable(lines, invoices, selected) {
             null,
             rowAction(t('Assign'), nameOf(line), () => assign(line, invoices)),
           ),
+          isDebit(line) &&
+            h(
+              'div',
+              null,
+              rowAction(t('Mark as an advance'), nameOf(line), () => markAdvance(line.id, summaryOf(line))),
+            ),
         ],
       ],
     ],
@@ -229,13 +244,13 @@ export async function bankLinesScreen() {
             t('Transfers'),
             [
               list.search(t('Search')),
-              action(t('Dismiss the selected lines'), () => dismiss([...selected])),
+              action(t('Dismiss the selected lines'), () => dismiss(rows.filter(line => selected.has(line)))),
               action(t('Dismiss older lines'), () => dismissOlder(lines)),
             ],
             h(
               'p.cap',
               null,
-              t('Payout runs omit the settlements that an open debit fits, and warn of the other debits.'),
+              t('Payout runs omit the settlements that an open debit fits. A debit that fits nothing stops all runs.'),
               ' ',
               dismissalNote(),
             ),

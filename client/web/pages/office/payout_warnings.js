@@ -18,22 +18,25 @@ export function describeLots({ risk, document, lots, since_run }) {
   return `${lots.length === 1 ? t('Lot') : t('Lots')} ${lots.join(', ')}: ${reason}`;
 }
 
-const openDebitsText = () =>
-  t('An open debit on a bank statement may have paid a consignor already. Book or dismiss it before you pay.');
-
-/** @param {Api['DebitWarning']} warning @returns {string} empty if there is nothing to check */
-export const describeDebits = ({ lines, message }) =>
-  lines.length ? openDebitsText() : message && wordsFor({ message });
+/** @param {{lines: number[]}} debits those that fit nothing @returns {string} empty if there are none */
+export function describeDebits({ lines }) {
+  if (!lines.length) return '';
+  const listed = lines.slice(0, 10).map(line => t('Bank line {0}', line));
+  const why = t(
+    'An open debit fits nothing and may have paid a consignor already. Book it, mark it as an advance or dismiss it. Until then, no run can be created or downloaded.',
+  );
+  return `${why} (${listed.join(', ')}${lines.length > listed.length ? ', …' : ''})`;
+}
 
 /** @param {Api['RunFinding']} finding @returns {string} */
-export function describeFinding({ problem, transfer, message, warning }) {
+export function describeFinding({ problem, transfer, message, warning, lines }) {
   /** @type {Record<string, string>} */
   const known = {
     unchecked: t('A sale does not respond, so the run was not fully checked.'),
     account_changed: t('The consignor’s bank account has changed.'),
     house_account_changed: t('Your own bank account has changed.'),
     balance_changed: t('The balance of a settlement has changed.'),
-    open_debits: openDebitsText(),
+    open_debits: describeDebits({ lines }),
     invalid_iban: t('Invalid IBAN'),
     past_date: t('The day of payment has passed. If your bank pays on another day, enter it when you confirm the run.'),
     no_payer_address: t('Needs your address'),

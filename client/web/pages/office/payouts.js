@@ -64,6 +64,10 @@ const stateOf = ({ state }) =>
 /** @param {Api['BankAccount']} account */
 const accountCell = ({ holder, number }) => [holder, number && h('span.cap', null, number)];
 
+/** @param {number} line */
+const dismissedDebitText = line =>
+  t('The dismissed bank line {0} has this amount. If it is a payout, reopen and book it.', line);
+
 /** @param {Due} due */
 const warningsOf = ({ settlement, bank_account, new_account, bounced, account_changed, needs_csv, ...due }) =>
   [
@@ -71,6 +75,10 @@ const warningsOf = ({ settlement, bank_account, new_account, bounced, account_ch
     !bank_account.number && status('out', t('No bank account')),
     settlement.unpaid && status('watch', t('Unpaid lots')),
     due.paid_before && status('out', t('Paid out before')),
+    due.dismissed_debit > 0 && [
+      status('out', t('Dismissed debit')),
+      h('span.cap', null, dismissedDebitText(due.dismissed_debit)),
+    ],
     ...due.warnings.map(one => h('span.cap', null, describeLots(one))),
     due.other_account && status('watch', t('Not the account last paid')),
     due.invalid_iban && status('out', t('Invalid IBAN')),
@@ -85,8 +93,8 @@ const ticks = new Map();
 addEventListener('hashchange', () => ticks.clear());
 
 /** A tick applies only to the values that the user saw. @param {Due} due */
-const settlementKey = ({ settlement: { id, balance, unpaid }, bank_account, warnings, bounced }) =>
-  JSON.stringify([id, balance, unpaid, bank_account, warnings, bounced]);
+const settlementKey = ({ settlement: { id, balance, unpaid }, bank_account, warnings, bounced, dismissed_debit }) =>
+  JSON.stringify([id, balance, unpaid, bank_account, warnings, bounced, dismissed_debit]);
 /** @param {Due} due */
 const debtKey = ({ settlement: { person, balance } }) => `${person} ${balance.currency}`;
 /** @param {Due} due */
@@ -130,8 +138,14 @@ const allKeysOf = due => [settlementKey(due), ...Object.keys(acceptable).map(one
 function acceptAction(rows, warning, label) {
   const affected = rows.filter(due => due.payable && acceptable[warning](due));
   const isClear = (/** @type {Due} */ due) =>
-    !(due.paid_before || due.bounced || due.invalid_iban || due.needs_csv || due.needs_address) &&
-    Object.entries(acceptable).every(([one, applies]) => !applies(due) || ticks.get(acceptanceKey(due, one)));
+    !(
+      due.paid_before ||
+      due.dismissed_debit ||
+      due.bounced ||
+      due.invalid_iban ||
+      due.needs_csv ||
+      due.needs_address
+    ) && Object.entries(acceptable).every(([one, applies]) => !applies(due) || ticks.get(acceptanceKey(due, one)));
   const accept = () => {
     for (const due of affected) ticks.set(acceptanceKey(due, warning), true);
     return setTicks(affected.filter(isClear).map(settlementKey), true);
@@ -178,6 +192,7 @@ async function findCreatedRun(rows, lastRun) {
 
 /** @param {Due[]} rows @param {string} currency @param {number} lastRun the newest run on the screen @param {string} debitNote */
 async function createRun(rows, currency, lastRun, debitNote) {
+  if (debitNote) throw new Error(debitNote);
   const chosen = rows
     .filter(isChosen)
     .map(one => ({
@@ -187,6 +202,7 @@ async function createRun(rows, currency, lastRun, debitNote) {
       unpaid: one.settlement.unpaid,
       debt: deductionOf(one),
       paid_before: one.paid_before,
+      dismissed_debit: one.dismissed_debit,
     }));
   if (!chosen.length) throw new Error(t('Select at least one settlement.'));
   /** @type {[string, string][]} */
@@ -212,11 +228,12 @@ async function createRun(rows, currency, lastRun, debitNote) {
           'p',
           `${summaryOf(rows)}. ${chosen.some(one => one.debt) ? t('Deductions stay booked if you cancel the run.') : ''}`,
         ),
-        debitNote && el('p.wrong', debitNote),
         ...rows
           .filter(isChosen)
-          .flatMap(({ settlement, warnings }) =>
-            warnings.map(one => el('p.wrong', `${settlement.number}, ${describeLots(one)}`)),
+          .flatMap(({ settlement, warnings, dismissed_debit }) =>
+            [...warnings.map(describeLots), ...(dismissed_debit ? [dismissedDebitText(dismissed_debit)] : [])].map(
+              note => el('p.wrong', `${settlement.number}, ${note}`),
+            ),
           ),
       ),
     },
@@ -369,6 +386,8 @@ function runActions({ run, sepa, total, state }) {
 /** The books may have changed since the page was drawn. @param {number} run @param {string} href */
 async function downloadChecked(run, href) {
   const { findings } = await gavel.get(`/api/ledger/payout-runs/${run}/outdated`, { latest: true });
+  const debits = findings.find(one => one.problem === 'open_debits');
+  if (debits) throw new Error(describeFinding(debits));
   const stops = findings.some(one => one.stops);
   const notes = [...findings.map(one => el('p.wrong', describeFinding(one))), el('p', outdatedText())];
   if (stops && !(await confirmed(t('Check this run'), notes, t('Download anyway')))) return;
@@ -436,9 +455,11 @@ export async function payoutRunScreen(id) {
         : h(
             'p',
             null,
-            outdated.findings.some(one => one.stops)
+            outdated.findings.some(one => one.stops && one.problem !== 'open_debits')
               ? outdatedText()
-              : t('Upload the file to your bank. Once it is paid, confirm the run.'),
+              : outdated.findings.some(one => one.stops)
+                ? h('a', { href: '#/books/bank/lines' }, t('Open bank lines'))
+                : t('Upload the file to your bank. Once it is paid, confirm the run.'),
           )),
     run.state === 'confirmed' && h('p', null, t('This run is paid. Do not send its file to your bank again.')),
     run.state === 'cancelled' &&

@@ -1,10 +1,5 @@
 // Open bank lines, from a CSV file through the real matcher to the ledger.
-#include "client/office/bank/open_lines.hpp"
-
-#include "client/office/bank/kept_lines.hpp"
-#include "client/office/bank/values.hpp"
-#include "common/wire/services/refusals.hpp"
-#include "tests/unit/node/ledger/parties_driver.hpp"
+#include "tests/unit/node/ledger/bank_room.hpp"
 
 namespace gavel::sale::open_lines_test {
 namespace {
@@ -13,9 +8,9 @@ using Texts = std::vector<std::string>;
 using Euros = std::vector<Amount>;
 
 /// Mei owes 100 euros on each of winter-0001 and winter-0002. Jan is owed winter-S0001, and Eva winter-S0002.
-struct BankRoom : PartyRoom {
+struct BankRoom : StatementRoom {
   BankRoom() {
-    pass(std::chrono::days(20'820));  // To January 2027, because the reader accepts no date of 1970.
+    holders[2] = "Eva Dean";
     for (const char* name : {"Jan Roe", "Eva Maria Dean", "Mei Abel"}) add_person(name);
     for (const std::string number : {"1", "2"}) {
       trade(number, "person:" + number, "person:3");
@@ -24,113 +19,6 @@ struct BankRoom : PartyRoom {
     }
   }
 
-  std::uint64_t runs = 0;
-  std::map<people::PersonId, std::string> holders{{2, "Eva Dean"}};
-
-  /// Returns the code of the refusal, if any.
-  template <class Family>
-  std::string submit(wire::MessageRef<Family> command) {
-    const Bytes reply = to_ledger(wire::encode_as(command));
-    REQUIRE(ledger->digest() == ledger->count_digest());
-    return wire::refusal_code_in(reply);
-  }
-  template <class Expected, class Answers = ledger::BankAnswer, class Questions = ledger::BankQuestion, class Ask>
-  Expected fetch(const Ask& question) const {
-    const wire::Decoded<Answers> reply(ledger->query(wire::encode_as<Questions>(question)));
-    return std::get<Expected>(*reply);
-  }
-  bank::LedgerView books() const {
-    bank::LedgerView all{
-        .documents = statements(),
-        .transfers =
-            fetch<ledger::TransferredPayments, ledger::TransferAnswer, ledger::TransferQuestion>(ledger::AskTransfers{})
-                .payments,
-        .known = fetch<ledger::KnownBankLines>(ledger::AskBankLines{}).lines,
-        .keeps_lines = has(level, Feature::open_bank_lines),
-        .lines = fetch<ledger::StatementLines>(ledger::AskStatementLines{}).lines,
-        .keeps_all_debits = has(level, Feature::kept_debits),
-        .holders = holders};
-    for (std::uint64_t run = 1; run <= runs; ++run)
-      all.runs.push_back(fetch<payouts::PayoutRun, payouts::Reply, payouts::Question>(payouts::AskPayoutRun{run}));
-    return all;
-  }
-  std::string today() const { return bank::print_day(static_cast<bank::Day>(now.micros / 86'400'000'000)); }
-
-  /// Returns each line's status, and the state that the client predicts.
-  Texts import_csv(const std::string& csv, const bank::Assignments& assignments = {}, const bank::Choices& choices = {},
-                   const std::string& date_order = {}) {
-    const bank::LedgerView before = books();
-    const bank::StatementFile file = bank::read_statement_file(csv, {"EUR", {}, date_order});
-    REQUIRE(file.problem == "");
-    auto proposals = bank::match_lines(file.lines, before, assignments).value();
-    bank::compare_with_kept_lines(proposals, before);
-    const auto batches = bank::batches_for(proposals, choices);
-    for (const bank::Batch& batch : batches.value()) {
-      submit<ledger::BankCommand>(batch.command);
-      for (const std::size_t i : batch.proposals) proposals[i].status = bank::Status::booked;
-    }
-    bank::compare_with_kept_lines(proposals, before);
-    for (ledger::KeepBankLines& command : bank::lines_to_keep(proposals)) {
-      command.last = books().lines.size();
-      REQUIRE(submit<ledger::BankCommand>(command) == "");
-    }
-    Texts results;
-    for (const bank::Proposal& one : proposals)
-      results.push_back(std::string(words_for(one.status)) + (one.state ? " " : "") + std::string(one.state_name()));
-    return results;
-  }
-  /// Each row is "amount,name,text". The other format gives the lines other keys.
-  std::string csv_of(const Texts& rows, bool is_other_format = false) const {
-    std::string csv = is_other_format ? "Date,Amount,Name,Text,Memo\n" : "Date,Amount,Name,Text\n";
-    for (const std::string& row : rows) csv += today() + ',' + row + (is_other_format ? ",SEPA transfer\n" : "\n");
-    return csv;
-  }
-  Texts import_rows(const Texts& rows, bool is_other_format = false) {
-    return import_csv(csv_of(rows, is_other_format));
-  }
-
-  /// The ID and suggestion of each open line, apart from the debits that fit nothing.
-  Texts open_lines() const {
-    Texts texts;
-    for (const bank::LinePlan& plan : bank::suggest_for_open_lines(books()))
-      if (!ledger::is_unmatched_debit(plan.line))
-        texts.push_back(std::to_string(plan.line.id) + ':' + std::string(words_for(plan.action)));
-    return texts;
-  }
-  /// The amounts of the open debits that fit nothing, in euros.
-  std::vector<Amount> unmatched() const {
-    std::vector<Amount> amounts;
-    for (const ledger::StatementLine& line : books().lines)
-      if (line.state == ledger::BankLineState::open && ledger::is_unmatched_debit(line))
-        amounts.push_back(-line.amount.minor / 100);
-    return amounts;
-  }
-  void dismiss(std::uint64_t line) { REQUIRE(submit<ledger::BankCommand>(ledger::DismissBankLines{{line}}) == ""); }
-  std::string reopen(std::uint64_t line) { return submit<ledger::BankCommand>(ledger::ReopenBankLine{line}); }
-  std::string book_line(const bank::LineChoice& choice) {
-    const auto plan = bank::plan_open_line(books(), choice);
-    if (!plan) return plan.error().refusal.name;
-    if (plan->confirmation) return submit<payouts::Command>(*plan->confirmation);
-    return plan->payment ? submit<ledger::BankCommand>(*plan->payment)
-                         : submit<ledger::BankCommand>(plan->booking.value());
-  }
-  void type(const std::string& number, Amount euros = 0, bool refund = false) {
-    REQUIRE(submit<ledger::Command>(ledger::RecordPayment{number, euros * 100, refund}) == "");
-  }
-  void reverse(const std::string& number) {
-    REQUIRE(submit<ledger::TransferCommand>(ledger::ReverseTransfer{number}) == "");
-  }
-  Amount euros_open(const std::string& number) const {
-    return ledger::balance_of(ledger->store().find(number).value()) / 100;
-  }
-  Texts held() const {
-    Texts numbers;
-    for (const auto& due :
-         fetch<payouts::DueSettlements, payouts::Reply, payouts::Question>(payouts::AskDueSettlements{0, true})
-             .settlements)
-      if (due.hold.find("bank line") != std::string::npos) numbers.push_back(due.number);
-    return numbers;
-  }
   std::string create_run() {
     const payouts::Payout jan{1, {"Jan Roe", "1234"}, {{"winter-S0001", 10'000}}};
     const payouts::Payout eva{2, {"Eva Dean", "5678"}, {{"winter-S0002", 10'000}}};
@@ -142,9 +30,10 @@ struct BankRoom : PartyRoom {
 
 TEST_CASE("a payout on a statement holds its settlement until it is booked, recorded or dismissed") {
   BankRoom room;
-  const Texts rows{GENERATE("-100.00,,winter-S0001", "-100.00,J ROE,Proceeds"), "-100.00,Lee Lord,Wages"};
+  const Texts rows{GENERATE("-100.00,,winter-S0001", "-100.00,J ROE,Proceeds"), "-900.00,Lee Lord,Wages"};
   CHECK(room.import_rows(rows) == Texts{"debit open", "debit open"});
   CHECK(room.held() == Texts{"winter-S0001"});
+  room.dismiss(2);
   CHECK(room.create_run() == "payout_held");
   const int way = GENERATE(0, 1, 2);
   if (way == 0) CHECK(room.book_line({1}) == "");
@@ -157,7 +46,7 @@ TEST_CASE("a payout on a statement holds its settlement until it is booked, reco
   for (const ledger::StatementLine& line : room.books().lines) CHECK(line.name + line.text == "");
 }
 
-TEST_CASE("a debit that fits nothing stays open without its words, holds nothing, and can be booked") {
+TEST_CASE("a debit that fits nothing stays open without its words, stops every run, and can be booked") {
   BankRoom room;
   const Texts rows{"-40.00,,Cheque 1001",           "-41.00,MRS ROE,Proceeds",     "-42.00,Lee Lord,Wages for Jan Roe",
                    "-43.00,Eva Maria Bank,Charges", "-44.00,,Roe deer for 15 Jan", "-45.00,,VAT RETURN"};
@@ -166,6 +55,7 @@ TEST_CASE("a debit that fits nothing stays open without its words, holds nothing
   CHECK(room.unmatched() == Euros{40, 41, 42, 43, 44, 45});
   for (const ledger::StatementLine& line : room.books().lines) CHECK(line.name + line.text == "");
   CHECK(room.held().empty());
+  CHECK(room.create_run() == "debits_unexplained");
   CHECK(room.book_line({1}) == "bank_line_unclear");
   CHECK(room.book_line({1, "", {"winter-S0001"}}) == "");
   room.type("winter-S0001", 41);
@@ -197,56 +87,129 @@ TEST_CASE("a consignor's or account holder's whole name holds the settlement at 
   CHECK(room.euros_open("winter-S0001") == 100 + room.books().lines.at(0).amount.minor / 100);
 }
 
-TEST_CASE("a consignor's name beside another name holds the settlement only at its exact amount") {
+TEST_CASE("a debit holds the settlements that have its amount, whatever its name, and books nothing") {
   BankRoom room;
-  const auto [columns, names] = GENERATE(table<std::string, std::string>({
-      {"Payer,Payee,Text", "Example Auctions,Jan Roe,Proceeds"},
-      {"Counterparty,Name,Text", "NL91ABNA0417164300,Jan Roe,Proceeds"},
-      {"Payer,Description", "Kim Lund,To Jan Roe"},
-  }));
-  const auto row = [&room](const std::string& rest) { return room.today() + ',' + rest + '\n'; };
-  room.import_csv("Date,Amount," + columns + '\n' + row("-100.00," + names) + row("-30.00," + names));
+  room.type("winter-S0002", 40);
+  room.import_rows({GENERATE("-100.00,ROE,", "-100.00,,Cheque 12", "-100.00,Example Auctions,To Jan Roe")});
+  CHECK(!room.imported.at(0).is_unmatched_debit());
+  CHECK(room.imported.at(0).reason == bank::Reason::payout_amount);
+  CHECK(room.unexplained().empty());
   CHECK(room.held() == Texts{"winter-S0001"});
-  CHECK(room.unmatched() == Euros{30});
+  for (const char* action : {"", "payout"}) CHECK(room.book_line({1, action}) == "bank_line_unclear");
+  room.type("winter-S0001");
+  CHECK(room.unexplained().size() == 1);
+  CHECK(room.book_line({1, "", {"winter-S0001"}}) == "");
+  CHECK(room.euros_open("winter-S0001") == 0);
 }
 
-TEST_CASE("two words of a consignor's name hold the settlement only at its exact amount") {
+TEST_CASE("a debit holds by a consignor's sum, also after a later sale, and not by the sum of two consignors") {
   BankRoom room;
-  const auto [holder, words] = GENERATE(table<std::string, std::string>({
-      {"Hanna Maria Horn", "Hanna Horn,Proceeds"},
-      {"Margaret Anne Worthington", "MARGARET ANNE WORT,Proceeds"},
-      {"Galerie Nord e.K.", "Galerie Nord,Proceeds"},
-      {"Dora Dorn", ",ONLINE TRANSFER TO DORA M DORN"},
-  }));
-  room.holders[1] = holder;
-  room.import_rows({"-100.00," + words, "-30.00," + words});
+  room.trade("3", "person:1", "person:3");
+  room.bill_and_settle();
+  room.type("winter-S0003", 25);
+  room.type("winter-S0002", 40);
+  room.import_rows({"-175.00,,Cheque 12", "-160.00,,Cheque 13"});
+  room.trade("4", "person:1", "person:3");
+  room.bill_and_settle();
+  CHECK(room.held() == Texts{"winter-S0001", "winter-S0003"});
+  REQUIRE(room.unexplained().size() == 1);
+  CHECK(room.unexplained()[0].id == 2);
+}
+
+TEST_CASE("an equal debit that is older than the sale fits nothing") {
+  BankRoom room;
+  room.import_rows({"-100.00,,Cheque 12"});
+  for (const char* number : {"winter-S0001", "winter-S0002"}) room.type(number);
+  room.pass(std::chrono::days(2));
+  room.trade("3", "person:1", "person:3");
+  room.bill_and_settle();
+  CHECK(room.held().empty());
+  CHECK(room.unexplained().size() == 1);
+}
+
+TEST_CASE("an equal debit holds a settlement that was reissued after its day") {
+  BankRoom room;
+  room.type("winter-S0002", 40);
+  const std::string csv = room.csv_of({"-100.00,ROE,"});
+  room.pass(std::chrono::days(2));
+  room.in_office(ledger::CorrectDocument{"winter-S0001", {}, 0, "address"});
+  room.bill_and_settle();
+  room.import_csv(csv);
+  CHECK(room.held() == Texts{"winter-S0004"});
+}
+
+TEST_CASE("a whole name holds a consignor's first settlement, and a longer name that the bank may have cut") {
+  BankRoom room;
+  for (const char* name : {"Peter Hansen", "Peter Hansen Antiques"}) room.consignors[room.add_person(name)].name = name;
+  room.import_rows({"-30.00,PETER HANSEN ANTI,"});
+  CHECK(room.create_run() == "");
+  room.trade("3", "person:4", "person:3");
+  room.trade("4", "person:5", "person:3");
+  room.bill_and_settle();
+  CHECK(room.held() == Texts{"winter-S0003", "winter-S0004"});
+  CHECK(room.book_line({1, "payout"}) == "bank_line_unclear");
+  CHECK(room.book_line({1, "", {"winter-S0004"}}) == "");
+  CHECK(room.held().empty());
+}
+
+TEST_CASE("a marked advance holds only its person's settlements, through a merge, until it is booked") {
+  BankRoom room;
+  room.import_rows({GENERATE("-30.00,,Cheque 12", "-100.00,,Cheque 12", "-30.00,Eva Dean,"), "5.00,,Interest"});
+  if (GENERATE(false, true)) room.dismiss(1, true);
+  const people::PersonId twin = room.add_person("J. Roe");
+  CHECK(room.mark_advance(2, twin) == "bank_line_invalid");
+  CHECK(room.mark_advance(3, twin) == "unknown_bank_line");
+  CHECK(room.mark_advance(1, 2) == "");
+  CHECK(room.held() == Texts{"winter-S0002"});
+  CHECK(room.mark_advance(1, twin) == "");
+  CHECK(room.held().empty());
+  CHECK(room.unexplained().empty());
+  room.change(people::MergePeople{twin, 1});
+  room.catch_up();
   CHECK(room.held() == Texts{"winter-S0001"});
-  CHECK(room.open_lines() == Texts{"1:payout"});
-  CHECK(room.unmatched() == Euros{30});
+  CHECK(room.book_line({1}) == "");
+  CHECK(room.euros_open("winter-S0001") == 100 + room.books().lines.at(0).amount.minor / 100);
+  CHECK(room.mark_advance(1, 2) == "bank_line_closed");
 }
 
-TEST_CASE("one word or the letters of a legal form hold nothing, even at the exact amount") {
+TEST_CASE("an advance that staff have since recorded on its settlement is linked, and not booked again") {
   BankRoom room;
-  room.holders[1] = "Galerie Nord e.K.";
-  room.import_rows({"-100.00,Nord Energie,", "-100.00,Rahmen Kunz e.K.,"});
-  CHECK(room.unmatched() == Euros{100, 100});
+  room.import_rows({"-30.00,,Cheque 12"});
+  REQUIRE(room.mark_advance(1, 1) == "");
+  room.type("winter-S0001", 30);
+  CHECK(room.open_lines() == Texts{"1:link"});
 }
 
-TEST_CASE("a debit does not hold the settlement of a consignor who only shares two words with its payee") {
+TEST_CASE("a dismissed debit casts doubt on an equal settlement, unless staff named it after the issue") {
   BankRoom room;
-  room.holders = {{1, "Anna Maria Horn"}, {2, "Anna Maria Weber"}};
-  const bool is_shortened = GENERATE(false, true);
-  if (is_shortened) room.type("winter-S0002", 40);
-  room.import_rows({is_shortened ? "-100.00,ANNA MARIA HO," : "-100.00,Example Auctions,To Anna Maria Horn"});
-  CHECK(room.held() == Texts{"winter-S0001"});
+  room.import_rows({"-100.00,,Cheque 12"});
+  const bool by_name = GENERATE(false, true);
+  room.dismiss(1, by_name);
+  CHECK(room.doubted().size() == (by_name ? 0 : 2));
+  room.trade("3", "person:1", "person:3");
+  room.bill_and_settle();
+  CHECK(room.doubted().contains("winter-S0003"));
+  room.pass(std::chrono::days(2));
+  const WallTime opened = room.now;
+  room.trade("4", "person:1", "person:3");
+  room.bill_and_settle();
+  CHECK(!room.doubted(opened).contains("winter-S0004"));
 }
 
-TEST_CASE("a debit to a shortened name links its recorded payout, unless it may have paid a namesake") {
+TEST_CASE("below level 10, the ledger decides about runs as before, and knows no advances") {
+  BankRoom room;
+  room.level = 9;
+  room.import_rows({"-100.00,,Cheque 12", "-900.00,Lee Lord,Wages"});
+  CHECK(room.mark_advance(1, 1) == "request_unknown");
+  CHECK(room.create_run() == "");
+}
+
+TEST_CASE("a debit links its recorded payout, unless it may have paid a consignor with a longer name") {
   BankRoom room;
   const bool has_namesake = GENERATE(false, true);
-  room.holders = {{1, "Anna Maria Horn"}, {2, has_namesake ? "Anna Maria Weber" : "Eva Dean"}};
+  room.holders = {{1, "Anna Horn"}, {2, has_namesake ? "Anna Horn Antiques" : "Eva Dean"}};
   room.type("winter-S0001");
-  CHECK(room.import_rows({"-100.00,ANNA MARIA,"}) == Texts{has_namesake ? "debit open" : "debit reconciled"});
+  CHECK(room.import_rows({"-100.00,ANNA HORN,"}) == Texts{has_namesake ? "debit open" : "debit reconciled"});
   CHECK(room.held() == (has_namesake ? Texts{"winter-S0002"} : Texts{}));
 }
 
@@ -283,12 +246,11 @@ TEST_CASE("a name that two consignors share holds both settlements, and staff ch
 
 TEST_CASE("importing a file again refits an open debit, but not a dismissed one") {
   BankRoom room;
-  room.type("winter-S0001");
-  const std::string csv = room.csv_of({"-30.00,Jan Roe,Advance", "-31.00,Jan Roe,Wages"});
+  const std::string csv = room.csv_of({"-30.00,Uma Vogt,Advance", "-31.00,Uma Vogt,Wages"});
   room.import_csv(csv);
   REQUIRE(room.unmatched() == Euros{30, 31});
   room.dismiss(2);
-  room.trade("3", "person:1", "person:3");
+  room.trade("3", "person:" + std::to_string(room.add_person("Uma Vogt")), "person:3");
   room.bill_and_settle();
   CHECK(room.held().empty());
   CHECK(room.import_csv(csv) == Texts{"debit open", "debit dismissed"});
@@ -473,6 +435,7 @@ TEST_CASE("a bounce without a name or a number fits a payment of exactly its amo
   room.pass(std::chrono::days(70));
   room.import_rows(rows);
   REQUIRE(room.unmatched() == Euros{101, 100});
+  room.dismiss(4, true);  // The wage has the amount of both settlements.
   if (way != 0) CHECK(room.book_line({1, "payment", {"winter-0001"}}) == "");
   CHECK(room.held() == Texts{"winter-S0001"});
   CHECK(room.book_line({2}) == "");
@@ -604,7 +567,8 @@ TEST_CASE("a refund without a number fits although no invoice is overpaid") {
     rows.insert(rows.begin(), credit);
   room.import_rows(rows);
   REQUIRE(room.open_lines() == Texts{"2:"});
-  CHECK(room.held() == Texts{"winter-S0002"});
+  CHECK(room.books().lines.at(1).documents == Texts{"winter-0002"});
+  CHECK(room.held() == Texts{"winter-S0001", "winter-S0002"});  // The first one only has its amount.
   CHECK(room.book_line({2, "refund"}) == "");
   CHECK(room.euros_open("winter-0002") == -room.books().lines.at(1).amount.minor / 100);
 }
@@ -705,6 +669,17 @@ TEST_CASE("the sum of a confirmed run links that run, although the payee that it
   CHECK(room.held().empty());
 }
 
+TEST_CASE("a confirmed run's sum does not close a cheque that equals a due settlement") {
+  BankRoom room;
+  room.create_run();
+  room.submit<payouts::Command>(payouts::ConfirmPayoutRun{1});
+  for (const char* number : {"3", "4"}) room.trade(number, "person:1", "person:3");
+  room.bill_and_settle();
+  CHECK(room.import_rows({"-200.00,,Cheque 12"}) == Texts{"debit open"});
+  CHECK(room.held() == Texts{"winter-S0003"});
+  CHECK(room.book_line({1, "link", {"winter-S0001", "winter-S0002"}}) == "");
+}
+
 TEST_CASE("the sum of a run that repeats a payout by hand books only that transfer again") {
   BankRoom room;
   room.create_run();
@@ -775,7 +750,10 @@ TEST_CASE("an old cheque closes a debit without a number only if nothing is due 
   room.pass(std::chrono::days(days));
   const bool is_linked = days == 10 || (is_paid && !has_new_settlement);
   CHECK(room.import_rows({"-30.00,Jan Roe,Advance"}) == Texts{is_linked ? "debit reconciled" : "debit open"});
-  CHECK(room.held() == (!is_linked && has_new_settlement ? Texts{"winter-S0003"} : Texts{}));
+  Texts held;
+  if (!is_linked && !is_paid) held.emplace_back("winter-S0001");
+  if (!is_linked && has_new_settlement) held.emplace_back("winter-S0003");
+  CHECK(room.held() == held);
 }
 
 TEST_CASE("the debit of a recorded payout does not pay an equal settlement that was issued later") {
@@ -818,6 +796,15 @@ TEST_CASE("an open credit closes when it is booked from the list or from any fil
   room.import_csv(room.csv_of(rows, true), {{3, {"winter-0002"}}});
   CHECK(room.open_lines().empty());
   CHECK(room.euros_open("winter-0001") + room.euros_open("winter-0002") == 110);
+}
+
+TEST_CASE("a second credit for one invoice in one statement is not confirmed with all the others") {
+  BankRoom room;
+  if (GENERATE(false, true)) room.type("winter-0002");
+  room.import_rows(
+      {GENERATE("100.00,Mei Abel,winter-0001", "100.00,Mei Abel,Lamp winter-0001"), "100.00,Mei Abel,winter-0001"});
+  CHECK(room.imported.at(1).status == bank::Status::suggestion);
+  CHECK(group_of(room.imported.at(1)) != bank::kNameAndAmount);
 }
 
 TEST_CASE("a dismissed credit is booked only if staff choose it") {
