@@ -154,6 +154,13 @@ class Billing(ManualTest):
         self.gavel("ledger credit may-0001 --reason Address")
         self.answer("sale paid may-0001 --by cash --refund", "refund 40.00 EUR anyway?", "n")
 
+        for line in ("sale bill may", "ledger extra add may fee 200 --paddle 1", "sale bill may"):
+            self.gavel(line)
+        closing = "sale cashier may 1 --pay cash --amount 60"  # This closes the older of two invoices.
+        due = self.data(closing)["balance_minor"]
+        self.assertIn("already recorded on may-0003", self.gavel(closing, REJECTED))
+        self.assertEqual(self.data(f"{closing} --yes")["balance_minor"], due - 6000)
+
     def check_documents(self) -> None:
         for number, present, absent in (("winter-0001", ["Halvorsen Interiors", "Beispielweg 8", "293.19", "1,836.32"], []),
                                         ("winter-0002", ["Antiquitäten/Sonderregelung", "367,27", "1.601,77"], ["58,64", "19 %"]),
@@ -197,7 +204,9 @@ class Billing(ManualTest):
         self.assertNotIn("1600", [row["account_number"] for row in rows])
 
     def check_mistakes(self) -> None:
-        for line, code, advice in (("ledger buyer winter 999 --tax-status export", NOT_FOUND, "no paddle 999"),
+        (self.directory / "empty.txt").write_text(" \n")
+        for line, code, advice in (("cluster profile --legal empty.txt", USAGE, "--legal none"),
+                                   ("ledger buyer winter 999 --tax-status export", NOT_FOUND, "no paddle 999"),
                                    ("ledger buyer winter 101 --tax-status exprot", REJECTED, "no rule"),
                                    ("ledger consignor winter nobody --commission 5", NOT_FOUND, "seller"),
                                    ("ledger extra add winter fee 5", USAGE, "--paddle"),

@@ -1,7 +1,7 @@
 // Staff run a house's week in the back office, from a spreadsheet to the settlements.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit, submitWithoutResponse } from './browser.js';
+import { browserFor, confirming, fillIn, follow, logIn, look, press, read, shows, submit, submitWithoutResponse } from './browser.js';
 import { eur, inHouse, root, until } from './house.js';
 
 const sample = `${root}tools/docs/sample`;
@@ -311,6 +311,17 @@ await inHouse({}, async (house, claim) => {
     const { balance, payments } = (await documents()).find(one => one.number === number);
     assert.deepEqual([balance.minor, payments.at(-1).amount], [0, -60]);
     assert.ok(payments.at(-2).time < Date.now() - 86400000);
+  });
+
+  await claim('the books ask about a card refund that is not due', async () => {
+    await page.goto(`${url}/office#/books`);
+    await press(page, 'Refund to the card: winter-0001');
+    await page.getByLabel('Amount').fill('5');
+    await confirming(page, 'already has refunds', page.click('dialog[open] button.main'));
+    await shows(page, 'dialog', '€5.00 is more than the €0.00 that is due back on winter-0001.');
+    await page.getByRole('button', { name: 'Cancel', exact: true }).last().click();
+    await shows(page, 'dialog .wrong', 'is more than');
+    await press(page, 'Cancel');
   });
 
   await claim('People lists a likely duplicate, and an admin merges it', async () => {

@@ -218,7 +218,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await claim('the books refund a card payment, and offer to assign an unmatched one', async () => {
     const { item } = await admin.command('/api/shop/items', { name: 'Mirror', category: 'Mirrors', price: eur(25), units: 1 });
     await ann.command('/api/shop/purchases', { key: 'order-0123456789abcdef', wanted: [{ item: item.id, units: 1, price: item.price }] });
-    const card = async () => (await admin.get('/api/ledger/cards')).payments.find(one => one.state === 'paid' && one.document);
+    const card = async () => (await admin.get('/api/ledger/cards')).payments.find(one => one.state === 'paid');
     const paid = await until(card);
     // The simulated provider never reports an unmatched payment, so only the page sees the flag.
     await page.route(/\/api\/ledger\/cards\/search\?/, route => route.fulfill({ json: { payments: [{ payment: { ...paid, flag: 'unmatched' }, name: 'ann' }] } }));
@@ -234,11 +234,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'office-card-refund-restored');
     await page.unroute('**/api/ledger/restore-check');
     await press(page, 'Cancel');
-    await confirming(page, '€5.00 is more than the €0.00 that is due back', fillIn(page, /^Refund to the card/, { Amount: '5' }));
+    await fillIn(page, /^Refund to the card/, { Amount: '5' });
     await until(async () => (await card()).refunds.length === 1);
-    const second = fillIn(page, /^Refund to the card/, { Amount: '3' });
-    await confirming(page, 'already has refunds of €5.00', Promise.resolve());
-    await confirming(page, '€3.00 is more than', second);
+    await confirming(page, 'already has refunds of €5.00', fillIn(page, /^Refund to the card/, { Amount: '3' }));
     assert.deepEqual((await card()).refunds.map(one => one.amount), [500, 300]);
     await press(page, /^Mark as resolved/);
     await page.getByLabel('What you did').fill('Nothing');

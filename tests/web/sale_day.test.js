@@ -245,7 +245,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const attempts = await Promise.allSettled([cleo, admin].map(user => user.command('/api/ledger/payments', { ...payment, amount: 300 })));
     assert.deepEqual(attempts.map(one => one.reason?.code).sort(), ['payment_repeated', undefined]);
     await cleo.command('/api/ledger/payments', payment);
-    await assert.rejects(house.gavel('sale cashier live 304 --pay cheque --amount 7'), /already recorded. To book it again, add --yes/);
+    await assert.rejects(house.gavel('sale cashier live 304 --pay cheque --amount 7'), /already recorded on .*To book it again, add --yes/);
     await house.gavel('sale cashier live 304 --donation 4');
     await assert.rejects(house.gavel('sale cashier live 304 --donation 4'), /already has a donation line of 4.00 EUR/);
 

@@ -10,6 +10,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/office/people/person_search.hpp"
 #include "client/staff/bank_lines.hpp"
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -94,6 +95,20 @@ class CashiersDesk {
     finish_step("issued the invoice");
   }
 
+  /// Returns whether the user has confirmed a repeat. The first attempt may have closed an invoice, so that a retry
+  /// would pay the next one, on which the ledger sees no repeat.
+  bool confirm_if_repeated(sale::Amount amount, const ledger::RecordTransfer& transfer) {
+    if (typed_.has(kIdempotencyKey)) return false;
+    for (const ledger::Statement& one : account_.documents())
+      for (const ledger::Payment& row : one.payments)
+        if (row.amount == amount && row.method == transfer.method && row.reference == transfer.reference &&
+            ledger::is_reversible(one, row)) {
+          confirm_or_refuse(context_, "this payment is already recorded on " + one.document.number, "book it again");
+          return true;
+        }
+    return false;
+  }
+
   /// An amount goes to the oldest open invoice, this sale first. Without one, every open invoice is paid in full.
   void take_payment(sale::Amount amount) {
     if (account_.needs_billing())
@@ -114,7 +129,8 @@ class CashiersDesk {
         transfer.parts.push_back({one.document.number, amount != 0 ? amount : ledger::balance_of(one)});
       }
     // A payment of the whole balance cannot be a repeat, because nothing would be due.
-    send_payment(context_, amount != 0 ? key_for("payment") : "", amount == 0, [&](const std::string& key) {
+    const bool is_new = amount == 0 || confirm_if_repeated(amount, transfer);
+    send_payment(context_, amount != 0 ? key_for("payment") : "", is_new, [&](const std::string& key) {
       transfer.idempotency_key = key;
       return staff::record_desk_payment(context_.cluster(), account_, transfer);
     });

@@ -67,7 +67,11 @@ void run_profile(Context& context, const TypedWords& typed) {
 std::string text_in_file(const TypedWords& typed, const char* option) {
   if (typed[option] == "none") return {};
   const Bytes bytes = typed_right(option, sheet::read_file(typed[option], std::size_t{1} << 20U));
-  return sheet::tidied(typed_right(option, unicode::decode_text(bytes)), '\n');
+  std::string text = sheet::tidied(typed_right(option, unicode::decode_text(bytes)), '\n');
+  if (text.empty())
+    fail_with(Exit::usage, std::string(option) + ": " + harmless(typed[option]) + " is empty. To clear the text, use " +
+                               option + " none");
+  return text;
 }
 
 void add_profile_command(args::Command& cluster, Context& context) {
