@@ -39,8 +39,9 @@ cli::ClusterResult<void> require_explained_debits(cli::Cluster& cluster, const s
                    "cannot " + action + ", because " + debits->message);
 }
 
-cli::ClusterResult<std::map<std::string, std::uint64_t>> dismissed_debits_by_settlement(cli::Cluster& cluster) {
-  std::map<std::string, std::uint64_t> found;
+cli::ClusterResult<std::map<std::string, std::vector<std::uint64_t>>> dismissed_debits_by_settlement(
+    cli::Cluster& cluster) {
+  std::map<std::string, std::vector<std::uint64_t>> found;
   const auto lines = read_statement_lines(cluster, false);
   if (!lines) return cli::fail(lines.error());
   if (std::ranges::count(*lines, ledger::BankLineState::dismissed, &ledger::StatementLine::state) == 0) return found;
@@ -55,7 +56,7 @@ cli::ClusterResult<std::map<std::string, std::uint64_t>> dismissed_debits_by_set
     const auto opened = opening_of_sale(cluster, settlement->document);
     if (!opened) return cli::fail(opened.error());
     for (const ledger::StatementLine* debit : debits)
-      if (bank::may_have_paid(*debit, settlement->document, *opened)) found[number] = debit->id;
+      if (bank::may_have_paid(*debit, settlement->document, *opened)) found[number].push_back(debit->id);
   }
   return found;
 }

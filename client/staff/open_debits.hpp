@@ -19,7 +19,8 @@ cli::ClusterResult<DebitWarning> check_open_debits(cli::Cluster& cluster);
 /// Fails while there is such a debit. `action` is a phrase such as "create the run".
 cli::ClusterResult<void> require_explained_debits(cli::Cluster& cluster, const std::string& action);
 
-/// For each due settlement that a dismissed debit may have paid, the latest such line.
-cli::ClusterResult<std::map<std::string, std::uint64_t>> dismissed_debits_by_settlement(cli::Cluster& cluster);
+/// The dismissed debits that may have paid a due settlement, by its number.
+cli::ClusterResult<std::map<std::string, std::vector<std::uint64_t>>> dismissed_debits_by_settlement(
+    cli::Cluster& cluster);
 
 }  // namespace gavel::staff

@@ -100,9 +100,10 @@ ClusterResult<const DuePayout*> still_due(const std::vector<DuePayout>& all, con
   if (now.balance.minor != seen.balance || (now.unpaid && !seen.unpaid) || (due->paid_before && !seen.paid_before) ||
       (seen.debt != 0 && seen.debt != now.debt))
     return refuse("payout_changed"_code, "a payment or a correction has affected it. Review what is due again");
-  if (due->dismissed_debit != 0 && due->dismissed_debit != seen.dismissed_debit)
-    return refuse("payout_changed"_code, "the dismissed bank line " + std::to_string(due->dismissed_debit) +
-                                             " has its amount. Review what is due again");
+  for (const std::uint64_t line : due->dismissed_debits)
+    if (std::ranges::count(seen.dismissed_debits, line) == 0)
+      return refuse("payout_changed"_code,
+                    "the dismissed bank line " + std::to_string(line) + " has its amount. Review what is due again");
   return &*due;
 }
 
@@ -131,7 +132,7 @@ std::string printed_bank_details(const payouts::HouseAccount& house) {
 }  // namespace
 
 bool is_acceptable(const DuePayout& due, const AcceptedWarnings& accepted) {
-  if (!due.payable || due.bounced || due.paid_before || due.invalid_iban || due.dismissed_debit != 0) return false;
+  if (!due.payable || due.bounced || due.paid_before || due.invalid_iban || !due.dismissed_debits.empty()) return false;
   return (accepted.new_accounts || !(due.new_account || due.other_account)) &&
          (accepted.unpaid || !due.settlement.unpaid) && (accepted.csv || !(due.needs_csv || due.needs_address));
 }
@@ -161,7 +162,7 @@ ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const D
         due_payout_of(one, account->second,
                       address->country.empty() && needs_payer_address(own->house, account->second.bank_account)));
     if (const auto debit = dismissed->find(one.settlement.number); debit != dismissed->end())
-      due.back().dismissed_debit = debit->second;
+      due.back().dismissed_debits = debit->second;
     due.back().proposed = is_acceptable(due.back(), {});
   }
   return due;

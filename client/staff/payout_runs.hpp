@@ -21,10 +21,10 @@ struct DuePayout {
   bool paid_before = false;    ///< One of the warnings is about an earlier payout. The others set `settlement.unpaid`.
   bool other_account = false;  ///< The last run paid this person to another account.
   bool invalid_iban = false;
-  bool needs_address = false;         ///< A SEPA transfer to this account needs the house's address, which is not set.
-  std::uint64_t dismissed_debit = 0;  ///< A dismissed bank line that has its amount, and may have paid it.
+  bool needs_address = false;  ///< A SEPA transfer to this account needs the house's address, which is not set.
+  std::vector<std::uint64_t> dismissed_debits = {};  ///< The dismissed bank lines that have its amount.
   GAVEL_FIELDS(settlement, bank_account, account_changed, new_account, bounced, needs_csv, payable, proposed, warnings,
-               paid_before, other_account, invalid_iban, needs_address, dismissed_debit);
+               paid_before, other_account, invalid_iban, needs_address, dismissed_debits);
 };
 /// The warnings that staff accept for all settlements. Each accepts nothing else.
 struct AcceptedWarnings {
@@ -54,8 +54,8 @@ struct ChosenPayout {
   bool unpaid = false;
   sale::Amount debt = 0;  ///< The person's debt if the run is to deduct it, and otherwise 0.
   bool paid_before = false;
-  std::uint64_t dismissed_debit = 0;
-  GAVEL_FIELDS(settlement, balance, holder, number, bank, unpaid, debt, paid_before, dismissed_debit);
+  std::vector<std::uint64_t> dismissed_debits = {};
+  GAVEL_FIELDS(settlement, balance, holder, number, bank, unpaid, debt, paid_before, dismissed_debits);
 };
 struct NewPayoutRun {
   std::vector<ChosenPayout> chosen = {};

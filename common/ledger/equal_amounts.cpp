@@ -1,6 +1,7 @@
 #include "common/ledger/equal_amounts.hpp"
 
 #include <algorithm>
+#include <span>
 
 #include "common/ledger/parties.hpp"
 #include "common/ledger/totals.hpp"
@@ -46,12 +47,15 @@ void EqualAmounts::add_consignor(std::vector<UnpaidSettlement> settlements) {
   }
 }
 
-std::vector<std::string> EqualAmounts::equal_to(const StatementLine& debit) const {
+std::vector<std::string> EqualAmounts::equal_to(const StatementLine& debit, bool only_own) const {
   const WallTime end_of_day = debit.date + std::chrono::hours(12);
   std::vector<std::string> numbers;
-  for (auto [one, last] = sums_.equal_range({-debit.amount.minor, debit.amount.currency}); one != last; ++one)
-    if (one->second.sold <= end_of_day)
-      for (std::size_t i = one->second.first; i < one->second.end; ++i) numbers.push_back(numbers_[i]);
+  for (auto [one, last] = sums_.equal_range({-debit.amount.minor, debit.amount.currency}); one != last; ++one) {
+    const Sum& sum = one->second;
+    const auto parts = std::span(numbers_).subspan(sum.first, sum.end - sum.first);
+    if (sum.sold <= end_of_day && (!only_own || std::ranges::find_first_of(parts, debit.documents) != parts.end()))
+      numbers.insert(numbers.end(), parts.begin(), parts.end());
+  }
   std::sort(numbers.begin(), numbers.end());
   numbers.erase(std::unique(numbers.begin(), numbers.end()), numbers.end());
   return numbers;
@@ -59,9 +63,8 @@ std::vector<std::string> EqualAmounts::equal_to(const StatementLine& debit) cons
 
 std::vector<std::string> EqualAmounts::held_by(const StatementLine& debit) const {
   if (debit.is_advance || (debit.is_return && !debit.documents.empty())) return {};
-  std::vector<std::string> numbers = equal_to(debit);
-  if (std::ranges::find_first_of(numbers, debit.documents) != numbers.end()) numbers.clear();
-  return numbers;
+  std::vector<std::string> own = equal_to(debit, true);
+  return own.empty() ? equal_to(debit) : own;
 }
 
 std::string describe_unexplained(const std::vector<StatementLine>& debits) {

@@ -29,9 +29,10 @@ class EqualAmounts {
   void add_consignor(std::vector<UnpaidSettlement> settlements);
 
   /// The settlements that equal the debit, alone or as a sum, unless the debit is older than their sale.
-  std::vector<std::string> equal_to(const StatementLine& debit) const;
-  /// The same, but empty if something else explains the amount: an advance, a return, or a document that the debit
-  /// already fits. Add the consignors of those documents first.
+  /// With `only_own`, the settlement or the sum must include one of the debit's documents.
+  std::vector<std::string> equal_to(const StatementLine& debit, bool only_own = false) const;
+  /// The debit's own equal settlements, or else all. Empty for an advance, and for a return that fits a document.
+  /// Add the consignors of its documents first.
   std::vector<std::string> held_by(const StatementLine& debit) const;
 
  private:

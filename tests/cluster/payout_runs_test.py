@@ -226,6 +226,7 @@ class OpenBankLines(PayoutTest):
         self.typed("sale paid may-0001 --by cash")
         rows = self.data(statement("-180.00,WEISS,Proceeds", "-12.50,,Fee") + " --dismiss-unmatched-debits")
         self.assertEqual([(row["reason"], row["state"]) for row in rows], [("payout_amount", "open"), (None, "dismissed")])
+        self.assertRegex(self.typed(statement("-180.00,WEISS,Proceeds")), r"only the amount .*\n.*bank line 4: .*WEISS, Proceeds")
         self.assertRegex(str(warnings()), "S0001': 'dismissed debit.*S0002': 'held.*S0004': 'held")
         self.assertEqual({row["id"]: row["equals"] for row in self.data("ledger bank lines --closed")}, {1: ["may-S0001"], 2: [], 5: []})
         self.typed("ledger payouts create --new-accounts")
@@ -238,7 +239,13 @@ class OpenBankLines(PayoutTest):
         self.assertEqual(self.transfers(1), {iban(3): 270})
         for line in ("book 3 --as payout", "book 6", "dismiss 4"):
             self.typed("ledger bank " + line)
-        self.typed("ledger payouts create --new-accounts --include may-S0001")
+        self.typed(statement("-900.00,Quay Estates,Rent"))
+        self.typed("ledger bank dismiss 7")
+        self.typed("ledger credit may-S0001 --reason Address")
+        self.typed("ledger settle may")
+        self.assertRegex(self.typed("ledger payouts due"), "(?s)dismissed bank line 1 .*dismissed bank line 7 .*--include may-S0006")
+        self.typed("ledger payouts create --new-accounts --include may-S0006")
+        self.assertEqual({row["id"]: row["equals"] for row in self.data("ledger bank lines --closed")}[1], ["may-S0006"])
         self.assertEqual(self.transfers(2), {iban(1): 900, iban(2): 180, iban(4): 277})
 
 

@@ -29,6 +29,7 @@ struct Tally {
   std::size_t paid_by_hand = 0;
   std::size_t held_falsely = 0;
   std::size_t refused_runs = 0;
+  std::size_t advances_of_other_amounts = 0;
   std::size_t caught_after_dismissal = 0;
 };
 
@@ -47,8 +48,7 @@ class Months : StatementRoom {
       // There is no commission, so the amounts are round, and some equal each other or the rent.
       proceeds[id] = 50 * random_.between(4, 60);
       consignors[id].name = person_at(id).name;
-      // An advance that equals someone else's settlement holds only that one, so these are never round.
-      if (random_.chance(0.2)) pay_by_hand(id, 50 * random_.between(0, 2) + random_.between(11, 19), true);
+      if (random_.chance(0.2)) pay_by_hand(id, 50 * random_.between(1, 3), true);
     }
     end_week();
     sell_lots(proceeds);
@@ -57,6 +57,8 @@ class Months : StatementRoom {
       for (const auto& [id, euros] : proceeds)
         if (const Amount rest = person_at(id).earned - person_at(id).received; rest == euros && random_.chance(0.2))
           pay_by_hand(id, euros, false);
+        else if (rest == euros && is_settled && random_.chance(0.2))
+          pay_by_hand(id, 50 * random_.between(1, euros / 50 - 1), true);
       end_week();
     }
     pass(std::chrono::days(7));
@@ -119,6 +121,11 @@ class Months : StatementRoom {
       debit.line = shown.kept_id();
       INFO(csv << "has " << debit.row);
       REQUIRE(shown.state == ledger::BankLineState::open);
+      // An advance can equal someone else's settlement, so the import lists these debits for staff to mark.
+      if (debit.is_advance && shown.reason == bank::Reason::payout_amount) {
+        REQUIRE(mark_advance(debit.line, debit.payee) == "");
+        ++tally_.advances_of_other_amounts;
+      }
       if (!says_yes || !shown.is_unmatched_debit()) continue;
       dismiss(debit.line);
       // Nothing can tell such an advance from a wage. Every other payout must still be caught.
@@ -216,7 +223,8 @@ TEST_CASE("in three months, nobody is paid twice unless staff have dismissed tha
     for (int month = 0; month < 3; ++month) months.close_month();
   }
   INFO(tally.paid_by_hand << " payouts by hand. " << tally.held_falsely << " of " << tally.settlements
-                          << " settlements were held falsely");
+                          << " settlements were held falsely. " << tally.advances_of_other_amounts
+                          << " advances equalled someone else's settlement");
   CHECK(tally.held_falsely * 5 <= tally.settlements);
   CHECK(tally.refused_runs > 0);
   CHECK(tally.caught_after_dismissal > 0);

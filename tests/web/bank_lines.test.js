@@ -153,8 +153,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'tr', /Cheque 13.*amount of an unpaid settlement.*june-S0001/);
     await shows(page, 'tr', /may-0002.*The bank returned this transfer/);
     await press(page, 'Keep the open lines');
-    assert.doesNotMatch(await read(page, 'dialog', 'Fee').then(() => page.locator('dialog').innerText()), /Cheque 13/);
-    await confirm('Fee');
+    await confirm(/Fee.*stay open.*Cheque 13/);
     await shows(page, 'tr', /Fee.*dismissed earlier/);
     await look(page, 'office-bank-equal-amount');
     await follow(page, 'Open bank lines');

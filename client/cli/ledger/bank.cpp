@@ -222,23 +222,30 @@ void explain_unknown_words(const std::vector<bank::Proposal>& proposals) {
 
 /// The ledger does not store their words, so staff see them only here.
 void show_unmatched_debits(Context& context, const std::vector<bank::Proposal>& proposals) {
-  std::string list;
+  std::string by_amount;
+  std::string unmatched;
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const bank::Proposal& one = proposals[i];
-    if (!one.is_unmatched_debit()) continue;
+    if (!one.is_unmatched_debit() && one.reason != bank::Reason::payout_amount) continue;
     std::vector<std::string> parts{one.kept.day, format(one.line.amount_with_fee()), one.line.name, one.line.text,
                                    one.line.extra_text};
     std::erase(parts, "");
-    list += "\n  line " + std::to_string(i + 1) +
-            (one.kept_id() == 0 ? "" : ", bank line " + std::to_string(one.kept_id())) + ": " + harmless(joined(parts));
+    (one.is_unmatched_debit() ? unmatched : by_amount) +=
+        "\n  line " + std::to_string(i + 1) +
+        (one.kept_id() == 0 ? "" : ", bank line " + std::to_string(one.kept_id())) + ": " + harmless(joined(parts));
   }
-  if (list.empty()) return;
-  if (context.output().for_people())
-    context.output().text("These debits fit nothing in the books. No payout run is possible while they are open:" +
-                          list);
-  else
-    std::cerr << "gavel: these debits fit nothing in the books. No payout run is possible while they are open:" << list
-              << '\n';
+  const auto show = [&context](const std::string& heading, const std::string& list) {
+    if (list.empty()) return;
+    if (context.output().for_people())
+      context.output().text(heading + list);
+    else
+      std::cerr << "gavel: " << heading << list << '\n';
+  };
+  show(
+      "These debits fit only the amount of a settlement, and stay open. If one is an advance to another person, run "
+      "gavel ledger bank advance ID PERSON:",
+      by_amount);
+  show("These debits fit nothing in the books. No payout run is possible while they are open:", unmatched);
 }
 
 std::vector<std::uint64_t> stored_unmatched_debits(const std::vector<bank::Proposal>& proposals) {

@@ -24,7 +24,7 @@ std::string payout_warnings(const staff::DuePayout& due) {
   if (due.bank_account.number.empty()) warnings.emplace_back("no bank account");
   if (due.settlement.unpaid) warnings.emplace_back("unpaid lots");
   if (due.paid_before) warnings.emplace_back("paid before");
-  if (due.dismissed_debit != 0) warnings.emplace_back("dismissed debit");
+  if (!due.dismissed_debits.empty()) warnings.emplace_back("dismissed debit");
   if (due.new_account) warnings.emplace_back("new bank account");
   if (due.other_account) warnings.emplace_back("not the account last paid");
   if (due.invalid_iban) warnings.emplace_back("invalid IBAN");
@@ -36,10 +36,11 @@ std::string payout_warnings(const staff::DuePayout& due) {
 
 void print_payout_reasons(const staff::DuePayout& due) {
   if (!due.settlement.hold.empty()) std::cerr << "gavel: " << harmless(due.settlement.hold) << '\n';
-  if (due.dismissed_debit != 0)
-    std::cerr << "gavel: the dismissed bank line " << due.dismissed_debit << " has the amount of "
-              << due.settlement.number << ". If it is a payout, run gavel ledger bank reopen " << due.dismissed_debit
-              << ", and book it. Otherwise add --include " << due.settlement.number << '\n';
+  for (const std::uint64_t line : due.dismissed_debits)
+    std::cerr << "gavel: the dismissed bank line " << line << " has the amount of " << due.settlement.number
+              << ". If it is a payout, run gavel ledger bank reopen " << line << ", and book it\n";
+  if (!due.dismissed_debits.empty())
+    std::cerr << "gavel: if no such line is a payout, add --include " << due.settlement.number << '\n';
   for (const ledger::LotWarning& one : due.warnings)
     std::cerr << "gavel: " << due.settlement.number << ", " << harmless(ledger::describe_warning(one)) << '\n';
 }
@@ -111,8 +112,8 @@ void print_due_payouts(Context& context, const TypedWords& typed) {
                                .flag("selected", one.payable && selection.selects(one))
                                .text("warnings", payout_warnings(one))
                                .text("hold", settlement.hold)
-                               .number("dismissed_debit", one.dismissed_debit)
                                .row);
+    section.rows.back()["dismissed_debits"] = one.dismissed_debits;
     Row& lots = section.rows.back()["lot_warnings"] = Row::array();
     for (const ledger::LotWarning& warning : one.warnings)
       lots.push_back({{"risk", words_for(warning.risk)}, {"document", warning.document}, {"lots", warning.lots}});
@@ -150,7 +151,7 @@ void start_payout_run(Context& context, const TypedWords& typed) {
     }
     request.chosen.push_back({settlement.number, settlement.balance.minor, one.bank_account.holder,
                               one.bank_account.number, one.bank_account.bank, settlement.unpaid,
-                              typed.has("--deduct") ? settlement.debt : 0, one.paid_before, one.dismissed_debit});
+                              typed.has("--deduct") ? settlement.debt : 0, one.paid_before, one.dismissed_debits});
     if (settlement.debt > 0 && !typed.has("--deduct"))
       std::cerr << "gavel: the consignor of " << settlement.number << " owes "
                 << format({settlement.debt, settlement.balance.currency})

@@ -201,7 +201,9 @@ LineFit LineFits::by_consignor(const Line& line, const DocumentNumbers& settleme
     if (balance > 0 && one.document.issued <= noon_in_zone(line.day, one.document.zone) + std::chrono::hours(12))
       due.push_back(-balance);
   }
-  if (unpaid.empty()) return {.documents = recorded};
+  // From level 10, the line can stay open as an advance, which an old cheque of the same amount must not close.
+  if (unpaid.empty())
+    return {.documents = books_.explains_debits ? without_old_links(line, recorded, kDaysFromPayout) : recorded};
   // A consignor can get the same amount twice, so a record must not explain the payout of a due settlement.
   const bool was_due =
       std::ranges::count(due, line.amount.minor) > 0 || std::reduce(due.begin(), due.end()) == line.amount.minor;
@@ -305,13 +307,14 @@ LineFit LineFits::fit_of(const Line& line) const {
   const bool names_run = named != books_.runs.end();
   fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
   if (fit.documents.empty()) fit = by_number(line, clues, text);
+  const Payee payee = names_run ? Payee() : payee_of(line);
   if (fit.documents.empty() && !names_run) {
-    const Payee payee = payee_of(line);
     fit = by_consignor(line, payee.settlements);
     if (fit.documents.empty()) fit = {.documents = by_typed_reference(line, words)};
-    if (books_.explains_debits) fit.people.assign(payee.people.begin(), payee.people.end());
     add_numbers(fit.documents, by_buyer(line, clues));
   }
+  // A number does not outweigh the name, because staff reuse the text of an earlier transfer.
+  if (books_.explains_debits) fit.people.assign(payee.people.begin(), payee.people.end());
   if (names_run && (fit.documents.empty() || named->total.minor == -line.amount.minor)) {
     fit.runs = {named->run};
   } else {

@@ -66,12 +66,14 @@ class LinePlanner {
 
   /// An advance precedes its settlement. Staff may since have recorded it there.
   void add_later_settlements() {
+    const bool has_documents = !line_.documents.empty();
+    if (has_documents && !line_.is_advance) return;
     for (const ledger::Statement* one : index_.settlements_to_people(line_)) {
       const DocumentNumbers number{one->document.number};
+      const bool is_recorded = !has_documents && std::ranges::count(index_.records_on(number), line_.amount,
+                                                                    &ledger::BankRecord::amount) > 0;
       if ((line_.is_advance || one->document.issued + std::chrono::hours(12) > line_.date) &&
-          (ledger::balance_of(*one) > 0 ||
-           (line_.documents.empty() &&
-            std::ranges::count(index_.records_on(number), line_.amount, &ledger::BankRecord::amount) > 0)))
+          (ledger::balance_of(*one) > 0 || is_recorded))
         add_numbers(line_.documents, number);
     }
   }

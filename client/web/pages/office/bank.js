@@ -487,8 +487,10 @@ class BankImport {
 
   /** It matches the file again, because a colleague may since have issued a settlement that a debit fits. */
   async askToDismiss() {
-    const debits = dismissibleIn(await this.update());
-    return debits.length > 0 && this.updateAfter(dismissUnmatched(debits));
+    const preview = await this.update();
+    const debits = dismissibleIn(preview);
+    const byAmount = preview.lines.filter(line => line.reason === 'payout_amount');
+    return debits.length > 0 && this.updateAfter(dismissUnmatched(debits, byAmount));
   }
 
   dismissAction() {

@@ -13,19 +13,23 @@ const list = new ListState();
 
 /**
  * The ledger does not store the words of these debits, so the dialog shows them from the file.
- * @param {Api['BankPreviewLine'][]} lines @returns {Promise<boolean>} whether they are dismissed
+ * @param {Api['BankPreviewLine'][]} lines @param {Api['BankPreviewLine'][]} byAmount those that stay open, because
+ *   they fit only an amount. One of them may be an advance to someone else.
+ * @returns {Promise<boolean>} whether they are dismissed
  */
-export async function dismissUnmatched(lines) {
-  const rows = lines.map(({ id, date, amount, name, text, extra_text }) =>
+export async function dismissUnmatched(lines, byAmount) {
+  /** @param {Api['BankPreviewLine']} line */
+  const row = ({ id, date, amount, name, text, extra_text }) =>
     el(
       'li',
       [t('Bank line {0}', id), dayNamed(date), money(amount, true), name, text, extra_text].filter(Boolean).join(', '),
-    ),
-  );
+    );
   const content = [
     el('p', t('These debits fit nothing in the books. No payout run is possible while they are open.')),
-    el('ul', ...rows),
+    el('ul', ...lines.map(row)),
     el('p', t('If one of them is a payout, an advance or a refund, keep them open and finish that one first.')),
+    byAmount.length > 0 && el('p', t('Debits that stay open because they fit something: {0}.', byAmount.length)),
+    byAmount.length > 0 && el('ul', ...byAmount.map(row)),
   ];
   if (!(await confirmed(t('Dismiss these lines?'), content, t('Dismiss the lines'), t('Keep them open')))) return false;
   await runTask('/api/ledger/bank/lines/dismiss', { lines: lines.map(line => line.id), in_bulk: true });

@@ -75,10 +75,8 @@ const warningsOf = ({ settlement, bank_account, new_account, bounced, account_ch
     !bank_account.number && status('out', t('No bank account')),
     settlement.unpaid && status('watch', t('Unpaid lots')),
     due.paid_before && status('out', t('Paid out before')),
-    due.dismissed_debit > 0 && [
-      status('out', t('Dismissed debit')),
-      h('span.cap', null, dismissedDebitText(due.dismissed_debit)),
-    ],
+    due.dismissed_debits.length > 0 && status('out', t('Dismissed debit')),
+    ...due.dismissed_debits.map(line => h('span.cap', null, dismissedDebitText(line))),
     ...due.warnings.map(one => h('span.cap', null, describeLots(one))),
     due.other_account && status('watch', t('Not the account last paid')),
     due.invalid_iban && status('out', t('Invalid IBAN')),
@@ -93,8 +91,8 @@ const ticks = new Map();
 addEventListener('hashchange', () => ticks.clear());
 
 /** A tick applies only to the values that the user saw. @param {Due} due */
-const settlementKey = ({ settlement: { id, balance, unpaid }, bank_account, warnings, bounced, dismissed_debit }) =>
-  JSON.stringify([id, balance, unpaid, bank_account, warnings, bounced, dismissed_debit]);
+const settlementKey = ({ settlement: { id, balance, unpaid }, bank_account, warnings, bounced, dismissed_debits }) =>
+  JSON.stringify([id, balance, unpaid, bank_account, warnings, bounced, dismissed_debits]);
 /** @param {Due} due */
 const debtKey = ({ settlement: { person, balance } }) => `${person} ${balance.currency}`;
 /** @param {Due} due */
@@ -140,7 +138,7 @@ function acceptAction(rows, warning, label) {
   const isClear = (/** @type {Due} */ due) =>
     !(
       due.paid_before ||
-      due.dismissed_debit ||
+      due.dismissed_debits.length ||
       due.bounced ||
       due.invalid_iban ||
       due.needs_csv ||
@@ -202,7 +200,7 @@ async function createRun(rows, currency, lastRun, debitNote) {
       unpaid: one.settlement.unpaid,
       debt: deductionOf(one),
       paid_before: one.paid_before,
-      dismissed_debit: one.dismissed_debit,
+      dismissed_debits: one.dismissed_debits,
     }));
   if (!chosen.length) throw new Error(t('Select at least one settlement.'));
   /** @type {[string, string][]} */
@@ -230,9 +228,9 @@ async function createRun(rows, currency, lastRun, debitNote) {
         ),
         ...rows
           .filter(isChosen)
-          .flatMap(({ settlement, warnings, dismissed_debit }) =>
-            [...warnings.map(describeLots), ...(dismissed_debit ? [dismissedDebitText(dismissed_debit)] : [])].map(
-              note => el('p.wrong', `${settlement.number}, ${note}`),
+          .flatMap(({ settlement, warnings, dismissed_debits }) =>
+            [...warnings.map(describeLots), ...dismissed_debits.map(dismissedDebitText)].map(note =>
+              el('p.wrong', `${settlement.number}, ${note}`),
             ),
           ),
       ),

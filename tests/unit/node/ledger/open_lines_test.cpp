@@ -116,6 +116,23 @@ TEST_CASE("a debit holds by a consignor's sum, also after a later sale, and not 
   CHECK(room.unexplained()[0].id == 2);
 }
 
+TEST_CASE("a debit of a consignor's sum holds all of it, although it names only one settlement") {
+  BankRoom room;
+  room.trade("3", "person:1", "person:3");
+  room.bill_and_settle();
+  room.import_rows({"-200.00,,winter-S0001"});
+  CHECK(room.held() == Texts{"winter-S0001", "winter-S0003"});
+}
+
+TEST_CASE("an advance holds its payee's next settlement, although its text has the number of a paid one") {
+  BankRoom room;
+  room.type("winter-S0001");
+  room.import_rows({"-30.00,JAN ROE,winter-S0001"});
+  room.trade("3", "person:1", "person:3");
+  room.bill_and_settle();
+  CHECK(room.held() == Texts{"winter-S0003"});
+}
+
 TEST_CASE("an equal debit that is older than the sale fits nothing") {
   BankRoom room;
   room.import_rows({"-100.00,,Cheque 12"});
@@ -735,7 +752,7 @@ TEST_CASE("a debit of all that is due holds those settlements, although an equal
   CHECK(room.held() == Texts{"winter-S0003", "winter-S0004"});
 }
 
-TEST_CASE("an old cheque closes a debit without a number only if nothing is due to its payee") {
+TEST_CASE("an old cheque does not close a debit without a number, which may be an advance") {
   BankRoom room;
   room.submit<ledger::Command>(
       ledger::RecordPayment{.document = "winter-S0001", .amount = 3'000, .method = ledger::Method::cheque});
@@ -748,12 +765,13 @@ TEST_CASE("an old cheque closes a debit without a number only if nothing is due 
   }
   const int days = GENERATE(10, 365);
   room.pass(std::chrono::days(days));
-  const bool is_linked = days == 10 || (is_paid && !has_new_settlement);
+  const bool is_linked = days == 10;
   CHECK(room.import_rows({"-30.00,Jan Roe,Advance"}) == Texts{is_linked ? "debit reconciled" : "debit open"});
   Texts held;
   if (!is_linked && !is_paid) held.emplace_back("winter-S0001");
   if (!is_linked && has_new_settlement) held.emplace_back("winter-S0003");
   CHECK(room.held() == held);
+  if (!is_linked) CHECK(room.book_line({1, "link", {"winter-S0001"}}) == "");
 }
 
 TEST_CASE("the debit of a recorded payout does not pay an equal settlement that was issued later") {
