@@ -84,6 +84,10 @@ export interface components {
             bank_account: components["schemas"]["BankAccount"];
             changed: components["schemas"]["Time"];
         };
+        BankAdvance: {
+            line: number;
+            person: number;
+        };
         BankAssignment: {
             line: number;
             invoices: string[];
@@ -145,7 +149,7 @@ export interface components {
             keeps_lines: boolean;
             /** @description How many lines a confirmation stores, even if it books nothing */
             new_lines: number;
-            /** @description Why the account holders are unknown. A debit that fits nothing may then be a payout */
+            /** @description Why the consignors could not be read. A debit that fits nothing may then be a payout */
             holder_problem: string;
         };
         BankPreviewLine: {
@@ -178,6 +182,10 @@ export interface components {
             is_duplicate: boolean;
             /** @description It is an unfinished debit that fits nothing. The ledger does not store its words */
             is_unmatched_debit: boolean;
+            /** @description The names of the consignors whom an open debit fits */
+            people: string[];
+            /** @description The payout runs whose sum a debit may be */
+            runs: number[];
         };
         BankReading: {
             columns: string[];
@@ -346,6 +354,7 @@ export interface components {
             /** @description Whether the cluster accepts POST /api/ledger/transfers */
             has_transfers: boolean;
             credited_before_restore: string[];
+            lacks_tax_treatment: boolean;
         };
         Catalogue: {
             lots: components["schemas"]["LotEntry"][];
@@ -398,6 +407,7 @@ export interface components {
             unpaid: boolean;
             debt: number;
             paid_before: boolean;
+            dismissed_debits: number[];
         };
         ClassifiedPayment: {
             /** @enum {string} */
@@ -412,6 +422,8 @@ export interface components {
             /** @description dismissed, or reconciled if its bookings are all reversed */
             state: string;
             documents: string[];
+            /** @description The due settlements that have a dismissed debit's amount */
+            equals: string[];
         };
         ClosedDebits: {
             lines: components["schemas"]["ClosedDebit"][];
@@ -495,6 +507,7 @@ export interface components {
         };
         DismissedBankLines: {
             dismissed: number[];
+            skipped: number[];
         };
         DisputeStatus: {
             key: string;
@@ -533,6 +546,12 @@ export interface components {
             lines: components["schemas"]["LedgerLine"][];
             waiting: string[];
         };
+        DocumentStatus: {
+            /** @description The open payout run that is paying this settlement, or 0 */
+            payout_run: number;
+            /** @description If there are any, this invoice's payments wait for its replacement */
+            lots_to_invoice_again: string[];
+        };
         DocumentSummaries: {
             documents: components["schemas"]["DocumentSummary"][];
         };
@@ -557,6 +576,8 @@ export interface components {
             sale_day: string;
             /** @description One entry for each of `payments` */
             payment_kinds: components["schemas"]["ClassifiedPayment"][];
+            /** @description The open payout run that is paying this settlement, or 0 */
+            payout_run: number;
         };
         DocumentsIssued: {
             issued: boolean;
@@ -594,6 +615,10 @@ export interface components {
             lots: string[];
             total: components["schemas"]["Money"];
             lacks_vat_id: boolean;
+            /** @description Includes the tax that a margin-scheme document does not show */
+            tax: components["schemas"]["Money"];
+            /** @description A lot has neither a tax treatment nor a tax rate */
+            lacks_tax_treatment: boolean;
         };
         DuePayout: {
             settlement: components["schemas"]["DueSettlement"];
@@ -609,6 +634,7 @@ export interface components {
             other_account: boolean;
             invalid_iban: boolean;
             needs_address: boolean;
+            dismissed_debits: number[];
         };
         DuePayouts: {
             due: components["schemas"]["DuePayout"][];
@@ -957,6 +983,8 @@ export interface components {
             sale_day: string;
             /** @description One entry for each of `payments` */
             payment_kinds: components["schemas"]["ClassifiedPayment"][];
+            /** @description The open payout run that is paying this settlement, or 0 */
+            payout_run: number;
         };
         LedgerDone: Record<string, never>;
         LedgerLine: {
@@ -1394,6 +1422,10 @@ export interface components {
             /** @description The first open day, on which a line of the closed period is booked */
             moved_to: string;
             fingerprint: string;
+            /** @description The names of the consignors whom a debit fits */
+            people: string[];
+            /** @description It is a debit that fits nothing, and so stops all payout runs */
+            is_unmatched_debit: boolean;
         };
         OpenBankLineCount: {
             count: number;
@@ -1564,6 +1596,8 @@ export interface components {
             sale_day: string;
             /** @description One entry for each of `payments` */
             payment_kinds: components["schemas"]["ClassifiedPayment"][];
+            /** @description The open payout run that is paying this settlement, or 0 */
+            payout_run: number;
         };
         PeoplePayment: {
             id: number;
@@ -1853,6 +1887,7 @@ export interface components {
             transfer: number;
             message: string;
             warning: components["schemas"]["LotWarning"] | null;
+            lines: number[];
         };
         SaleBoard: {
             place: components["schemas"]["Id"];

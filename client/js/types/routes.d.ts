@@ -28,6 +28,7 @@ export interface GetRoutes {
     "/api/ledger/default-terms": { request: { currency?: string }; reply: Api["Terms"] };
     "/api/ledger/disputed-invoices": { request: { sale?: string; invoice?: string }; reply: Api["DisputedInvoices"] };
     "/api/ledger/documents": { request: { after?: number }; reply: Api["OwnDocuments"] };
+    "/api/ledger/documents/{}/status": { request: {}; reply: Api["DocumentStatus"] };
     "/api/ledger/due-payouts": { request: {}; reply: Api["DuePayouts"] };
     "/api/ledger/entries": { request: { sale?: string; from?: number }; reply: Api["SaleEntries"] };
     "/api/ledger/house-account": { request: {}; reply: Api["HouseAccountNow"] };
@@ -157,9 +158,10 @@ export interface PostRoutes {
     "/api/ledger/automatic-mail": { request: { on?: boolean }; reply: Api["DocumentsSent"] };
     "/api/ledger/bank/import": { request: { file?: string; currency?: string; columns?: Array<string>; date_order?: string; decimal_mark?: string; encoding?: string; assign?: Array<Api["BankAssignment"]>; accept?: Array<number>; skip?: Array<number>; confirm?: string; booked_words?: Array<string> }; reply: Api["BankPreview"] };
     "/api/ledger/bank/layouts/forget": { request: { id?: number }; reply: Api["LedgerDone"] };
+    "/api/ledger/bank/lines/advance": { request: { line?: number; person?: number }; reply: Api["BankAdvance"] };
     "/api/ledger/bank/lines/book": { request: { line?: number; book_as?: string; documents?: Array<string>; confirm?: string }; reply: Api["OpenBankLine"] };
     "/api/ledger/bank/lines/closed": { request: {}; reply: Api["ClosedDebits"] };
-    "/api/ledger/bank/lines/dismiss": { request: { lines?: Array<number>; before?: string }; reply: Api["DismissedBankLines"] };
+    "/api/ledger/bank/lines/dismiss": { request: { lines?: Array<number>; before?: string; in_bulk?: boolean }; reply: Api["DismissedBankLines"] };
     "/api/ledger/bank/lines/reopen": { request: { line?: number }; reply: Api["LedgerDone"] };
     "/api/ledger/bank/lines/review": { request: {}; reply: Api["OpenBankLines"] };
     "/api/ledger/cards/resolve": { request: { payment?: string; note?: string }; reply: Api["CardNow"] };
