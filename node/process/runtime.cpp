@@ -153,6 +153,8 @@ Result<void> Runtime::start(const Whereabouts& place) {
   }
   auto node = host::Node::start(std::move(node_setup), directory_.kept, bus::now(), effects_);
   if (!node) return fail((settings_.restore.empty() ? "" : settings_.restore + ": ") + node.error().message);
+  if (settings_.bootstrap && settings_.durable)
+    if (auto noted = time_note_.begin(bus::now().wall); !noted) return noted;
   node_ = *std::move(node);
   directory_.kept.clear();
 
@@ -214,8 +216,10 @@ host::NodeSetup Runtime::setup() const {
   out.found_wait = !settings_.seeds.empty() ? Duration(2s) : settings_.beacon ? Duration(300ms) : Duration(0);
   out.retired = directory_.retired;
   // Who kept nothing is new to whichever cluster takes it.
-  if (!settings_.bootstrap && !directory_.kept.empty()) out.belongs_to = directory_.cluster;
-  if (!directory_.kept.empty()) out.served = time_note_.former();
+  if (!settings_.bootstrap && !directory_.kept.empty()) {
+    out.belongs_to = directory_.cluster;
+    out.served = time_note_.former();
+  }
   out.left = settings_.leave_cluster;
   out.seed = bus::random_seed();
   out.retain_closed = settings_.retain_closed;

@@ -135,6 +135,55 @@ class LongDowntime(ClusterTest):
         self.assert_bidding_continues(400)
 
 
+class RestoreThenRestart(ClusterTest):
+    """gavel serve and the packages restore in one run of the node, and serve in another."""
+    LANE = "idle"
+    NODES = 1
+    RECORDS = False
+
+    def restore_after(self, days: int, pause_minutes: int) -> None:
+        """The auction and the lot have half an hour left at the restore, and must have about that when the node serves."""
+        auction = self.client.start_with_bid(self.client.add_item("a lamp", "10.00", "0.50"), 1800, "11.00", "ann")
+        for words in ("sale add winter Winter", "lot add winter/1 --title Vase --start 100",
+                      f"sale start winter --duration {days * 1440 + 30}m"):
+            self.client.ask(*words.split())
+        backup = self.directory / "old.gavel"
+        self.client.ask("cluster", "backup", "--to", backup)
+        self.kill(self.cluster.node(1))
+        clock = ShiftedClock(self.directory)
+        clock.set(days=days)
+        prefix = ["env", "-u", "GAVEL_TRUST_CLOCK", f"LD_PRELOAD={clock.env['LD_PRELOAD']}"]
+        restored = PatientCluster(self.directory / "restored", tied=True, options=self.OPTIONS, prefix=lambda _: prefix)
+        self.addCleanup(restored.kill_all)
+        restored.directory.mkdir()
+        node = Node(restored, 1)
+        restored.nodes.append(node)
+        # The long timeout keeps the first run from electing a leader, which would write today's date.
+        restored.launch(node, ["--restore", backup, "--suspect", "30s"])
+        wait_until("the restore is on disk", (node.data / "node.json").exists, PATIENCE, interval=0.001)
+        restored.kill_all()
+        shift = days + pause_minutes / 1440
+        clock.set(days=shift)
+        restored.launch(node)
+        client = restored.client()
+        wait_until("the node serves or waits",
+                   lambda: "clock_unconfirmed" in node.log.read_text() or client.run("--timeout", 1, "show", auction)[0] == 0, PATIENCE)
+        self.assertNotIn("clock_unconfirmed", node.log.read_text())
+        client.ask("bid", auction, "12.00", "--as", "ben")
+        for name, end in (("auction", client.ask("show", auction)["end"]), ("lot", client.ask("lot", "list", "winter")[0]["ends"])):
+            with self.subTest(name):
+                left = datetime.datetime.fromisoformat(end).timestamp() - time.time() - shift * 86400
+                self.assertAlmostEqual(left, 1800, delta=600)
+
+    def test_a_week_later(self) -> None:
+        """only the pause between the two runs is an outage, and the age of the backup is not"""
+        self.restore_after(7, pause_minutes=31)
+
+    def test_forty_days_later(self) -> None:
+        """the run after a restore does not wait for the clock"""
+        self.restore_after(40, pause_minutes=0)
+
+
 class OutageOverTheEnd(ClusterTest):
     LANE = "idle"
     NODES = 3

@@ -46,8 +46,8 @@ class ShiftedClock:
                        input=SOURCE, text=True, check=True)
         self.env = {"LD_PRELOAD": str(library)}
 
-    def set(self, days: int, synchronized: bool = False) -> None:
+    def set(self, days: float, synchronized: bool = False) -> None:
         """Applies immediately, also to running programs."""
         pending = self.setting.with_suffix(".new")
-        pending.write_bytes(struct.pack("qq", days * 86400, synchronized))
+        pending.write_bytes(struct.pack("qq", round(days * 86400), synchronized))
         pending.replace(self.setting)

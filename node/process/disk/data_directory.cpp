@@ -377,7 +377,7 @@ void DataDirectory::take_back() {
   store.reset();
   std::error_code ignored;
   fs::remove_all(identity.log_directory(), ignored);
-  for (const char* file : {kLife, kVolatile, kCluster, kCardFile}) fs::remove(path + file, ignored);
+  for (const char* file : {kLife, kVolatile, kCluster, kCardFile, "/time"}) fs::remove(path + file, ignored);
   fs::remove(path + "/" + store::kNodeIdFile, ignored);
 }
 

@@ -45,6 +45,8 @@ TimeNote::~TimeNote() {
   if (writing_.valid()) writing_.wait();
 }
 
+Result<void> TimeNote::begin(WallTime time) const { return write_whole_file(file_, text_of(time)); }
+
 void TimeNote::keep(WallTime time) {
   if (kept_ <= time && time - kept_ < kInterval) return;
   write(time);

@@ -1,10 +1,11 @@
 // Until when this node served, in the cluster's time, kept in the data directory: after an outage of all nodes nobody
-// else could say how long it was. A hint that nothing safe rests on, so it is written in place and never synced.
+// else could say how long it was. A hint that nothing safe rests on, so updates are written in place, unsynced.
 #pragma once
 
 #include <future>
 #include <string>
 
+#include "common/base/result.hpp"
 #include "common/base/time.hpp"
 #include "common/threads/worker_pool.hpp"
 
@@ -19,6 +20,9 @@ class TimeNote {
   ~TimeNote();
   /// Of the life before; 0 if it kept none that can be read.
   WallTime former() const { return former_; }
+  /// Records the time of a bootstrap durably. If the node stops before its groups have written an entry, the next run
+  /// would otherwise count the age of the restored backup as downtime.
+  Result<void> begin(WallTime time) const;
   /// Writes it down every few seconds, as often as it is asked, in a thread of its own: nobody waits for it.
   void keep(WallTime time);
   /// The node ends, and served until now if it did so lately.
