@@ -148,10 +148,15 @@ esac""")
         self.write_program("engine", "exit 0")
         build = ("env", "ENGINE=./engine", "sh", "-c", "tools/package/build-image 2>&1")
         self.write("tools/cluster.key", "gavel house key 1\n")
+        self.write("tools/package/house/backups/a/house.toml")
         self.output(*build)
-        for name, text in (("tools/secret", "gavel operators key 1\n"), ("node/before", "GAVLARC1\0"), ("client/n1/node.json", "{}")):
+        demo = ("env", "ENGINE=./engine", "sh", "-c", "tools/package/run-in-container demo 2>&1")
+        for name, text in (("tools/secret", "gavel operators key 1\n"), ("node/before", "GAVLARC1\0"), ("client/n1/node.json", "{}"),
+                           ("tools/copy/a/house.toml", ""), ("tools/package/house/a/setup-token", ""), ("tests/a/house.toml", ""),
+                           ("tools/copy/a/payment/stripe-live/payments.db", "")):
             self.write(name, text)
-            self.assertIn(name, self.output(*build, code=1))
+            for command in (build, demo):
+                self.assertIn(name, self.output(*command, code=1))
             (self.folder / name).unlink()
 
     def test_the_packaged_manual_has_no_secret_from_the_source_tree(self) -> None:
