@@ -17,7 +17,6 @@
 #include "client/serve/supervisor.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
-#include "common/bus/plaintext.hpp"
 #include "common/keys/key_text.hpp"
 #include "common/unicode/decoding.hpp"
 
@@ -125,21 +124,11 @@ void check_admission(const House& house, const Invitation& invitation) {
                                   "; choose another --name. If that node is lost, run: gavel cluster remove " + name);
 }
 
-/// gavel-web would refuse too, but only after the node has started, and in terms of its own options.
-void refuse_plaintext_site(const House& house) {
-  const Config& config = house.config;
-  bool is_allowed = house.allow_plaintext || config.has("site.certificate");
-  for (const char* option : {"--certificate", "--proxy", "--allow-plaintext"})
-    is_allowed = is_allowed || config.has_option("site.options", option);
-  or_fail(bus::check_plaintext(config.web_address().host, is_allowed,
-                               "Passwords would cross the network unprotected. Keep site.listen on loopback and set "
-                               "site.domain, or set site.certificate, or add --proxy ADDRESS to site.options"),
-          Exit::usage);
-}
-
 /// Applies the command line, and checks the result.
 void configure(House& house, const Opening& opening) {
   house.config = Config(house.config.text(), house.settings_file());
+  bool was_plaintext = false;
+  failure_of([&] { was_plaintext = !check_site_encryption(house); });  // The command may correct an invalid setting.
   std::set<std::string> changed;
   for (const auto& [name, value] : opening.settings) {
     const std::string before = house.config.text();
@@ -150,7 +139,8 @@ void configure(House& house, const Opening& opening) {
   house.config.validate();
   // A restore saves the old machine's site settings, so that the operator can then edit them.
   const bool needs_site = !(opening.restore && opening.check);
-  if (needs_site) refuse_plaintext_site(house);
+  // The choice of plaintext may be in the service's environment, which a check from a shell does not have.
+  if (needs_site && !(opening.check && was_plaintext)) or_fail(check_site_encryption(house), Exit::usage);
   if (!opening.check && changed.empty()) return;
   // Mail, payment, files and backups must not delay a start or a recovery, unless this command has changed them.
   const bool is_strict = opening.check && !opening.restore && opening.invitation.empty();

@@ -12,6 +12,7 @@
 #include "client/serve/restic_copy.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/plaintext.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -22,6 +23,8 @@ class TrialHouse {
   explicit TrialHouse(House house) : house_(std::move(house)) {
     house_.run_folder = std::string(kCheckFolderPrefix) + in_hex(bus::random_bytes(4));
     house_.config.set("site.certificates", house_.run_folder + "/caddy");
+    // The caller refuses a plaintext site, or warns of it.
+    if (!check_site_encryption(house_)) house_.allow_plaintext = true;
     fs::current_path(house_.root);
   }
   TrialHouse(const TrialHouse&) = delete;
@@ -173,6 +176,16 @@ std::vector<std::pair<std::string, bus::Address>> listening_addresses(const Conf
 
 }  // namespace
 
+Result<void> check_site_encryption(const House& house) {
+  const Config& config = house.config;
+  bool is_allowed = house.allow_plaintext || config.has("site.certificate");
+  for (const char* option : {"--certificate", "--proxy", "--allow-plaintext"})
+    is_allowed = is_allowed || config.has_option("site.options", option);
+  return bus::check_plaintext(config.web_address().host, is_allowed,
+                              "Passwords would cross the network unprotected. Keep site.listen on loopback and set "
+                              "site.domain, or set site.certificate, or add --proxy ADDRESS to site.options");
+}
+
 std::vector<SettingsProblem> check_settings(const House& house) {
   const Config& config = house.config;
   std::vector<SettingsProblem> problems;
@@ -212,6 +225,11 @@ std::vector<SettingsProblem> check_settings(const House& house) {
 
 Words settings_warnings(const House& house, bool is_running) {
   Words warnings = public_address_warnings(house.config);
+  if (!check_site_encryption(house))
+    warnings.push_back("site.listen: " + bus::to_text(house.config.web_address()) +
+                       " has no HTTPS, so the house starts only with --allow-plaintext, or with "
+                       "GAVEL_ALLOW_PLAINTEXT=1 in its service's environment. The image's default command sets that "
+                       "variable. For HTTPS, set site.certificate, or add --proxy ADDRESS to site.options");
   for (const char* name : {"backups.folder", "files.store", "site.certificates"}) {
     warn_of_hidden_paths(house, name, true, warnings);
     warn_of_missing_folder(house, name, warnings);

@@ -2,6 +2,7 @@
 
 import os
 import pty
+import re
 import subprocess
 from unittest import mock
 
@@ -77,12 +78,40 @@ class SafeDefaults(AlertTest):
         house.ask(check + " --check --allow-plaintext")
         house.refuses(f"serve {house.folder}", 2, "Passwords would cross the network")
         self.assertFalse((house.folder / "data").exists())
-        for choice, code in (("1", 0), ("0", 2)):
+        for choice, warns in (("1", False), ("0", True)):
             house.prefix = ["env", f"GAVEL_ALLOW_PLAINTEXT={choice}"]
-            self.assertEqual(house.run(check + " --check").returncode, code)
+            self.assertEqual("GAVEL_ALLOW_PLAINTEXT=1" in str(house.ask(check + " --check")["warnings"]), warns)
         house.prefix = []
         for options in ("--proxy 192.0.2.7", "--allow-plaintext"):
             house.ask(f"{check} --check --set 'site.options={options}'")
+
+    def test_check_of_a_plaintext_site(self) -> None:
+        """--check lacks the service's environment, so it refuses only a change into plaintext"""
+        house = Served(self, "north")
+        check, listen = f"serve {house.folder} --check", f"--listen 0.0.0.0:{house.port + 13} --set site.url=http://bid.example"
+        house.refuses(f"{check} {listen}", 2, "--allow-plaintext")
+        house.ask(f"{check} {listen} --set machine.port={house.port} --allow-plaintext")
+        for options in ("", "--set backups.keep=31", "--set site.url=http://sale.example"):
+            self.assertIn("GAVEL_ALLOW_PLAINTEXT=1", str(house.ask(f"{check} {options}")["warnings"]))
+        self.assertRegex((house.folder / "house.toml").read_text(), "(?s)sale.example.*keep = .?31")
+        house.refuses(f"{check} --set site.options=--no-such-option", 2, "--no-such-option")
+        self.assertNotIn("PLAINTEXT", str(house.ask(f"{check} --set 'site.options=--proxy 192.0.2.7'")["warnings"]))
+        house.refuses(f"{check} --set site.options=", 2, "Passwords would cross the network")
+
+    def test_restore_of_an_old_backup(self) -> None:
+        """a restore never waits for the clock, however old the backup is"""
+        clock = ShiftedClock(self.directory)
+        prefix = ["env", *(f"{name}={value}" for name, value in clock.env.items())]
+        house = Served(self, "north", prefix).start("--set backups.every=0")
+        house.open_sale()
+        backup = house.ask(f"serve {house.folder} --back-up")["backup"]
+        house.stop()
+        clock.set(days=40)
+        restored = Served(self, "south", prefix)
+        restored.launch(f"--restore {backup}")
+        until("the house serves or waits", lambda: re.search("clock_unconfirmed|(?m:^{)", restored.log.read_text()))
+        self.assertNotIn("clock_unconfirmed", restored.log.read_text())
+        restored.wait_until_ready()
 
     def test_wrong_clock(self) -> None:
         """after a long downtime, the house waits until the operator confirms the date, by an option or at a terminal"""

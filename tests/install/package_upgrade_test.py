@@ -129,7 +129,27 @@ class Upgrade(unittest.TestCase):
                 self.assertEqual(upgrade.returncode != 0, bool(words))
                 self.assertIn(words, upgrade.stderr)
                 checked = self.run_program(command, variable)
-                self.assertEqual(checked.returncode, EXIT_USAGE if words else 0, checked.stderr)
+                if service == "serve":  # Its check only warns, because a shell lacks the service's environment.
+                    self.assertEqual((checked.returncode, PLAINTEXT in checked.stderr), (0, bool(words)), checked.stderr)
+                else:
+                    self.assertEqual(checked.returncode, EXIT_USAGE if words else 0, checked.stderr)
+
+    def test_a_variable_counts_only_in_a_file_that_the_unit_reads(self) -> None:
+        for service, settings in (("node", 'listen = "0.0.0.0:7400"'), ("serve", '[site]\nlisten = "0.0.0.0:7480"'),
+                                  ("web", "--listen 0.0.0.0:80")):
+            unit, reads = f"etc/systemd/system/gavel-{service}.service", f"EnvironmentFile=-/etc/default/gavel-{service}"
+            exposed = "ExecStart=/usr/bin/gavel-web --listen 0.0.0.0:80" if service == "web" else ""
+            for file, text, upgrades in ((f"{unit}.d/own.conf", "", service == "web"), (f"{unit}.d/own.conf", reads, True),
+                                         (f"{unit}.d/own.conf", f"{reads}\nEnvironmentFile=\n{exposed}", False), (unit, exposed, False)):
+                with self.subTest(file=file, text=text):
+                    shutil.rmtree(self.root / "etc", ignore_errors=True)
+                    self.install("1").check_returncode()
+                    self.enable(service)
+                    self.configure(service, settings, "")
+                    default = self.root / f"etc/default/gavel-{service}"
+                    self.write(f"etc/default/gavel-{service}", (default.read_text() if default.exists() else "") + PLAINTEXT)
+                    self.write(file, f"[Service]\n{text}\n")
+                    self.assertEqual(self.install("2").returncode == 0, upgrades)
 
     def test_all_problems_are_named_together_and_only_for_services_in_use(self) -> None:
         self.configure("node", 'listen = "0.0.0.0:7400"', "")
