@@ -6,7 +6,7 @@
 
 namespace gavel::serve {
 
-Invitation invite_to(const House& house) {
+Invitation invite_to(const House& house, bool store_is_shared) {
   if (house.config.list("machine.address").empty())
     fail_with(Exit::rejected,
               "other machines cannot reach this house, because its node listens on loopback. Set machine.address in " +
@@ -19,7 +19,7 @@ Invitation invite_to(const House& house) {
   invitation.nodes = cluster.settings().nodes;
   const auto nodes = cli::need(cluster.nodes_now());
   // A house that already has several machines must be able to replace one.
-  if (nodes.size() == 1) require_store_for_machines(house, cluster);
+  if (nodes.size() == 1) require_store_for_machines(house, cluster, store_is_shared);
   for (const directory::NodeRecord& node : nodes)
     if (const auto address = bus::parse_endpoint(node.endpoints.client);
         address && node.name != house.config["machine.name"])

@@ -12,8 +12,8 @@ struct Invitation {
   Words omitted = {};  ///< The names of the inviting machine's own settings. They are not in the file.
 };
 
-/// Reads the nodes from the running house.
-Invitation invite_to(const House& house);
+/// Reads the nodes from the running house. require_store_for_machines() explains `store_is_shared`.
+Invitation invite_to(const House& house, bool store_is_shared);
 void write_invitation(const fs::path& file, const Invitation& invitation);
 Invitation read_invitation(const fs::path& file);
 

@@ -1,6 +1,9 @@
 #include "client/serve/store_setting.hpp"
 
+#include <sys/vfs.h>
+
 #include <algorithm>
+#include <array>
 
 #include "client/serve/programs.hpp"
 #include "common/bus/clock.hpp"
@@ -25,6 +28,17 @@ bool is_default_store(const files::Location& store) {
   return parent.ends_with("/data/node-files") || parent.ends_with("/data/node/files");
 }
 
+/// FUSE is not listed, because it also serves local disks. The folder need not exist yet.
+bool is_on_network_file_system(fs::path folder) {
+  // NFS, CIFS, SMB2, CephFS, GFS2, OCFS2, Lustre and GPFS.
+  constexpr std::array<std::uint32_t, 8> kTypes{0x6969,     0xFF534D42, 0xFE534D42, 0x00C36400,
+                                                0x01161970, 0x7461636F, 0x0BD00BD0, 0x47504653};
+  struct statfs status {};
+  for (; ::statfs(folder.c_str(), &status) != 0; folder = folder.parent_path())
+    if (!folder.has_relative_path()) return false;
+  return std::ranges::count(kTypes, static_cast<std::uint32_t>(status.f_type)) > 0;
+}
+
 }  // namespace
 
 std::string s3_credentials(const Config& config) {
@@ -39,18 +53,23 @@ std::string s3_credentials(const Config& config) {
   return text;
 }
 
-void require_store_for_machines(const House& house, cli::Cluster& cluster) {
+void require_store_for_machines(const House& house, cli::Cluster& cluster, bool store_is_shared) {
   const auto store = cli::need(cluster.call(directory::AskFileStore{})).setting.current;
   const std::string wanted = wanted_store(house.config);
-  if (store ? !is_default_store(*store) : !wanted.empty()) return;
-  const std::string step = wanted.empty()
-                               ? "Set files.store in " + house.settings_file().string() +
-                                     " to an S3 bucket, or to a folder that all machines mount, and restart gavel serve"
-                               : "Wait until the files have moved to " + wanted + "; see gavel files status";
-  fail_with(Exit::rejected,
-            "cannot invite a machine: photographs and documents would be stored only on this one, and be lost with its "
-            "disk. " +
-                step);
+  const auto refuse = [](const std::string& step) {
+    fail_with(Exit::rejected,
+              "cannot invite a machine: photographs and documents would be stored only on this one, and be lost with "
+              "its disk. " +
+                  step);
+  };
+  const std::string move = "Set files.store in " + house.settings_file().string() +
+                           " to an S3 bucket, or to a folder that all machines mount, and restart gavel serve";
+  if (store ? is_default_store(*store) : wanted.empty())
+    refuse(wanted.empty() ? move : "Wait until the files have moved to " + wanted + "; see gavel files status");
+  const std::string address = store ? store->address : wanted;
+  if (address.starts_with('/') && !store_is_shared && !is_on_network_file_system(address))
+    refuse(move + ". The store " + cli::harmless(address) +
+           " is not on a known network file system. If every machine mounts it at that path, add --store-is-shared");
 }
 
 void StoreMove::turn(bool goes_first) {

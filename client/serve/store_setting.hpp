@@ -16,8 +16,9 @@ inline constexpr const char* kStoreMoveJob = "files";
 /// The contents of the node's file for --s3-credentials. Empty if the settings have no access key.
 std::string s3_credentials(const Config& config);
 
-/// Throws Failure{rejected} while the house uses its default store, which no other machine can reach.
-void require_store_for_machines(const House& house, cli::Cluster& cluster);
+/// Throws Failure{rejected} while the store is a folder on this machine's disk. With `store_is_shared`, the operator
+/// confirms that the other machines mount that folder. The default store is always refused.
+void require_store_for_machines(const House& house, cli::Cluster& cluster, bool store_is_shared);
 
 class StoreMove {
  public:

@@ -68,7 +68,7 @@ class Alerts(AlertTest):
         north, south = self.with_smtp("north"), Served(self, "south")
         north.start("--address 127.0.0.1 --set alerts.after=3s --set backups.every=0").open_sale()
         north.ask(f"files move {self.directory}/shared")
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         south.start(f"--join {self.directory}/house.invite --set mail.from=other@example.org")
         self.assertIn("(mail.from)", wait_for_finding(north, "settings_differ")["what"])
         self.verify_admin(north)

@@ -329,7 +329,7 @@ class Faults(AlertTest):
         until("health says that alerts reach no one", lambda: "no_alert_recipient" in self.north.gaps())
         self.verify_admin(self.north)
         if names[1:]:
-            self.north.ask(f"cluster invite {self.north.folder}")
+            self.north.ask(f"cluster invite {self.north.folder} --store-is-shared")
         for name in names[1:]:
             Served(self, name).start(f"--join {self.directory}/house.invite --set backups.folder= {monitor(name)}")
         until("each machine has a backup", lambda: all("backup written" in one.log.read_text() for one in self.houses))

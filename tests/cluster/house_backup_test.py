@@ -367,7 +367,7 @@ class Buckets(HouseBackupTest):
         house = self.open_house(f"--address 127.0.0.1 --set backups.folder={self.directory}/disk --set machine.backup-command=true")
         default = self.store()
         house.ask(f"files move {self.directory}/for-the-invitation")
-        house.ask(f"cluster invite {house.folder} --to house.invite")
+        house.ask(f"cluster invite {house.folder} --store-is-shared --to house.invite")
         house.ask(f"files move {default}")  # As in a house that grew with an older release.
         shutil.rmtree(self.directory / "disk")
         south = Served(self, "south").start(f"--join {self.directory}/house.invite --set files.store={self.directory}/shared")

@@ -133,14 +133,15 @@ class OffSiteFaults(OffSiteTest):
     def test_replaced_house_holds_mail(self) -> None:
         """a replaced house that returns mails no winner from any machine, but alerts its admin, until it claims the repository"""
         create_repository(self.repository, "s3cret")
-        self.house = north = Served(self, "north").start(f"{self.settings} --address 127.0.0.1 --set backups.every=0 --set alerts.after=3s")
+        self.house = north = Served(self, "north").start(f"{self.settings} --address 127.0.0.1 --set backups.every=0 --set alerts.after=3s"
+                                                         " --set mail.folder=mail")
         north.open_sale()
         north.new_bidder("ann", 100)
         north.ask("account details --name Owner --email owner@example.org", "office")
         link = until("the admin's link arrives", lambda: re.search(r"http\S+token=\S+", mail_to("owner", north)))[0]
         north.ask(f"account verify {link}", "office")
         north.ask(f"files move {self.directory}/shared")
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         south = Served(self, "south").start(f"--join {self.directory}/house.invite")
         north.ask("health --wait 100s --expect 2")
         self.back_up()

@@ -148,9 +148,11 @@ class Settings(ServeTest):
             return next(text for text in iter(lambda: systemd.recv(1000).decode(), "") if "READY=1" in text)
         own = f"--set machine.backup-command=true --set machine.monitor-url=http://127.0.0.1:{north.port + 13}/api/health"
         self.assertIn("STATUS=serving http", start(north, f"--address 127.0.0.1 --set backups.every=0 {own}"))
-        north.refuses(f"cluster invite {north.folder}", 3, "Set files.store")
+        for options in ("", "--store-is-shared"):
+            north.refuses(f"cluster invite {north.folder} {options}", 3, "Set files.store")
         north.ask(f"files move {self.directory}/shared")
-        omitted = north.ask(f"cluster invite {north.folder}")["omitted"]
+        north.refuses(f"cluster invite {north.folder}", 3, "add --store-is-shared")
+        omitted = north.ask(f"cluster invite {north.folder} --store-is-shared")["omitted"]
         self.assertLessEqual({"machine.backup-command", "machine.monitor-url"}, set(omitted))
         south.ask(south.arguments("--join house.invite --check"))
         rehearsal, backup = Served(self, "west"), north.ask(f"serve {north.folder} --back-up")["backup"]

@@ -150,7 +150,7 @@ class OneMachine(ServeTest):
         running, file = house.folder / "run/house.toml", self.directory / "house.invite"
         edited = running.read_text().replace("[users]", '[users]\nweb = "root"')
         running.write_text(edited)
-        house.ask(f"cluster invite {house.folder} --to {file}")
+        house.ask(f"cluster invite {house.folder} --store-is-shared --to {file}")
         invitation = json.loads(file.read_text())
         self.assertNotIn('web = "root"', invitation["settings"])
         file.write_text(json.dumps({**invitation, "settings": edited}))

@@ -33,7 +33,8 @@ class SeveralMachines(ServeTest):
         ann = north.new_bidder("ann", 100)
         north.stop()
         north.start(f"--address {Machines.address(1)} --set files.store={self.directory}/shared")
-        north.ask(f"cluster invite {north.folder} --to house.invite")
+        until("the store has moved", lambda: north.ask("files status")["location"].endswith("/shared"))
+        north.ask(f"cluster invite {north.folder} --store-is-shared --to house.invite")
         south.refuses(f"serve {south.folder} --join house.invite --name north --check", 3, "already has a node named north")
         for machine in (south, west):
             machine.start(f"--join {self.directory}/house.invite --set machine.alias={machine.name}.example")
@@ -154,7 +155,7 @@ keep = 2
         until("payment follows the name", lambda: north.ask("cluster move-payment")["node"] == "east")
 
         north.ask(f"files move {self.directory}/shared")
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         south.authority = self.directory / "site.pem"
         subprocess.run([*"openssl req -x509 -newkey ed25519 -nodes -subj /CN=localhost".split(), "-keyout", south.authority,
                         "-out", south.authority], check=True, capture_output=True)

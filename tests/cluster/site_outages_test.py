@@ -79,7 +79,7 @@ class Extensions(ServeTest):
         north, south = Served(self, "north"), Served(self, "south")
         open_dutch_lot(north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set backups.every=0"))
         north.ask(f"files move {self.directory}/shared")
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         south.start(f"--join {self.directory}/house.invite")
         north.ask("health --wait 100s --expect 2")
         before = lot_view(north, "june/1")["ends"]
@@ -132,7 +132,7 @@ class AddressFaults(AlertTest):
         north, south, west = Served(self, "north"), BehindFront(self, "south"), BehindFront(self, "west")
         open_dutch_lot(north.start("--domain localhost --address 127.0.0.1 --set alerts.after=3s --set backups.every=0"))
         north.ask(f"files move {self.directory}/shared")
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         for machine in (south, west):
             machine.start(f"--join {self.directory}/house.invite")
             wait_for_log(machine, "watching the public address")

@@ -87,7 +87,7 @@ class Trouble(AlertTest, OffSiteTest):
         north, south = Served(self, "north"), Served(self, "south")
         north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set alerts.after=3s --set backups.every=0")
         north.ask(f"files move {self.directory}/shared")
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         south.ask(south.arguments(f"--join house.invite --set machine.alias=south.example --set machine.monitor-url={outside.url} --check"))
         withhold_certificate(south, DOMAIN)
         south.process = Process.start(south.command(south.arguments("")), south.log, tied=True)
@@ -122,7 +122,7 @@ class Trouble(AlertTest, OffSiteTest):
         north, south = self.with_smtp("north"), Served(self, "south")
         north.start("--address 127.0.0.1 --set alerts.after=3s --set backups.every=0").open_sale()
         north.ask(f"files move {self.directory}/shared")
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         for machine in (south, Served(self, "west")):
             machine.start(f"--join {self.directory}/house.invite")
         north.ask("health --wait 100s --expect 3")
@@ -202,7 +202,7 @@ class Trouble(AlertTest, OffSiteTest):
         north.new_bidder("ann", 100)
         photographs = {name: file.read_bytes() for name, file in stored_files(store).items()}
         self.assertGreater(len(photographs), 1)
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         west.start(f"--join {self.directory}/house.invite")
         south.start(f"--join {self.directory}/house.invite --set backups.folder={disk} --set machine.monitor-url={outside.url}/ping")
         self.set_up_off_site_copy(south)
@@ -252,7 +252,7 @@ class Trouble(AlertTest, OffSiteTest):
         north, south, west = (Served(self, name) for name in ("north", "south", "west"))
         north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set backups.every=0").open_sale()
         north.ask(f"files move {self.directory}/shared")
-        north.ask(f"cluster invite {north.folder}")
+        north.ask(f"cluster invite {north.folder} --store-is-shared")
         for machine in (south, west):
             machine.start(f"--join {self.directory}/house.invite")
         north.ask("health --wait 100s --expect 3")

@@ -108,7 +108,8 @@ class UpgradeTest(ServeTest):
         retire = "--set 'machine.options=--retain-closed 1'"
         first.start(f"--domain {self.domain} --address 127.0.0.1 --set payment.provider=simulator --set files.store={self.directory}/shared"
                     f" --set backups.every=0 {retire}").open_sale()
-        first.ask(f"cluster invite {first.folder}")
+        confirmation = "--store-is-shared" if "--store-is-shared" in first.run("cluster invite --help").stdout else ""
+        first.ask(f"cluster invite {first.folder} {confirmation}")
         for machine in others:
             machine.start(f"--join {self.directory}/house.invite {retire}")
         first.ask("health --wait 100s --expect 3")

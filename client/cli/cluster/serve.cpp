@@ -156,10 +156,10 @@ void serve_house(const Context& context, ServeOptions options) {
   start_house(context, opening);
 }
 
-void invite_machine(const Context& context, const std::string& folder, const std::string& file) {
+void invite_machine(const Context& context, const std::string& folder, const std::string& file, bool store_is_shared) {
   if (std::filesystem::exists(std::filesystem::symlink_status(file)))
     fail_with(Exit::usage, file + " already exists; choose another name with --to");
-  const serve::Invitation invitation = serve::invite_to(serve::started_house(folder));
+  const serve::Invitation invitation = serve::invite_to(serve::started_house(folder), store_is_shared);
   serve::write_invitation(file, invitation);
   context.output().record({{"file", file}, {"nodes", invitation.nodes}, {"omitted", invitation.omitted}},
                           "wrote " + file +
@@ -272,8 +272,11 @@ void add_machine_commands(args::Command& cluster, Context& context) {
   auto* file = cluster.keep<std::string>("house.invite");
   invite->add_option("DIR", *folder, "Invite to the house in this folder")->check(given)->capture_default_str();
   invite->add_option("--to", *file, "Write to this new file")->check(given)->capture_default_str()->type_name("FILE");
-  invite->callback(context.deferred(
-      [&context, folder, file] { explain_file_errors([&] { invite_machine(context, *folder, *file); }); }));
+  auto* is_shared = cluster.keep<bool>();
+  invite->add_flag("--store-is-shared", *is_shared, "Confirm that every machine mounts the file store's folder");
+  invite->callback(context.deferred([&context, folder, file, is_shared] {
+    explain_file_errors([&] { invite_machine(context, *folder, *file, *is_shared); });
+  }));
 
   auto* move = cluster.add_subcommand("move-payment",
                                       "Move the payment service to another machine\n\n"
