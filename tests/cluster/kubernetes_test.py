@@ -30,7 +30,7 @@ class Claims(unittest.TestCase):
         own = {one["metadata"]["name"] for file in MANIFESTS.glob("claims/*") for one in read_yaml(file)}
         overlays = {file.parent.name: read_yaml(file)[0]["kind"] for file in MANIFESTS.glob("*/kustomization.yaml")}
         objects = [kustomize(MANIFESTS / name) for name, kind in overlays.items() if kind == "Kustomization"]
-        objects += [with_component(kustomize(MANIFESTS / "base"), name) for name in ("bucket", "shared-volume")]
+        objects += [with_component(kustomize(MANIFESTS / "base"), name) for name in ("bucket", "file-volume")]
         self.assertEqual([name for overlay in objects for name in overlay if name.startswith("PersistentVolume")], [])
         self.assertNotIn("persistentVolumeClaimRetentionPolicy", json.dumps(objects))
         self.assertEqual(set(re.findall(r'"claimName": "(.*?)"', json.dumps(objects))), own)

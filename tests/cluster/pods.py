@@ -67,7 +67,7 @@ class Pods:
 
     def __init__(self, directory: pathlib.Path) -> None:
         self.directory = directory
-        self.house = with_component(kustomize(MANIFESTS / "house"), "shared-volume")
+        self.house = with_component(kustomize(MANIFESTS / "house"), "file-volume")
         self.machines = Machines(directory, 3)
         self.has_services = False
         self.addresses: dict[int, str] = {}

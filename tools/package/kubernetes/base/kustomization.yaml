@@ -6,7 +6,7 @@ components:
   - ../image
   # The overlay ../house needs one of these for its photographs, documents and archives.
   # - ../bucket
-  # - ../shared-volume
+  # - ../file-volume
 replicas:
   # Lower this by one at a time, and only after `gavel cluster drain`.
   - {name: gavel, count: 3}

@@ -1,4 +1,4 @@
-# The volume of ../shared-volume. Add a storageClassName whose volumes all workers can mount, and that outlive each of them.
+# The volume of ../file-volume. Add a storageClassName whose volumes all workers can mount, and that outlive each of them.
 # Create it with `kubectl create -f`. No overlay may include a claim, or `kubectl delete -k` would delete its data.
 apiVersion: v1
 kind: PersistentVolumeClaim
