@@ -296,6 +296,7 @@ void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank:
   if (!books.keeps_lines)
     std::cerr << "gavel: no lines are kept until the cluster has feature level 8, so record this file's debits before "
                  "the next payout run\n";
+  const auto booking = bank::advice_on_booking(books);
   std::size_t open = 0;
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const bank::Proposal& one = proposals[i];
@@ -310,7 +311,7 @@ void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank:
                 << (one.is_new
                         ? "The import keeps it open, and payout runs omit its settlements until you book or dismiss it"
                         : "Payout runs omit its settlements while it is open. " +
-                              advice_on_debit(std::to_string(one.kept_id())))
+                              advice_on_debit(booking, one.kept_id()))
                 << '\n';
   }
   if (open > 0 && !is_dry_run)

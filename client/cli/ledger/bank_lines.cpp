@@ -81,19 +81,35 @@ void list_open_bank_lines(Context& context, const TypedWords& typed) {
   if (typed.has("--closed")) return list_closed_debits(context);
   Section section = sale_section("lines", "id date amount name text book_as documents note", "no bank line is open");
   section.columns[3].shown = section.columns[4].shown = short_bank_text;
-  const auto plans = bank::suggest_for_open_lines(need(staff::read_view_for_open_lines(context.cluster())));
+  const bank::LedgerView books = need(staff::read_view_for_open_lines(context.cluster()));
+  const auto plans = bank::suggest_for_open_lines(books);
   for (const bank::LinePlan& plan : plans) section.rows.push_back(open_line_row(plan));
   context.output().list(section);
-  if (context.output().for_people() &&
-      std::ranges::any_of(plans, [](const bank::LinePlan& plan) { return plan.line.amount.minor < 0; }))
-    std::cerr << "gavel: a debit can fit by its name or amount alone. " << advice_on_debit("ID") << '\n';
+  if (!context.output().for_people() ||
+      std::ranges::none_of(plans, [](const bank::LinePlan& plan) { return plan.line.amount.minor < 0; }))
+    return;
+  for (const auto& [id, advice] : bank::advice_on_booking(books))
+    std::cerr << "gavel: bank line " << id << ": " << harmless(advice) << '\n';
+  std::cerr << "gavel: a debit can fit by its name or amount alone. If it is something else, such as a wage, run gavel "
+               "ledger bank dismiss ID\n";
 }
 
 void book_open_bank_line(Context& context, const TypedWords& typed) {
-  auto planned =
-      staff::plan_bank_line(context.cluster(), {typed.number("ID"), typed["--as"], typed_list(typed, "DOCUMENT")});
+  const std::uint64_t id = typed.number("ID");
+  auto planned = staff::plan_bank_line(context.cluster(), {id, typed["--as"], typed_list(typed, "DOCUMENT")});
+  if (!planned && planned.error().code == "bank_line_unclear"_code && !typed.has("DOCUMENT") &&
+      (!typed.has("--as") || typed["--as"] == "payout")) {
+    const bank::LedgerView books = need(staff::read_view_for_open_lines(context.cluster()));
+    const auto line = std::ranges::find(books.lines, id, &ledger::StatementLine::id);
+    if (line != books.lines.end() && line->amount.minor < 0) {
+      planned.error().message = "cannot book bank line " + std::to_string(id) +
+                                ", because it does not say clearly what it paid. " +
+                                advice_on_debit(bank::advice_on_booking(books), id);
+      need(planned);
+    }
+  }
   if (!planned && planned.error().code == "bank_line_unclear"_code)
-    planned.error().message += " with gavel ledger bank dismiss " + std::to_string(typed.number("ID")) +
+    planned.error().message += " with gavel ledger bank dismiss " + std::to_string(id) +
                                ". For --as and DOCUMENT, see gavel ledger bank book --help";
   const bank::LinePlan plan = need(std::move(planned));
   const bool is_dry_run = typed.has("--dry-run");
@@ -133,10 +149,11 @@ void mark_bank_advance(Context& context, const TypedWords& typed) {
   const std::uint64_t id = typed.number("ID");
   const people::Person person = need(staff::mark_advance(context.cluster(), id, person_named(typed["PERSON"])));
   const std::string& name = person.details.name.empty() ? person.details.company : person.details.name;
+  const auto books = staff::read_view_for_open_lines(context.cluster());
+  const std::string advice = books ? bank::advice_on_booking(*books)[id] : "";
   context.output().record(Row{{"advance", id}, {"person", person.id}},
                           "bank line " + std::to_string(id) + " is an advance to " + harmless(name) +
-                              "\nPayout runs omit their settlements until you book it with: gavel ledger bank book " +
-                              std::to_string(id));
+                              "\nPayout runs omit their settlements until you book it. " + harmless(advice));
 }
 
 void reopen_bank_line(Context& context, const TypedWords& typed) {
@@ -186,9 +203,11 @@ void report_skipped_debits(const std::vector<std::uint64_t>& ids) {
             << joined(listed, ", line ") << ". Book each one, or dismiss it by its ID\n";
 }
 
-std::string advice_on_debit(const std::string& id) {
-  return "To book it, run gavel ledger bank book " + id +
-         ". If it is something else, such as a wage, run gavel ledger bank dismiss " + id;
+std::string advice_on_debit(const std::map<std::uint64_t, std::string>& booking, std::uint64_t id) {
+  const auto found = booking.find(id);
+  return (found != booking.end() ? harmless(found->second)
+                                 : "To book it, run gavel ledger bank book " + std::to_string(id) + " DOCUMENT") +
+         ". If it is something else, such as a wage, run gavel ledger bank dismiss " + std::to_string(id);
 }
 
 std::string short_bank_text(const Row& value) {

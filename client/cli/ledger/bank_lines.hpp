@@ -6,8 +6,8 @@
 
 namespace gavel::cli {
 
-/// Offers to book an open debit, and to dismiss it.
-std::string advice_on_debit(const std::string& id);
+/// Offers to book an open debit, and to dismiss it. `booking` comes from bank::advice_on_booking().
+std::string advice_on_debit(const std::map<std::uint64_t, std::string>& booking, std::uint64_t id);
 
 void add_bank_lines(args::Command& noun, Context& context);
 

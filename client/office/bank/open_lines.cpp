@@ -6,6 +6,7 @@
 #include "client/office/bank/book_index.hpp"
 #include "client/office/bank/receivables.hpp"
 #include "client/office/bank/values.hpp"
+#include "client/print/output.hpp"
 #include "common/base/digest.hpp"
 #include "common/ledger/books.hpp"
 #include "common/ledger/totals.hpp"
@@ -338,6 +339,7 @@ LinePlan with_holds(LinePlan plan, const ledger::StatementLine& line, const Book
   if (line.amount.minor > 0) return plan;
   plan.people = index.names_of_people(line);
   plan.fits_nothing = ledger::is_unmatched_debit(line) && index.held_by_amount(line).empty();
+  if (line.is_advance) plan.reason = Reason::advance;
   if (plan.action != LineAction::none) return plan;
   index.add_held_shares(line, plan.shares);
   plan.reason = line.is_return && !line.is_advance ? Reason::returned : index.reason_for_holds(line);
@@ -372,6 +374,67 @@ Result<DocumentNumbers> check_chosen_documents(const BookIndex& index, const Lin
     add_numbers(numbers, {found->document.number});
   }
   return numbers;
+}
+
+/// The settlements that a debit holds, by consignor. One that has the debit's amount stands alone.
+std::vector<DocumentNumbers> settlements_to_offer(const LinePlan& plan, const BookIndex& index,
+                                                  const std::string& wanted) {
+  std::vector<DocumentNumbers> groups;
+  for (const Share& share : plan.shares) {
+    const ledger::Statement* one = index.find(share.invoice);
+    if (one == nullptr || one->document.kind != ledger::DocumentKind::settlement) continue;
+    // A cancelled settlement has passed its lots to its reissue.
+    const DocumentNumbers reissues = index.with_reissues({share.invoice});
+    DocumentNumbers numbers = reissues;
+    std::erase_if(numbers, [&index](const std::string& number) { return index.share_of(number).open <= 0; });
+    const auto group = std::ranges::find_if(groups, [&](const DocumentNumbers& other) {
+      return ledger::is_same_party(index.find(other.front())->document.party, one->document.party);
+    });
+    if (group != groups.end())
+      add_numbers(*group, numbers);
+    else
+      groups.push_back(numbers.empty() ? DocumentNumbers{reissues.back()} : numbers);
+  }
+  const auto lacks_wanted = [&wanted](const DocumentNumbers& one) { return std::ranges::count(one, wanted) == 0; };
+  if (!std::ranges::all_of(groups, lacks_wanted)) std::erase_if(groups, lacks_wanted);
+  for (DocumentNumbers& group : groups) {
+    const auto equal = std::ranges::find(group, -plan.line.amount.minor,
+                                         [&index](const std::string& number) { return index.share_of(number).open; });
+    if (equal != group.end()) group = DocumentNumbers{*equal};
+  }
+  return groups;
+}
+
+/// Tries each command on the planner, so that it offers none that is refused as unclear.
+std::string advice_on_plan(const LedgerView& books, const BookIndex& index, const LinePlan& plan,
+                           const std::string& settlement) {
+  constexpr std::size_t kMaxCommands = 4;
+  const std::string book = "gavel ledger bank book " + std::to_string(plan.line.id);
+  const bool pays_settlement =
+      plan.action == LineAction::payout && std::ranges::count(plan.shares, settlement, &Share::invoice) > 0;
+  if (plan.action != LineAction::none && !pays_settlement) return "To book it, run " + book;
+  std::vector<std::string> commands;
+  const auto offer = [&](const DocumentNumbers& numbers, LineAction action) {
+    if (LinePlanner(books, index, plan.line, numbers).plan(action).action == LineAction::none) return false;
+    commands.push_back(book + (numbers.empty() ? "" : " ") + cli::joined(numbers, " ") +
+                       (action == LineAction::none ? "" : " --as ") + std::string(words_for(action)));
+    return true;
+  };
+  if (!pays_settlement)
+    for (const LineAction action : {LineAction::run, LineAction::reversal, LineAction::refund}) offer({}, action);
+  for (const DocumentNumbers& numbers : settlements_to_offer(plan, index, settlement)) {
+    if (offer(numbers, LineAction::none)) continue;
+    offer(numbers, LineAction::link);
+    offer(numbers, LineAction::payout);
+  }
+  if (commands.empty() && !plan.line.people.empty())
+    return "Its consignor has no unpaid settlement, so book it after you have settled: " + book + " SETTLEMENT";
+  if (commands.empty()) commands.push_back(book + " DOCUMENT --as KIND");
+  if (commands.size() > kMaxCommands) {
+    commands.resize(kMaxCommands);
+    commands.emplace_back("name another settlement");
+  }
+  return "To book it, run " + cli::joined(commands, " or ");
 }
 
 constexpr std::array<std::string_view, kLineActionNames.size()> kWhyNoPlan{
@@ -438,6 +501,17 @@ Result<LinePlan> plan_open_line(const LedgerView& books, const LineChoice& choic
   return fail("bank_line_unclear"_code, "cannot book " + name + ": " + std::string(kWhyNoPlan[position]) +
                                             ". If it is something else, such as " +
                                             (line.amount.minor < 0 ? "a wage" : "interest") + ", dismiss it");
+}
+
+std::map<std::uint64_t, std::string> advice_on_booking(const LedgerView& books, const std::string& settlement) {
+  std::map<std::uint64_t, std::string> advice;
+  const BookIndex index(books);
+  for (const ledger::StatementLine& line : books.lines) {
+    if (line.state != ledger::BankLineState::open || line.amount.minor > 0) continue;
+    const LinePlan plan = with_holds(LinePlanner(books, index, line, {}).plan(LineAction::none), line, index);
+    if (!plan.fits_nothing) advice[line.id] = advice_on_plan(books, index, plan, settlement);
+  }
+  return advice;
 }
 
 std::string fingerprint_of(const LinePlan& plan) {
