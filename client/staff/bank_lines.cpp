@@ -127,17 +127,8 @@ cli::ClusterResult<people::Person> mark_advance(cli::Cluster& cluster, std::uint
 cli::ClusterResult<std::vector<ReopenableDebit>> read_closed_debits(cli::Cluster& cluster) {
   const auto books = read_ledger_view(cluster);
   if (!books) return cli::fail(books.error());
-  auto due = read_due_summaries(cluster);
-  if (!due) return cli::fail(due.error());
-  for (const payouts::PayoutRun& run : books->runs) {
-    if (run.state != payouts::RunState::open) continue;
-    for (const payouts::Payout& payout : run.transfers)
-      for (const payouts::PayoutPart& part : payout.parts)
-        due->push_back(
-            {.number = part.settlement, .person = payout.person, .balance = {part.amount, run.total.currency}});
-  }
   std::map<std::uint64_t, std::vector<std::string>> equals;
-  for (const bank::EqualDebit& one : bank::equal_dismissed_debits(books->lines, *due))
+  for (const bank::EqualDebit& one : bank::equal_dismissed_debits(books->lines, books->documents))
     equals[one.debit->id].push_back(one.settlement);
   const bank::BookIndex index(*books);
   const auto is_reversed = [&records = index.records()](ledger::TransferId id) {

@@ -1,8 +1,10 @@
 #include "client/staff/open_debits.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "client/office/bank/dismissed_debits.hpp"
+#include "client/print/output.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/staff/bank_lines.hpp"
 #include "common/ledger/equal_amounts.hpp"
@@ -18,6 +20,47 @@ cli::ClusterResult<WallTime> opening_of_sale(cli::Cluster& cluster, const ledger
   if (listed->empty()) return WallTime();
   const auto view = cli::RemoteSale(cluster, listed->front()).view();
   return view && view->start != WallTime{} ? view->start : listed->front().added;
+}
+
+using DebitsBySettlement = std::map<std::string, std::vector<std::uint64_t>>;
+
+cli::ClusterResult<std::vector<ledger::StatementLine>> read_dismissed_debits(cli::Cluster& cluster) {
+  auto lines = read_statement_lines(cluster, false);
+  if (lines)
+    std::erase_if(*lines, [](const ledger::StatementLine& one) {
+      return one.state != ledger::BankLineState::dismissed || one.amount.minor > 0;
+    });
+  return lines;
+}
+
+/// Reads the documents of these settlements' consignors, because their earlier balances count too.
+cli::ClusterResult<DebitsBySettlement> compare_with_dismissed(cli::Cluster& cluster,
+                                                              const std::vector<ledger::StatementLine>& debits,
+                                                              const std::vector<payouts::DueSettlement>& due) {
+  std::set<std::pair<people::PersonId, std::optional<std::string>>> filters;
+  for (const payouts::DueSettlement& one : due)
+    filters.emplace(one.person, one.person == 0 ? std::optional(one.sale) : std::nullopt);
+  std::vector<ledger::Statement> documents;
+  std::map<std::string, std::size_t> positions;
+  for (const auto& [person, sale] : filters) {
+    auto read = cli::read_statements(cluster, {.sale = sale, .person = person});
+    if (!read) return cli::fail(read.error());
+    for (ledger::Statement& one : *read)
+      if (is_for_consignor(one.document.kind) && positions.emplace(one.document.number, documents.size()).second)
+        documents.push_back(std::move(one));
+  }
+  DebitsBySettlement found;
+  std::map<std::string, std::vector<const ledger::StatementLine*>> equal;
+  for (const bank::EqualDebit& one : bank::equal_dismissed_debits(debits, documents))
+    equal[one.settlement].push_back(one.debit);
+  for (const auto& [number, lines] : equal) {
+    const ledger::Document& settlement = documents[positions.at(number)].document;
+    const auto opened = opening_of_sale(cluster, settlement);
+    if (!opened) return cli::fail(opened.error());
+    for (const ledger::StatementLine* debit : lines)
+      if (bank::may_have_paid(*debit, settlement, *opened)) found[number].push_back(debit->id);
+  }
+  return found;
 }
 
 }  // namespace
@@ -41,24 +84,26 @@ cli::ClusterResult<void> require_explained_debits(cli::Cluster& cluster, const s
 
 cli::ClusterResult<std::map<std::string, std::vector<std::uint64_t>>> dismissed_debits_by_settlement(
     cli::Cluster& cluster) {
-  std::map<std::string, std::vector<std::uint64_t>> found;
-  const auto lines = read_statement_lines(cluster, false);
-  if (!lines) return cli::fail(lines.error());
-  if (std::ranges::count(*lines, ledger::BankLineState::dismissed, &ledger::StatementLine::state) == 0) return found;
+  const auto debits = read_dismissed_debits(cluster);
+  if (!debits) return cli::fail(debits.error());
+  if (debits->empty()) return DebitsBySettlement();
   const auto due = read_due_summaries(cluster);
   if (!due) return cli::fail(due.error());
-  std::map<std::string, std::vector<const ledger::StatementLine*>> equal;
-  for (const bank::EqualDebit& one : bank::equal_dismissed_debits(*lines, *due))
-    equal[one.settlement].push_back(one.debit);
-  for (const auto& [number, debits] : equal) {
-    const auto settlement = cli::find_statement(cluster, number);
-    if (!settlement) return cli::fail(settlement.error());
-    const auto opened = opening_of_sale(cluster, settlement->document);
-    if (!opened) return cli::fail(opened.error());
-    for (const ledger::StatementLine* debit : debits)
-      if (bank::may_have_paid(*debit, settlement->document, *opened)) found[number].push_back(debit->id);
-  }
-  return found;
+  return compare_with_dismissed(cluster, *debits, *due);
+}
+
+cli::ClusterResult<std::string> describe_dismissed_debits(cli::Cluster& cluster,
+                                                          const payouts::DueSettlement& settlement) {
+  const auto debits = read_dismissed_debits(cluster);
+  if (!debits) return cli::fail(debits.error());
+  if (debits->empty()) return std::string();
+  auto found = compare_with_dismissed(cluster, *debits, {settlement});
+  if (!found) return cli::fail(found.error());
+  std::vector<std::string> ids;
+  for (const std::uint64_t id : (*found)[settlement.number]) ids.push_back(std::to_string(id));
+  if (ids.empty()) return std::string();
+  return "the dismissed bank line " + cli::joined(ids, " or ") + " may have paid " + settlement.number +
+         " already. If so, reopen and book that line";
 }
 
 }  // namespace gavel::staff

@@ -92,7 +92,8 @@ ClusterResult<const DuePayout*> still_due(const std::vector<DuePayout>& all, con
   if (due == all.end()) return refuse("payout_changed"_code, "it is paid or in another run. Review what is due again");
   const payouts::DueSettlement& now = due->settlement;
   if (!now.hold.empty())
-    return cli::fail("payout_held"_code, ErrorKind::rejected, cli::harmless(now.hold) + " in gavel ledger payout");
+    return cli::fail("payout_held"_code, ErrorKind::rejected,
+                     cli::harmless(now.hold) + (now.hold.ends_with("--force") ? " in gavel ledger payout" : ""));
   if (!due->payable)
     return refuse("payout_run_invalid"_code, "the consignor has no bank account. Add one to their record");
   if (due->bank_account != people::BankAccount{seen.holder, seen.number, seen.bank})
@@ -103,7 +104,7 @@ ClusterResult<const DuePayout*> still_due(const std::vector<DuePayout>& all, con
   for (const std::uint64_t line : due->dismissed_debits)
     if (std::ranges::count(seen.dismissed_debits, line) == 0)
       return refuse("payout_changed"_code,
-                    "the dismissed bank line " + std::to_string(line) + " has its amount. Review what is due again");
+                    "the dismissed bank line " + std::to_string(line) + " may have paid it. Review what is due again");
   return &*due;
 }
 

@@ -10,16 +10,28 @@
 namespace gavel::ledger {
 namespace {
 
-/// Adds the unpaid settlements of this document's recipient, unless `compared` has it.
+/// Adds the settlements of this document's recipient, unless `compared` has it.
 void compare_consignor_of(const DocumentRow& row, const DocumentTable& documents, std::set<DocumentId>& compared,
                           EqualAmounts& amounts) {
   if (row.position != 0 || row.for_account || compared.contains(row.id)) return;
   std::vector<DocumentRow> rows = documents_of_customer(documents, customer_of(documents, row));
+  // The documents of a typed name have no index, so this adds all typed names of the sale.
+  const bool is_typed = rows.empty();
+  if (is_typed) {
+    rows = documents.rows_of(row.sale);
+    std::erase_if(rows, [&documents](const DocumentRow& one) {
+      return one.position != 0 || customer_of(documents, one).kind != PartyKind::name;
+    });
+  }
   if (std::ranges::count(rows, row.id, &DocumentRow::id) == 0) rows.push_back(row);
-  std::vector<UnpaidSettlement> unpaid;
+  std::vector<Statement> statements;
   for (const DocumentRow& one : rows)
-    if (one.position == 0 && compared.insert(one.id).second) add_if_unpaid(unpaid, documents.statement(one));
-  amounts.add_consignor(std::move(unpaid));
+    if (one.position == 0 && compared.insert(one.id).second) statements.push_back(documents.statement(one));
+  if (is_typed) return amounts.add(statements);
+  std::vector<const Statement*> own;
+  own.reserve(statements.size());
+  for (const Statement& one : statements) own.push_back(&one);
+  amounts.add_consignor(own);
 }
 
 }  // namespace
@@ -38,7 +50,7 @@ std::vector<StatementLine> unexplained_among(std::vector<StatementLine> open, co
 
 OpenDebits::OpenDebits(const Store& store, const Transfers& transfers, const ProceedsBook& proceeds,
                        const PayoutBook& runs, Level level)
-    : store_(store), transfers_(transfers), proceeds_(proceeds) {
+    : store_(store), transfers_(transfers), proceeds_(proceeds), level_(level) {
   for (const StatementLine& line : store.lines().fitting()) {
     if (line.amount.minor > 0) continue;
     add(line, line.documents);
@@ -111,11 +123,12 @@ const StatementLine* OpenDebits::debit_to_consignor(const DocumentRow& settlemen
 std::string OpenDebits::hold_on(const std::string& settlement) {
   const auto row = by_document_.empty() && debits_.empty() ? std::nullopt : store_.documents().row(settlement);
   if (!row) return {};
-  const auto describe = [&row](const Debit& debit) {
+  const auto describe = [this, &row](const Debit& debit) {
     return "payout runs omit " + row->number + ": bank line " + std::to_string(debit.line) + ", a debit of " +
            format(debit.amount) + " on " + debit.day +
            (debit.is_payout ? ", may have paid it already" : ", may take back a buyer's payment") +
-           ". Book or dismiss that line, or record a single payout";
+           ". Book or dismiss that line" +
+           (has(level_, Feature::explained_debits) ? "" : ", or record a single payout");
   };
   if (const Debit* debit = debit_behind(store_.documents().statement(*row).document)) return describe(*debit);
   const StatementLine* line = debits_.empty() ? nullptr : debit_to_consignor(*row);

@@ -41,6 +41,7 @@ class OpenDebits {
   const Store& store_;
   const Transfers& transfers_;
   const ProceedsBook& proceeds_;
+  Level level_;
   std::map<DocumentId, Debit> by_document_;
   std::map<std::pair<std::string, Item>, Debit> by_lot_;
   std::map<std::string, std::set<std::string>> invoiced_lots_;  ///< By sale.

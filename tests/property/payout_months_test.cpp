@@ -1,5 +1,6 @@
 // Three months of payouts by hand, advances, cheques and wages. The test keeps its own record of whom the bank has
 // paid. Its staff are careless: they often dismiss all that fits nothing, and try each run before they finish any line.
+// Fees, reissues and partial payouts change the balances after the bank has paid.
 #include "common/base/random.hpp"
 #include "tests/random_cases.hpp"
 #include "tests/unit/node/ledger/bank_room.hpp"
@@ -61,6 +62,7 @@ class Months : StatementRoom {
           pay_by_hand(id, 50 * random_.between(1, euros / 50 - 1), true);
       end_week();
     }
+    change_balances();
     pass(std::chrono::days(7));
     pay_consignors(opened);
   }
@@ -103,6 +105,36 @@ class Months : StatementRoom {
     return count;
   }
 
+  void add_extra(people::PersonId id, ledger::LineKind kind) {
+    in_office(ledger::AddExtra{
+        {.sale = "winter", .party = {id, "person:" + std::to_string(id)}, .kind = kind, .amount = 2'500}});
+  }
+
+  void change_balances() {
+    for (const payouts::DueSettlement& one : due()) {
+      if (random_.chance(0.2)) {
+        add_extra(one.person, ledger::LineKind::fee);
+        charged_.push_back(one.person);
+      }
+      if (random_.chance(0.2)) in_office(ledger::CorrectDocument{one.number, {}, 0, "address"});
+    }
+    done(IssueSettlements{});
+    for (const payouts::DueSettlement& one : due()) {
+      if (!random_.chance(0.2)) continue;
+      REQUIRE(submit<ledger::Command>(ledger::RecordPayment{
+                  .document = one.number, .amount = 1'300, .method = ledger::Method::cash, .reference = "till"}) == "");
+      paid_in_part_.push_back(one.number);
+    }
+  }
+
+  /// Afterwards, each consignor is owed the hammer prices again, so the month can end without a debt.
+  void undo_changes() {
+    for (const std::string& number : std::exchange(paid_in_part_, {}))
+      REQUIRE(submit<ledger::TransferCommand>(ledger::ReverseTransfer{.document = number, .reference = "till"}) == "");
+    for (const people::PersonId id : std::exchange(charged_, {})) add_extra(id, ledger::LineKind::discount);
+    done(IssueSettlements{});
+  }
+
   void end_week() {
     add_debit({.euros = 50 * random_.between(20, 60) + 7}, "Paul Porter");
     add_debit({.euros = random_.chance(0.3) ? 1'900 : random_.between(5, 9)}, "Quay Estates");
@@ -121,8 +153,9 @@ class Months : StatementRoom {
       debit.line = shown.kept_id();
       INFO(csv << "has " << debit.row);
       REQUIRE(shown.state == ledger::BankLineState::open);
-      // An advance can equal someone else's settlement, so the import lists these debits for staff to mark.
-      if (debit.is_advance && shown.reason == bank::Reason::payout_amount) {
+      // An advance can equal someone else's settlement, or a recent run's total. The import shows both, and staff mark
+      // it.
+      if (debit.is_advance && (shown.reason == bank::Reason::payout_amount || !shown.kept.runs.empty())) {
         REQUIRE(mark_advance(debit.line, debit.payee) == "");
         ++tally_.advances_of_other_amounts;
       }
@@ -145,10 +178,13 @@ class Months : StatementRoom {
     payouts::CreatePayoutRun create{.day = today()};
     std::size_t held_falsely = 0;
     for (const payouts::DueSettlement& one : due()) {
-      if (one.hold.empty() && (includes_doubted || !doubts.contains(one.number)))
-        create.transfers.push_back({one.person, {one.name, "1234"}, {{one.number, one.balance.minor}}});
-      else if (!has_unfinished_payout(one.person))
-        ++held_falsely;
+      if (!one.hold.empty() || (!includes_doubted && doubts.contains(one.number))) {
+        held_falsely += has_unfinished_payout(one.person) ? 0 : 1;
+        continue;
+      }
+      auto payout = std::ranges::find(create.transfers, one.person, &payouts::Payout::person);
+      if (payout == create.transfers.end()) payout = create.transfers.insert(payout, {one.person, {one.name, "1234"}});
+      payout->parts.push_back({one.number, one.balance.minor});
     }
     if (std::string code = submit<payouts::Command>(create); !code.empty()) return code == "nothing_due" ? "" : code;
     tally_.held_falsely += held_falsely;
@@ -189,6 +225,7 @@ class Months : StatementRoom {
       }
       REQUIRE(try_run(opened, false) == "");
     }
+    undo_changes();
     for (Debit& debit : debits_)
       if (!debit.is_finished) finish(debit);
     REQUIRE(try_run(opened, true) == "");
@@ -211,6 +248,8 @@ class Months : StatementRoom {
   std::string buyer_;
   std::vector<Debit> debits_;
   Texts run_rows_;  ///< The sums of the runs since the last statement.
+  std::vector<people::PersonId> charged_;
+  Texts paid_in_part_;
   std::size_t imported_ = 0;
   std::size_t lots_ = 0;
 };

@@ -1,7 +1,6 @@
 #include "client/office/bank/dismissed_debits.hpp"
 
 #include <algorithm>
-#include <map>
 
 #include "client/office/bank/values.hpp"
 #include "common/ledger/equal_amounts.hpp"
@@ -9,14 +8,8 @@
 namespace gavel::bank {
 
 std::vector<EqualDebit> equal_dismissed_debits(const std::vector<ledger::StatementLine>& lines,
-                                               const std::vector<payouts::DueSettlement>& due) {
-  ledger::EqualAmounts amounts;
-  std::map<people::PersonId, std::vector<ledger::UnpaidSettlement>> by_person;
-  for (const payouts::DueSettlement& one : due) {
-    const ledger::UnpaidSettlement unpaid{.number = one.number, .balance = one.balance};
-    one.person == 0 ? amounts.add_consignor({unpaid}) : by_person[one.person].push_back(unpaid);
-  }
-  for (auto& [person, settlements] : by_person) amounts.add_consignor(std::move(settlements));
+                                               const std::vector<ledger::Statement>& documents) {
+  const ledger::EqualAmounts amounts(documents);
   std::vector<EqualDebit> found;
   for (const ledger::StatementLine& line : lines)
     if (line.state == ledger::BankLineState::dismissed)

@@ -113,7 +113,7 @@ struct StatementRoom : PartyRoom {
   std::multimap<std::string, std::uint64_t> doubted(WallTime opened = {}) const {
     const auto lines = fetch<ledger::StatementLines>(ledger::AskStatementLines{}).lines;
     std::multimap<std::string, std::uint64_t> found;
-    for (const bank::EqualDebit& one : bank::equal_dismissed_debits(lines, due()))
+    for (const bank::EqualDebit& one : bank::equal_dismissed_debits(lines, statements()))
       if (bank::may_have_paid(*one.debit, ledger->store().find(one.settlement).value().document, opened))
         found.emplace(one.settlement, one.debit->id);
     return found;

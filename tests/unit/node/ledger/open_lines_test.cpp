@@ -89,7 +89,7 @@ TEST_CASE("a consignor's or account holder's whole name holds the settlement at 
 
 TEST_CASE("a debit holds the settlements that have its amount, whatever its name, and books nothing") {
   BankRoom room;
-  room.type("winter-S0002", 40);
+  room.type("winter-S0002");
   room.import_rows({GENERATE("-100.00,ROE,", "-100.00,,Cheque 12", "-100.00,Example Auctions,To Jan Roe")});
   CHECK(!room.imported.at(0).is_unmatched_debit());
   CHECK(room.imported.at(0).reason == bank::Reason::payout_amount);
@@ -114,6 +114,72 @@ TEST_CASE("a debit holds by a consignor's sum, also after a later sale, and not 
   CHECK(room.held() == Texts{"winter-S0001", "winter-S0003"});
   REQUIRE(room.unexplained().size() == 1);
   CHECK(room.unexplained()[0].id == 2);
+}
+
+TEST_CASE("a later fee, reissue or partial payout ends no hold by amount, and no doubt about a dismissed debit") {
+  BankRoom room;
+  const bool is_sum = GENERATE(false, true);
+  if (is_sum) room.trade("3", "person:2", "person:3");
+  room.bill_and_settle();
+  const Amount paid = GENERATE(0, 10);
+  if (paid != 0) room.type("winter-S0002", paid);
+  room.pass(std::chrono::days(2));
+  room.import_rows({std::to_string(paid - (is_sum ? 200 : 100)) + ".00,E DEA,"});
+  const bool is_dismissed = GENERATE(false, true);
+  if (is_dismissed) room.dismiss(1);
+  room.pass(std::chrono::days(2));
+  const int change = GENERATE(0, 1, 2);
+  if (change != 2) room.in_office(ledger::AddExtra{{.sale = "winter", .party = {2, "person:2"}, .amount = 2'500}});
+  if (change == 1) room.in_office(ledger::CorrectDocument{"winter-S0002", {}, 0, "address"});
+  if (change == 2) room.type("winter-S0002", 7);
+  room.bill_and_settle();
+  Amount due = 0;
+  for (const payouts::DueSettlement& one : room.due()) {
+    if (one.person != 2) continue;
+    due += one.balance.minor;
+    INFO(one.number << " after change " << change);
+    CHECK((is_dismissed ? room.doubted().contains(one.number) : !one.hold.empty()));
+  }
+  CHECK(due > 0);
+  CHECK(due < -room.books().lines.at(0).amount.minor);
+  CHECK(room.unexplained().empty());
+}
+
+TEST_CASE("a hold by amount follows the reissue of a typed name's settlement") {
+  BankRoom room;
+  room.trade("3", "Old Tom", "person:3");
+  room.bill_and_settle();
+  room.type("winter-S0003", 10);
+  room.import_rows({"-90.00,,Cheque 12"});
+  room.in_office(ledger::CorrectDocument{"winter-S0003", {}, 0, "address"});
+  room.bill_and_settle();
+  room.type("winter-S0005", 7);
+  CHECK(room.held() == Texts{"winter-S0005"});
+}
+
+TEST_CASE("the advice on a debit names a command that books it") {
+  BankRoom room;
+  room.trade("3", "person:2", "person:3");
+  room.bill_and_settle();
+  room.type("winter-S0001", 10);
+  room.import_rows({"-90.00,,Cheque 1", "-30.00,Jan Roe,", "-130.00,Jan Roe,", "-200.00,,Cheque 2", "-31.00,,Cheque 3",
+                    "-32.00,,Cheque 4", "-33.00,,Wages"});
+  REQUIRE(room.mark_advance(5, room.add_person("Ida New")) == "");
+  REQUIRE(room.mark_advance(6, 1) == "");
+  auto advice = bank::advice_on_booking(room.books());
+  const std::string book = "To book it, run gavel ledger bank book ";
+  CHECK(advice[1] == book + "1 winter-S0001");
+  CHECK(advice[2] == book + "2 winter-S0001");
+  CHECK(advice[3] == book + "3 winter-S0001 --as payout");
+  CHECK(advice[4] == book + "4 winter-S0002 winter-S0003");
+  CHECK_THAT(advice[5], Catch::Contains("after you have settled"));
+  CHECK(advice[6] == book + "6");
+  CHECK(!advice.contains(7));
+  const auto advance = bank::plan_open_line(room.books(), {6});
+  CHECK(advance.value().reason == bank::Reason::advance);
+  CHECK(room.book_line({4, "", {"winter-S0002", "winter-S0003"}}) == "");
+  CHECK(room.book_line({2, "", {"winter-S0001"}}) == "");
+  CHECK(room.book_line({3, "payout", {"winter-S0001"}}) == "");
 }
 
 TEST_CASE("a debit of a consignor's sum holds all of it, although it names only one settlement") {
@@ -146,7 +212,7 @@ TEST_CASE("an equal debit that is older than the sale fits nothing") {
 
 TEST_CASE("an equal debit holds a settlement that was reissued after its day") {
   BankRoom room;
-  room.type("winter-S0002", 40);
+  room.type("winter-S0002");
   const std::string csv = room.csv_of({"-100.00,ROE,"});
   room.pass(std::chrono::days(2));
   room.in_office(ledger::CorrectDocument{"winter-S0001", {}, 0, "address"});
