@@ -169,7 +169,7 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
                                 typed[kIdempotencyKey],
                                 typed_date(typed, document),
                                 is_payout && typed.has("--force")};
-  if (!payment.refund && !is_payout) check_for_imported(context, before, payment.amount, payment.method);
+  check_for_imported(context, before, payment.refund ? -payment.amount : payment.amount, payment.method);
   const bool ledger_checks = has(need(context.cluster().level()), Feature::checked_refunds);
   check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
                    ledger_checks || payment.amount == 0 || !payment.reference.empty());

@@ -9,6 +9,7 @@
 #include "client/remote/ledger_queries.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -28,16 +29,20 @@ void check_for_repeat(Context& context, const TypedWords& typed, const Bytes& co
     confirm_or_refuse(context, earlier, "book it again");
 }
 
-void check_for_imported(Context& context, const ledger::Statement& invoice, ledger::Amount amount,
+void check_for_imported(Context& context, const ledger::Statement& statement, ledger::Amount amount,
                         ledger::Method method) {
   if (method != ledger::Method::bank && method != ledger::Method::cheque) return;
-  const std::vector<ledger::Payment> imported = bank::imported_payments(invoice);
+  std::vector<ledger::Payment> imported = bank::imported_payments(statement);
+  // The ledger gives this reference to the payouts and refunds that it books from open lines.
+  for (const ledger::Payment& row : statement.payments)
+    if (row.reference.starts_with("bank line ") && ledger::is_reversible(statement, row)) imported.push_back(row);
   const auto same =
-      std::ranges::find(imported, amount != 0 ? amount : ledger::balance_of(invoice), &ledger::Payment::amount);
+      std::ranges::find(imported, amount != 0 ? amount : ledger::balance_of(statement), &ledger::Payment::amount);
   if (same == imported.end()) return;
-  const ledger::Document& document = invoice.document;
-  const std::string earlier = document.number + " already has an imported payment of " +
-                              format({same->amount, document.currency}) + " from " +
+  const ledger::Document& document = statement.document;
+  const char* kind = same->amount < 0 ? "refund" : is_for_consignor(document.kind) ? "payout" : "payment";
+  const std::string earlier = document.number + " already has an imported " + kind + " of " +
+                              format({std::abs(same->amount), document.currency}) + " from " +
                               moment_at(same->time, document.zone).substr(0, 10);
   confirm_or_refuse(context, earlier, "record another one");
 }

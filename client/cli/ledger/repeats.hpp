@@ -14,8 +14,8 @@ SaleCommand& takes_idempotency_key(SaleCommand& command);
 /// Call it before you send the encoded command. If the ledger has booked an identical one without a key, this calls
 /// confirm_or_refuse(). Set `is_self_checking` if the ledger itself refuses a repeat.
 void check_for_repeat(Context& context, const TypedWords& typed, const Bytes& command, bool is_self_checking = false);
-/// The same if a bank import has booked this amount on the invoice. 0 means its balance.
-void check_for_imported(Context& context, const ledger::Statement& invoice, ledger::Amount amount,
+/// The same if a bank statement has booked this amount on the document. 0 means its balance, and a refund is negative.
+void check_for_imported(Context& context, const ledger::Statement& statement, ledger::Amount amount,
                         ledger::Method method);
 /// The same if billing would charge these lots again, although they were credited before a restore. A preview only
 /// warns.
