@@ -204,7 +204,9 @@ class PayoutBook::Runs {
     OpenDebits debits = open_debits(kLevel);
     for (payouts::PayoutCheck& check : *checks) {
       add_paid_accounts(check);
-      if (check.settlement.hold.empty()) check.settlement.hold = debits.hold_on(check.settlement.number);
+      // A single payout can override any other hold, so that must not hide a debit.
+      if (std::string hold = debits.hold_on(check.settlement.number); !hold.empty())
+        check.settlement.hold = std::move(hold);
     }
     return payouts::PayoutChecks{*std::move(checks)};
   }

@@ -103,7 +103,8 @@ class OpenBankLines(PayoutTest):
             warning = self.typed(line)
             self.assertIn("take back the payment for lot 2", warning)
             self.assertNotIn("Secret", warning)
-        self.assertRegex(self.typed("ledger payout may-S0002 10 --by cash"), "warning: .*may-S0002: bank line 2")
+        self.assertIn("bank book 2 --as reversal", self.typed("ledger payout may-S0002 10 --by cash", REJECTED))
+        self.assertRegex(self.typed("ledger payout may-S0002 10 --by cash --yes"), "warning: .*may-S0002: bank line 2")
         self.assertIn("2 open bank lines", self.run_line(f"ledger close {day}").stderr)
 
         self.typed("ledger bank advance 4 2")
@@ -247,6 +248,46 @@ class OpenBankLines(PayoutTest):
         self.typed("ledger payouts create --new-accounts --include may-S0006")
         self.assertEqual({row["id"]: row["equals"] for row in self.data("ledger bank lines --closed")}[1], ["may-S0006"])
         self.assertEqual(self.transfers(2), {iban(1): 900, iban(2): 180, iban(4): 277})
+
+    def test_single_payouts(self) -> None:
+        """a later fee ends no hold, a script does not repeat what a debit has paid, and the advice on a debit works"""
+        self.add_people(5, 1)
+        self.hold_sale("may", [(1, 6, 1000), (2, 6, 1000), (3, 6, 300), (4, 6, 2000)])
+        self.typed("sale paid may-0001 --by cash")
+        today = datetime.datetime.now(datetime.timezone.utc).date()
+        rows = ["-900.00,A SCHULZE-DEL,", "-270.00,,Cheque 1", "-400.00,Jörg Weiß 4,Part", "-33.00,,Cheque 2"]
+        self.typed("ledger bank import --yes " + self.write("bank.csv", "Date,Amount,Name,Text", [f"{today},{row}" for row in rows]))
+        self.assertIn("after you have settled", self.typed("ledger bank advance 4 5"))
+
+        refusal = self.typed("ledger payout may-S0001 --by bank", REJECTED)
+        self.assertRegex(refusal, "gavel ledger bank book 1 may-S0001\\. .*add --yes")
+        self.assertNotIn("single payout", self.typed("ledger payouts due"))
+
+        self.typed("ledger bank dismiss 2")
+        self.typed("ledger credit may-S0003 --reason Address")
+        for consignor in (2, 3):
+            self.typed(f"ledger extra add may fee 25 --consignor {consignor}")
+        self.typed("ledger settle may")
+        due = {row["person"]: row for row in self.data("ledger payouts due --new-accounts")}
+        self.assertEqual([row["selected"] for row in due.values()], [False] * 4)
+        doubted = f"ledger payout {due[3]['settlement']} --by bank"
+        self.assertIn("dismissed bank line 2 may have paid", self.typed(doubted, REJECTED))
+        terminal = self.terminal(doubted)
+        terminal.wait_for("record the payout anyway?")
+        terminal.type("n\n")
+        self.assertEqual(terminal.wait_for_end(), REJECTED)
+        self.typed(doubted + " --yes")
+
+        for line, choice in ((1, -1), (3, 0)):
+            refusal = self.typed(f"ledger bank book {line}", REJECTED)
+            self.typed(re.findall(r"gavel (ledger bank book \d+ \S+\d(?: --as \w+)?)", refusal)[choice])
+        self.assertEqual(sorted(self.balances().values()), [-2500, 90000, 140000])
+        self.assertIn("imported payout of 400.00 EUR", self.typed("ledger payout may-S0004 400 --by bank", REJECTED))
+        self.typed("ledger payout may-S0004 400 --by bank --yes")
+
+        self.typed("ledger bank import --yes " + self.write("bank.csv", "Date,Amount,Name,Text", [f"{today},-20.00,,may-0001"]))
+        self.typed("ledger bank book 5 --as refund")
+        self.assertIn("imported refund of 20.00 EUR", self.typed("sale paid may-0001 20 --by bank --refund", REJECTED))
 
 
 class PayoutRuns(PayoutTest):

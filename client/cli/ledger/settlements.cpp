@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "client/cli/ledger/balances.hpp"
+#include "client/cli/ledger/bank_lines.hpp"
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/ledger/shop_sales.hpp"
 #include "client/cli/sale/export.hpp"
@@ -10,8 +11,10 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/bank_lines.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/lot_owners.hpp"
+#include "client/staff/open_debits.hpp"
 #include "client/staff/payout_checks.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "common/ledger/lot_funds.hpp"
@@ -129,7 +132,27 @@ void settle_sale(Context& context, const TypedWords& typed) {
     }
 }
 
-/// An open debit stops no single payout. A payout that explains the debit has closed its line, and gets no warning.
+/// Says which debits may have paid the settlement already, and how to finish them. Empty if there are none.
+std::string debits_before_payout(Context& context, const std::string& number) {
+  constexpr std::string_view kLine = ": bank line ";
+  const payouts::DueSettlement settlement =
+      need(staff::check_settlements(context.cluster(), {number})).front().settlement;
+  std::string text;
+  // The ledger names an open debit only in the text of its hold.
+  if (const std::size_t at = settlement.hold.find(kLine); at != std::string::npos) {
+    const std::uint64_t id = std::strtoull(settlement.hold.substr(at + kLine.size()).c_str(), nullptr, 10);
+    const bank::LedgerView books = need(staff::read_view_for_open_lines(context.cluster()));
+    text = "bank line " + std::to_string(id) + " is an open debit that holds " + number + ". " +
+           advice_on_debit(bank::advice_on_booking(books, number), id);
+  }
+  if (const std::string dismissed = need(staff::describe_dismissed_debits(context.cluster(), settlement));
+      !dismissed.empty())
+    text += (text.empty() ? "" : ". Also, ") + dismissed +
+            " with gavel ledger bank reopen ID and gavel ledger bank book ID " + number;
+  return text;
+}
+
+/// A payout that explains an open debit has closed its line, and gets no warning.
 void warn_of_open_debit(Context& context, const std::string& settlement) {
   const auto checks = staff::check_settlements(context.cluster(), {settlement});
   const std::string hold = checks && !checks->empty() ? checks->front().settlement.hold : "";
@@ -143,8 +166,13 @@ void record_payout(Context& context, const TypedWords& typed) {
   if (!is_for_consignor(document.kind))
     fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
   const bool pays_out = !typed.has("--refund") && ledger::balance_of(before) > 0;
-  if (pays_out && check_before_payout(context, document.number, document.sale, typed.has("--force")))
-    confirm(context, "record the payout anyway?");
+  if (pays_out) {
+    const bool has_warned = check_before_payout(context, document.number, document.sale, typed.has("--force"));
+    if (const std::string debits = debits_before_payout(context, document.number); !debits.empty())
+      confirm_or_refuse(context, debits, "record the payout anyway");
+    else if (has_warned)
+      confirm(context, "record the payout anyway?");
+  }
   check_for_early_date(context, typed, document);
   std::optional<ledger::Statement> now;
   if (offer_deduction(context, typed, before)) now = need(find_statement(context.cluster(), document.number));

@@ -46,13 +46,16 @@ OutdatedPayouts list_outdated_payouts(TaskCall& call, const PayoutRunCheck& requ
 
 struct SettlementWarnings {
   std::vector<payouts::LotWarning> warnings = {};
-  std::string hold = {};  ///< Why payout runs omit it. An open debit stops no single payout, so staff need to see it.
+  std::string hold = {};  ///< Why payout runs omit it. A debit stops no single payout, so staff need to see it.
   GAVEL_FIELDS(warnings, hold);
 };
 
 SettlementWarnings list_settlement_warnings(TaskCall& call, const NoFields& /*none*/) {
   const payouts::PayoutCheck check = must(staff::check_settlements(call.cluster, {call.named.at("number")})).front();
-  return {.warnings = check.warnings, .hold = check.settlement.hold};
+  std::string hold = check.settlement.hold;
+  const std::string dismissed = must(staff::describe_dismissed_debits(call.cluster, check.settlement));
+  if (!dismissed.empty()) hold += (hold.empty() ? "" : ". Also, ") + dismissed;
+  return {.warnings = check.warnings, .hold = hold};
 }
 
 struct PayoutFileRequest {

@@ -32,7 +32,7 @@ import { refundCheck, refundToCard } from './card_refunds.js';
 import { paymentDay } from './closing.js';
 import { Sale, balanceCheck, nameOf, personFinder, readDocuments, readPeople } from './data.js';
 import { amount, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
-import { debitWarning, payoutNotes, refundNotes } from './payout_warnings.js';
+import { confirmDespiteDebits, debitWarning, payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
@@ -130,6 +130,7 @@ async function recordPayment(one, title, refund, chosenDay = 0) {
   const check = async () => {
     await checkBalance();
     if (refund) await confirmRefund(one.number, { ...one.total, minor: typed.read() }, -one.balance.minor);
+    else if (isSettlement(one)) await confirmDespiteDebits(one.number);
   };
   /** @type {Record<string, ReturnType<typeof tick>>} */
   const exceptions = {};
