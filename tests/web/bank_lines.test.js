@@ -153,7 +153,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'tr', /Cheque 13.*amount of an unpaid settlement.*june-S0001/);
     await shows(page, 'tr', /may-0002.*The bank returned this transfer/);
     await press(page, 'Keep the open lines');
-    await confirm(/Fee.*stay open.*Cheque 13/);
+    await confirm(/Fee.*only an amount, and stay open: 1.*Cheque 13/);
     await shows(page, 'tr', /Fee.*dismissed earlier/);
     await look(page, 'office-bank-equal-amount');
     await follow(page, 'Open bank lines');
@@ -167,7 +167,15 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'office-bank-lines-advance');
     for (const line of ['ledger bank dismiss 8', 'ledger credit june-S0001 --reason Address', 'ledger settle june']) await house.gavel(line);
     await page.goto(`${url}/office#/books/payouts`);
-    await shows(page, 'tr', 'The dismissed bank line 8 has this amount');
+    await shows(page, 'tr', 'The dismissed bank line 8 may have paid this');
+    await page.goto(`${url}/office#/sales/june/settlements`);
+    await press(page, 'Record payout: june-S0003');
+    await shows(page, 'dialog', 'dismissed bank line 8 may have paid june-S0003');
+    await page.locator('dialog button.main').click();
+    await read(page, 'dialog[aria-label="Is this correct?"]', 'dismissed bank line 8');
+    await look(page, 'office-payout-dismissed-debit');
+    await page.goto(`${url}/office#/books/payouts`);
+    await page.reload();
     await press(page, 'Accept new bank accounts');
     assert.equal(await page.getByLabel('june-S0003').isChecked(), false);
     await page.getByLabel('june-S0003').check();

@@ -37,8 +37,9 @@ std::string payout_warnings(const staff::DuePayout& due) {
 void print_payout_reasons(const staff::DuePayout& due) {
   if (!due.settlement.hold.empty()) std::cerr << "gavel: " << harmless(due.settlement.hold) << '\n';
   for (const std::uint64_t line : due.dismissed_debits)
-    std::cerr << "gavel: the dismissed bank line " << line << " has the amount of " << due.settlement.number
-              << ". If it is a payout, run gavel ledger bank reopen " << line << ", and book it\n";
+    std::cerr << "gavel: the dismissed bank line " << line << " may have paid " << due.settlement.number
+              << ", because it equals an amount that was due. If it is a payout, run gavel ledger bank reopen " << line
+              << ", and book it\n";
   if (!due.dismissed_debits.empty())
     std::cerr << "gavel: if no such line is a payout, add --include " << due.settlement.number << '\n';
   for (const ledger::LotWarning& one : due.warnings)

@@ -507,6 +507,7 @@ export default {
   'Confirm': 'Bestätigen',
   'Confirm all ({0})': 'Alle bestätigen ({0})',
   'Confirm line {0}': 'Umsatz {0} bestätigen',
+  'Confirm only if this is a further payout.': 'Bestätigen Sie nur, wenn dies eine weitere Auszahlung ist.',
   'Confirm that you entered this address for your account at {0}.':
     'Bestätigen Sie, dass Sie diese Adresse für Ihr Konto bei {0} angegeben haben.',
   'Confirm your bid on lot {0}': 'Gebot auf Los {0} bestätigen',
@@ -547,6 +548,8 @@ export default {
   'Date': 'Datum',
   'Date, if not today': 'Datum, falls nicht heute',
   'Days until an invoice is due': 'Zahlungsziel in Tagen',
+  'Debits that fit only an amount, and stay open: {0}.':
+    'Ausgänge, die nur zu einem Betrag passen und offen bleiben: {0}.',
   'Debits that stay open because they fit something: {0}.':
     'Ausgänge, die offen bleiben, weil sie zu etwas passen: {0}.',
   'Decide': 'Bitte entscheiden',
@@ -828,8 +831,8 @@ export default {
   'Donated': 'Gespendet',
   'No royalty': 'Kein Folgerecht',
   'The buyer pays it': 'Zahlt der Käufer',
-  'The dismissed bank line {0} has this amount. If it is a payout, reopen and book it.':
-    'Der verworfene Bankumsatz {0} hat diesen Betrag. Ist er eine Auszahlung, öffnen Sie ihn wieder und buchen Sie ihn.',
+  'The dismissed bank line {0} may have paid this. If it is a payout, reopen and book it.':
+    'Der verworfene Bankumsatz {0} hat dies vielleicht bezahlt. Ist er eine Auszahlung, öffnen Sie ihn wieder und buchen Sie ihn.',
   'The seller pays it': 'Zahlt der Verkäufer',
   'Set a commission for this lot': 'Eigene Provision für dieses Los',
   'Set a premium for this lot': 'Eigenes Aufgeld für dieses Los',

@@ -28,7 +28,7 @@ export async function dismissUnmatched(lines, byAmount) {
     el('p', t('These debits fit nothing in the books. No payout run is possible while they are open.')),
     el('ul', ...lines.map(row)),
     el('p', t('If one of them is a payout, an advance or a refund, keep them open and finish that one first.')),
-    byAmount.length > 0 && el('p', t('Debits that stay open because they fit something: {0}.', byAmount.length)),
+    byAmount.length > 0 && el('p', t('Debits that fit only an amount, and stay open: {0}.', byAmount.length)),
     byAmount.length > 0 && el('ul', ...byAmount.map(row)),
   ];
   if (!(await confirmed(t('Dismiss these lines?'), content, t('Dismiss the lines'), t('Keep them open')))) return false;

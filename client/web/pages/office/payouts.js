@@ -66,7 +66,7 @@ const accountCell = ({ holder, number }) => [holder, number && h('span.cap', nul
 
 /** @param {number} line */
 const dismissedDebitText = line =>
-  t('The dismissed bank line {0} has this amount. If it is a payout, reopen and book it.', line);
+  t('The dismissed bank line {0} may have paid this. If it is a payout, reopen and book it.', line);
 
 /** @param {Due} due */
 const warningsOf = ({ settlement, bank_account, new_account, bounced, account_changed, needs_csv, ...due }) =>
