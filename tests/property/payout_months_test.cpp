@@ -153,9 +153,8 @@ class Months : StatementRoom {
       debit.line = shown.kept_id();
       INFO(csv << "has " << debit.row);
       REQUIRE(shown.state == ledger::BankLineState::open);
-      // An advance can equal someone else's settlement, or a recent run's total. The import shows both, and staff mark
-      // it.
-      if (debit.is_advance && (shown.reason == bank::Reason::payout_amount || !shown.kept.runs.empty())) {
+      // An advance can equal someone else's settlement. The import shows that, and staff mark it.
+      if (debit.is_advance && shown.reason == bank::Reason::payout_amount) {
         REQUIRE(mark_advance(debit.line, debit.payee) == "");
         ++tally_.advances_of_other_amounts;
       }

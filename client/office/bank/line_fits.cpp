@@ -36,6 +36,13 @@ bool has_amount_of(const Line& debit, ledger::Amount paid) {
          (debit.is_return && ledger::covers_with_usual_fee(debit.amount, {-paid, debit.amount.currency}));
 }
 
+/// A run's reference ends with the time of its creation, which no other run has.
+bool has_reference_of(const std::vector<std::string>& words, const payouts::PayoutRun& run) {
+  return std::ranges::count(words, run.reference.substr(run.reference.find('-') + 1)) > 0;
+}
+
+std::string whole_text_of(const Line& line) { return line.text + ' ' + line.extra_text + ' ' + line.name; }
+
 }  // namespace
 
 LineFits::LineFits(const LedgerView& books, const Receivables& receivables, const BookIndex& index,
@@ -60,6 +67,21 @@ LineFits::LineFits(const LedgerView& books, const Receivables& receivables, cons
   }
   for (const ledger::StatementLine& one : books.lines)
     if (one.state == ledger::BankLineState::open && !keys.contains(one.key)) add_credit(line_from(one), {});
+  find_debited_runs(proposals);
+}
+
+void LineFits::find_debited_runs(const std::vector<Proposal>& proposals) {
+  std::multimap<ledger::Amount, const payouts::PayoutRun*> confirmed;
+  for (const payouts::PayoutRun& run : books_.runs)
+    if (books_.explains_debits && run.state == payouts::RunState::confirmed) confirmed.emplace(-run.total.minor, &run);
+  for (const ledger::StatementLine& one : books_.lines)
+    for (auto [run, end] = confirmed.equal_range(one.amount.minor); run != end; ++run)
+      if (one.state == ledger::BankLineState::reconciled && std::ranges::count(one.runs, run->second->run) > 0)
+        debited_runs_.emplace(run->second->run, one.key);
+  for (const Proposal& one : proposals)
+    for (auto [run, end] = confirmed.equal_range(one.line.amount.minor); run != end; ++run)
+      if (has_reference_of(words_in(whole_text_of(one.line) + ' ' + one.line.reference), *run->second))
+        debited_runs_.emplace(run->second->run, one.line.key);
 }
 
 void LineFits::add_payee(const ledger::Party& party, people::PersonId person, const DocumentNumbers& settlements) {
@@ -145,6 +167,8 @@ std::vector<std::uint64_t> LineFits::by_total(const Line& line) const {
         (run.state == payouts::RunState::open || line.day <= parse_day(run.day, "ymd").value_or(0) + kDaysFromPayout) &&
         (run.state != payouts::RunState::confirmed || !has_due_amount(line)))
       ids.push_back(run.run);
+  // The bank debits a run only once. Another debit of that amount can be an advance.
+  std::erase_if(ids, [&](std::uint64_t id) { return debited_runs_.contains(id) && debited_runs_.at(id) != line.key; });
   return ids;
 }
 
@@ -286,7 +310,7 @@ DocumentNumbers LineFits::by_amount_alone(const Line& line) const {
 
 LineFit LineFits::fit_of(const Line& line) const {
   const Clues clues(line, receivables_);
-  const std::string text = line.text + ' ' + line.extra_text + ' ' + line.name;
+  const std::string text = whole_text_of(line);
   const std::vector<std::string> words = words_in(text + ' ' + line.reference);
   LineFit fit;
   if (line.amount.minor > 0) {
@@ -300,10 +324,8 @@ LineFit LineFits::fit_of(const Line& line) const {
     return fit;
   }
 
-  // A run's reference ends with the time of its creation, which no other run has.
-  const auto named = std::ranges::find_if(books_.runs, [&words](const payouts::PayoutRun& run) {
-    return std::ranges::count(words, run.reference.substr(run.reference.find('-') + 1)) > 0;
-  });
+  const auto named = std::ranges::find_if(
+      books_.runs, [&words](const payouts::PayoutRun& run) { return has_reference_of(words, run); });
   const bool names_run = named != books_.runs.end();
   fit.documents = names_run ? find_reference(references_, words) : DocumentNumbers();
   if (fit.documents.empty()) fit = by_number(line, clues, text);

@@ -42,6 +42,7 @@ class LineFits {
   };
 
   void add_payee(const ledger::Party& party, people::PersonId person, const DocumentNumbers& settlements);
+  void find_debited_runs(const std::vector<Proposal>& proposals);
   void add_credit(const Line& line, const std::vector<Share>& shares);
   void add_reference(const std::string& reference, const DocumentNumbers& documents);
   DocumentNumbers invoices_of_payers(const Line& line, const Clues& clues) const;
@@ -69,6 +70,7 @@ class LineFits {
   std::vector<UnbookedCredit> credits_;
   std::multimap<std::string, std::size_t> credits_by_invoice_;
   std::multimap<Words, std::size_t> credits_by_name_;
+  std::map<std::uint64_t, std::string> debited_runs_;  ///< For a confirmed run, the key of the line with its sum.
 };
 
 }  // namespace gavel::bank
