@@ -318,7 +318,7 @@ class _Cluster:
                 self.key = self.key or _Key.of_join_code(found[name].fingerprint)
                 return
         raise Unavailable(f"found no node of cluster '{self.name}' on this machine (UDP port {self.beacon_port}). "
-                          "Start one with `make up`, choose a cluster with `gavel cluster use`, or name a node as HOST:PORT")
+                          "Start one with `make up` or `make node`, choose a cluster with `gavel cluster use`, or name a node as HOST:PORT")
 
     def discover(self) -> None:
         """Adds a node that has a new address."""

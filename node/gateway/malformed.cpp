@@ -5,6 +5,7 @@
 #include "common/requests/row.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/kind_ranges.hpp"
 
 namespace gavel::gateway {
 namespace {
@@ -17,6 +18,8 @@ std::string explain_fields(wire::AnyVariant family, std::uint64_t kind, wire::Va
   wire::Fault fault;
   if (get(fields, message.message, fault)) return malformed_because("too many values");
   fault.within(message.name);
+  // Several services have a Bid or a Leave, and the call may have gone to the wrong one.
+  if (const auto service = wire::service_of_kind(kind); service != "auction" && service != "bus") fault.within(service);
   return malformed_because(fault.rule());
 }
 
@@ -40,17 +43,14 @@ std::string explain_malformed_frame(BytesView frame, const std::string& cluster)
   if (!document) return malformed_because("frame: msgpack expected");
   const wire::Value root = document->root();
   wire::Fault fault;
-  const auto in_frame = [&fault](std::string_view field) {
-    if (!field.empty()) fault.within(field);
-    fault.within("frame");
-    return malformed_because(fault.rule());
-  };
-  if (!wire::has_arity(root, kCount, kCount, fault, kFields)) return in_frame({});
+  if (root.elements() != kCount) return malformed_because("frame: an array of 7 fields expected");
   BytesView name;
   std::uint64_t kind = 0;  // It is the last of the numbers.
   for (std::size_t i = 0; i + 1 < kCount; ++i)
-    if (!(i == 1 ? get(root[i], name, fault) : get(root[i], kind, fault)))
-      return in_frame(wire::field_name(kFields, i));
+    if (!(i == 1 ? get(root[i], name, fault) : get(root[i], kind, fault))) {
+      fault.within(wire::field_name(kFields, i));
+      return malformed_because("frame." + fault.rule());
+    }
   if (root[0].number() != wire::kProtocolVersion)
     return malformed_because("frame.version: " + std::to_string(wire::kProtocolVersion) + " expected");
   if (name != cluster) return malformed_because("frame.cluster: " + cluster + " expected");

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "client/print/glyphs.hpp"
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
 #include "tools/sniffer/stories/ladder_draw.hpp"
@@ -15,11 +16,10 @@ constexpr std::size_t kNarrowest = 10;
 
 std::vector<std::string> glyphs(const std::string& text) {
   std::vector<std::string> out;
-  for (const char c : text) {
-    if ((static_cast<unsigned char>(c) & 0xC0U) == 0x80U && !out.empty())
-      out.back() += c;
-    else
-      out.emplace_back(1, c);
+  for (const cli::Glyph& glyph : cli::glyphs_of(text)) {
+    if (glyph.width == 0 && !out.empty()) out.back() += glyph.bytes;
+    if (glyph.width > 0) out.emplace_back(glyph.bytes);
+    if (glyph.width > 1) out.emplace_back();  // A wide letter covers the next cell too.
   }
   return out;
 }

@@ -80,6 +80,7 @@ TEST_CASE("the explanation of a malformed call names the field, and never a valu
         "malformed: Bid.amount: whole minor units expected");
   CHECK(explained("\x92\xcc\x98\x81\x01\x4d") == "malformed: Bid: an array of 2 fields expected");
   CHECK(explained("\x92\xcc\x98\xdd\xff\xff\xff\xff") == "malformed: Call.body: msgpack expected");
+  CHECK(explained("\x92\xcd\x01\xf7\x91\xc4\x01z") == "malformed: sale.Bid: missing field bidder");
   CHECK(explained("\x4d") == "malformed: Call.body: [kind, fields] expected");
 }
 
