@@ -67,7 +67,7 @@ std::string on_one_line(const Row& row);
 std::string cell(const Row& value);
 /// For a Column of digests, of which JSON leaves the first zeros away: all 16 digits.
 std::string all_digits_in(const Row& value);
-/// Columns that a terminal needs for UTF-8 text (combining and wide characters apart).
+/// The columns that a terminal needs for the text, in any locale.
 std::size_t width_of(const std::string& text);
 /// "1 lot", "2 lots".
 std::string plural(std::uint64_t count, const std::string& one);

@@ -73,9 +73,9 @@ enum class Feature : Level {
   restored_auctions = 10,  ///< A restore reopens an overdue auction with the time that it had left.
   shrinking_groups = 10,   ///< A group of four drops a lost member if no spare node exists.
   shared_stores = 10,      ///< New photographs need a file store that all machines share.
-  complete_pdfs = 10,      ///< A document whose PDF would lack characters is mailed without it.
+  complete_pdfs = 10,      ///< The mailer reports a character that no font has.
   explained_debits = 10,   ///< A payout run waits until every debit is explained, and a debit can be an advance.
-  checked_refunds = 10,    ///< Refunds, repeated payments and reversals are checked and attributed by the ledger.
+  checked_refunds = 10,    ///< The ledger refuses a payment, a refund or a payout that repeats an earlier one.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

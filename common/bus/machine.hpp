@@ -1,3 +1,4 @@
+// Tells which endpoints belong to the same machine.
 #pragma once
 
 #include <string>

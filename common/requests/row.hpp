@@ -49,7 +49,7 @@ std::string_view standing_name(Group group);
 /// The minimum role that may send a request.
 enum class Role : std::uint8_t {
   everybody,
-  // An account with this role. If the cluster does not require accounts, everybody.
+  // An account with this role. Without required accounts, everybody up to `seller`, and operators above it.
   guest,
   bidder,
   seller,

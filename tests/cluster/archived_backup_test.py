@@ -19,8 +19,8 @@ class ArchivedSaleTest(SaleTest):
     NODES = 1
     RECORDS = False
 
-    def archive_winter(self, *more: str) -> None:
-        self.winter()
+    def archive_winter(self, *more: str, picture: str = "vase.png") -> None:
+        self.winter(picture=picture)
         for line in ("sale start winter --for 1h", "bid winter/12A 1200 --as bob", "sale end winter --reason due", *more):
             self.typed(line)
         self.bids = self.data("sale export winter bids")
@@ -156,7 +156,7 @@ class OldestArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
 
     def test_upgrade(self) -> None:
         """a node stores an archive of 1.0.0 by itself and serves it, and a full backup can reopen the sale"""
-        self.archive_winter("sale bill winter")
+        self.archive_winter("sale bill winter", picture="")  # 1.0.0 has no file store.
         node = self.cluster.nodes[0]
         archive = node.data / "archive" / "winter.gavel"
         wait_until("the archive is written", archive.exists, PATIENCE)
