@@ -91,7 +91,7 @@ class Format2(unittest.TestCase):
         self.make_cluster(self.directory)
         data = self.directory / "payment"
         service = Process.start([str(self.cluster.programs / "gavel-payment"), "--data-dir", str(data), "--listen", "127.0.0.1",
-                                 "--cluster", "samples"], self.directory / "payment.log", tied=True)
+                                 "--cluster", "samples", "--provider", "simulator"], self.directory / "payment.log", tied=True)
         self.addCleanup(service.kill)
         wait_until("it listens", (data / "payment.json").exists, PATIENCE)
 
