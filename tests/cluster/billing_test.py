@@ -134,7 +134,8 @@ class Billing(ManualTest):
         self.assertIn("8.1875%", self.gavel("ledger tax treatment local --hammer 8.1875"))
 
     def check_questions(self) -> None:
-        for line in ("sale add may May", "lot add may/1 --title Urn --start 10 --seller person:5", "sale register may --person 1 --paddle 1",
+        for line in ("sale add may May", "lot add may/1 --title Urn --start 10 --seller person:5",
+                     "sale register may --person 1 --paddle 1",
                      "lot sell may/1 --paddle 1 --price 100 --reason Sheet"):
             self.gavel(line)
         self.answer("sale bill may", "issue the invoices without tax?", "n")
