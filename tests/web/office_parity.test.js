@@ -113,7 +113,7 @@ const records = [
   { command: 'sale set', screen: 'sales/draft/overview', forms: ['Change the currency', 'Edit terms', 'Edit viewing and collection', 'Edit summary'],
     names: { ...termNames, summary: 'description' }, without: { cover: 'The screen takes the file.', replicas: 'An operator sets this.' } },
   { command: 'sale start', screen: 'sales/winter/overview', forms: ['Schedule'], names: { at: 'start', until: 'end', duration: 'end', live: 'kind' } },
-  { command: 'person set', screen: 'people/1', forms: ['Edit'], without: { 'unlink-changed': 'The form asks when it saves such an address.', yes: 'It answers that question.' } },
+  { command: 'person set', screen: 'people/1', forms: ['Edit'], without: { 'unlink-changed': 'The form asks when it saves such an address.' } },
   { command: 'person bank', screen: 'people/1', forms: ['Change the bank account'], without: { remove: 'Staff clear the fields.' } },
   { command: 'person terms', screen: 'people/1', forms: ['Set the commission', 'Set VAT'], without: { currency: 'The form uses the currency of the house.' } },
   { command: 'person requirements', screen: 'settings', forms: ['Edit rules'],
