@@ -76,6 +76,10 @@ enum class Feature : Level {
   complete_pdfs = 10,      ///< The mailer reports a character that no font has.
   explained_debits = 10,   ///< A payout run waits until every debit is explained, and a debit can be an advance.
   checked_refunds = 10,    ///< The ledger refuses a payment, a refund or a payout that repeats an earlier one.
+  named_steps = 10,        ///< Undo and the hammer name what the clerk saw, and a changed asking price is a step.
+  kept_pictures = 10,      ///< An imported picture replaces the lot's picture of the same name.
+  chosen_details = 10,     ///< Staff choose which details a merge keeps.
+  honest_sign_ups = 10,    ///< A sign-up with a verified account's address mails a link to the login.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
