@@ -11,7 +11,7 @@ from processes import plain_environment, wait_until
 from payment_test import Service
 from upgrade_test import MixedCluster, released
 
-PAGE = ROOT / "tools/docs/how-to/check-data-of-1.1.0.md"
+PAGE = ROOT / "tools/docs/CHANGELOG.md"
 PRELUDE = """
 as() { XDG_STATE_HOME=$HOME/$1 command gavel --timeout 30 "${@:2}" <<< "correct horse battery"; }
 gavel() { as office "$@"; }
@@ -70,7 +70,8 @@ printf 'Customer No,Name,E-mail\nC-17,Greta Gold,greta@example.org\n' > people.c
 
 def steps() -> list[tuple[str, str]]:
     """Returns each command of the page with its output. A command continues on the indented lines below it."""
-    blocks = re.findall(r"(?s)```console\n(.*?)```", PAGE.read_text())
+    section = PAGE.read_text().split("\n### Check the data that 1.1.0 wrote\n")[1].split("\n## ")[0]
+    blocks = re.findall(r"(?s)```console\n(.*?)```", section)
     return [step for block in blocks for step in re.findall(r"(?m)^\$ (.*\n(?:    .*\n)*)((?:(?!\$ ).*\n)*)", block)]
 
 
