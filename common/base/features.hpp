@@ -80,6 +80,8 @@ enum class Feature : Level {
   kept_pictures = 10,      ///< An imported picture replaces the lot's picture of the same name.
   chosen_details = 10,     ///< Staff choose which details a merge keeps.
   honest_sign_ups = 10,    ///< A sign-up with a verified account's address mails a link to the login.
+  listed_pauses = 10,      ///< A list of sales shows which ones are paused.
+  card_receipts = 10,      ///< A buyer who pays online by card gets a receipt by e-mail.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
