@@ -27,7 +27,7 @@ class Accounts(keys_test.KeyedClusterTest):
         self.printed = ""
         self.typed("ops", "account add office --role house")
         self.typed("office", "login office")
-        self.typed("office", "house --accounts required --bidders approved --limit 100")
+        self.typed("office", "cluster settings --accounts required --bidders approved --limit 100")
         self.typed("office", "account add sue --role seller")
         self.typed("ann", "account create ann")
         for who in ("sue", "ann"):
@@ -54,7 +54,7 @@ class Accounts(keys_test.KeyedClusterTest):
         """in a sale bidders act and look for themselves alone, and neither the house nor a recording has a sealed amount"""
         self.typed("sue", "sale add winter Winter", NOT_AUTHORISED)
         for line in ("sale add winter Winter", "lot add winter/1 --title Lamp --start 200000 --kind vickrey --seller Sue",
-                     "lot add winter/2 --title Vase --start 200000", "sale start winter --for 1h"):
+                     "lot add winter/2 --title Vase --start 200000", "sale start winter --duration 1h"):
             self.typed("office", line)
         self.typed("ann", "sale register winter --accept", NOT_AUTHORISED)
         self.typed("office", "account set ann --role bidder --limit 900000")
@@ -63,42 +63,44 @@ class Accounts(keys_test.KeyedClusterTest):
         self.assertIn("own item", self.typed("sue", "bid winter/1 200000", REJECTED))
         receipt = self.data("ann", "bid winter/1 876543.21")["receipt"]
         self.assertIn("bidding limit of 900000.00", self.typed("ann", "bid winter/2 200000", REJECTED))
-        for line in ("bid winter/2 200000 --for ann", "lot bids winter/1", "sale bidders winter", "sale export winter catalogue",
-                     "sale notices winter", "sale invoices winter --for ann", "receipt get winter/1 --for ann", "clerk winter",
-                     "lot void winter/1 1 --reason x", "sale register winter --for sue --limit 5000", "sale bill winter"):
+        for line in ("bid winter/2 200000 --bidder ann", "lot bids winter/1", "sale bidders winter", "sale export winter catalogue",
+                     "sale notices winter", "sale invoices winter --bidder ann", "lot receipt get winter/1 --bidder ann",
+                     "sale clerk winter",
+                     "lot void winter/1 1 --reason x", "sale register winter --bidder sue --limit 5000", "sale bill winter"):
             self.typed("sue", line, NOT_AUTHORISED)
-        self.assertIn("has no account", self.typed("office", "sale register winter --for dora --limit 300000"))
-        self.typed("office", "bid winter/2 --max 250000 --for dora")
+        self.assertIn("has no account", self.typed("office", "sale register winter --bidder dora --limit 300000"))
+        self.typed("office", "bid winter/2 --max 250000 --bidder dora")
         self.typed("office", "account add dora --role bidder")
         self.typed("dora", "login dora")
-        self.assertEqual(self.data("dora", "mine")["lots"], [])
+        self.assertEqual(self.data("dora", "sale mine")["lots"], [])
         self.typed("dora", "bid winter/2 --max 260000", REJECTED)
-        self.typed("office", "sale register winter --for dora --link")
+        self.typed("office", "sale register winter --bidder dora --link")
         self.typed("dora", "bid winter/2 --max 260000")
-        self.typed("eve", "mine --as ann", NOT_AUTHORISED)
-        self.typed("office", "receipt get winter/1 --for ann", NOT_FOUND)
-        for line in ("lot bids winter/1", "sale export winter bids", "sale bidders winter", "audit winter/1", "mine --as ann"):
+        self.typed("eve", "sale mine --as ann", NOT_AUTHORISED)
+        self.typed("office", "lot receipt get winter/1 --bidder ann", NOT_FOUND)
+        for line in ("lot bids winter/1", "sale export winter bids", "sale bidders winter", "sale audit winter/1", "sale mine --as ann"):
             self.assertNotIn("876543", self.typed("office", "-o json " + line))
         self.assertNotIn("Sue", self.typed("eve", "-o json sale show winter"))
-        self.assertIn("876543.21", self.typed("ann", "mine"))
-        self.assertIn("certifies it", self.typed("eve", f"receipt verify {receipt}"))
-        self.assertEqual(self.with_key("other.pub").run("receipt", "verify", receipt)[0], REJECTED)
+        self.assertIn("876543.21", self.typed("ann", "sale mine"))
+        self.assertIn("certifies it", self.typed("eve", f"lot receipt verify {receipt}"))
+        self.assertEqual(self.with_key("other.pub").run("lot", "receipt", "verify", receipt)[0], REJECTED)
         if self.recorder:
             self.assertEqual(self.recorder.end(), "")
             recording, self.recorder = self.recorder.file.read_bytes(), None
             self.assertIn(b"Lamp", recording)
             self.assertNotIn(b"\xce" + (87654321).to_bytes(4, "big"), recording)
         self.typed("office", "lot end winter/1 --reason late")
-        self.assertNotIn("876543.21", self.typed("eve", "audit winter/1", NOT_AUTHORISED))
-        self.assertIn("876543.21", self.typed("office", "audit winter/1"))
+        self.assertNotIn("876543.21", self.typed("eve", "sale audit winter/1", NOT_AUTHORISED))
+        self.assertIn("876543.21", self.typed("office", "sale audit winter/1"))
 
     def test_roles(self) -> None:
         """where accounts are required each does what the role allows, under the own name, through a node's death"""
-        self.assertIn("gavel login", self.typed("eve", "items add vase --start 20", NOT_AUTHORISED))
-        self.assertEqual(self.data("sue", "items add lamp --start 20 --id lamp")["seller"], "sue")
-        self.typed("ann", "start lamp --for 5m", NOT_AUTHORISED)
-        self.typed("sue", "start lamp --for 5m")
-        for line in ("bid lamp 25 --as ann", "like lamp", "say lamp hello", "house --accounts free", "account list"):
+        self.assertIn("gavel login", self.typed("eve", "auction item add vase --start 20", NOT_AUTHORISED))
+        self.assertEqual(self.data("sue", "auction item add lamp --start 20 --id lamp")["seller"], "sue")
+        self.typed("ann", "auction start lamp --duration 5m", NOT_AUTHORISED)
+        self.typed("sue", "auction start lamp --duration 5m")
+        for line in ("bid lamp 25 --as ann", "auction like lamp", "room say lamp hello", "cluster settings --accounts free",
+                     "account list"):
             self.typed("eve", line, NOT_AUTHORISED)
         self.typed("eve", "watch lamp")
         self.typed("eve", "health --wait 20s")
@@ -113,20 +115,21 @@ class Accounts(keys_test.KeyedClusterTest):
         self.assertIn("looks like 'ann'", self.typed("eve", "account create \u0430nn", REJECTED))
         self.typed("ann", "room rules lobby --pace 1h", NOT_AUTHORISED)
         self.typed("office", "room rules lobby --pace 2s")
-        for line in ("drain n1", "remove n1", "log-level n1 debug", "clients", "verify shop/customers",
-                     f"backup --to {self.path('stolen.gavel')}"):
+        for line in ("cluster drain n1", "cluster remove n1", "cluster log-level n1 debug", "cluster clients",
+                     "cluster verify shop/customers",
+                     f"cluster backup --to {self.path('stolen.gavel')}"):
             self.assertIn("operator key", self.typed("office", line, NOT_AUTHORISED))
 
         self.kill(self.leader("lamp"))
         self.typed("office", "account set ann --limit 500")
-        self.assertEqual(self.data("ann", "whoami")["account"]["limit_minor"], 50000)
+        self.assertEqual(self.data("ann", "account whoami")["account"]["limit_minor"], 50000)
         self.typed("ann", "bid lamp 101")
         self.typed("ann", "logout")
         self.typed("ann", "bid lamp 110", NOT_AUTHORISED)
         shell = self.typed("ann", "shell", NOT_AUTHORISED, f"login ann\n{PASSWORD}\nchat lobby\nbid lamp 120\nlogout\nbid lamp 130")
         self.assertIn("accepted: 120.00 EUR", shell)
         self.typed("ann", "shell", stdin=f"login ann\n{PASSWORD}\nbid lamp 140\naccount alias crow\nbid lamp 150")
-        own, aliased = self.data("eve", "history lamp")[-2:]
+        own, aliased = self.data("eve", "auction history lamp")[-2:]
         self.assertEqual((own["bidder"], aliased["bidder"]), ("ann", "crow"))
         self.assertNotEqual(own["session"], aliased["session"])
 
@@ -135,33 +138,35 @@ class Accounts(keys_test.KeyedClusterTest):
         """who wins under an alias gets the order, and only the house can tell who it is"""
         self.typed("office", "account set ann --role bidder")
         self.typed("ann", "account alias magpie")
-        self.typed("ann", "buyer purchases")
-        self.typed("office", "items add lamp --start 20 --id lamp --seller S-ue")
-        self.typed("sue", "start lamp --for 7s")
+        self.typed("ann", "shop purchases")
+        self.typed("office", "auction item add lamp --start 20 --id lamp --seller S-ue")
+        self.typed("sue", "auction start lamp --duration 7s")
         self.assertEqual(self.data("ann", "bid lamp 25")["bidder"], "magpie")
         watched = self.typed("eve", "watch lamp -f")
         self.assertIn("magpie", watched)
         self.assertNotRegex(watched, r"\bann\b")
         self.assertEqual([row["aliases"] for row in self.data("office", "account list --role bidder")], [["magpie"]])
-        wait_until("ann has an order", lambda: "lamp" in self.typed("ann", "buyer purchases"), PATIENCE)
-        self.assertIn("ann", self.typed("sue", "seller sales"))
+        wait_until("ann has an order", lambda: "lamp" in self.typed("ann", "shop purchases"), PATIENCE)
+        self.assertIn("ann", self.typed("sue", "shop sales"))
 
     def test_secrets(self) -> None:
         """passwords, tokens and keys are in no log, recording, listing, event or error"""
-        self.typed("ops", "log-level all trace")
+        self.typed("ops", "cluster log-level all trace")
         self.typed("office", "account set ann --role bidder")
         self.typed("ann", "account password", stdin=f"{PASSWORD}\n{NEXT_PASSWORD}")
         self.typed("eve", "login ann", NOT_AUTHORISED)
         self.typed("ops", "account reset sue", stdin=NEXT_PASSWORD)
-        self.assertIn("your login has expired", self.typed("sue", "whoami"))
+        self.assertIn("your login has expired", self.typed("sue", "account whoami"))
         self.typed("sue", "login sue", stdin=NEXT_PASSWORD)
-        for line in ("items add lamp --start 20 --id lamp", "start lamp --for 5m", "seller register vase --category vases --price 5"):
+        for line in ("auction item add lamp --start 20 --id lamp", "auction start lamp --duration 5m",
+                     "shop add vase --category vases --price 5"):
             self.typed("sue", line)
-        for line in ("bid lamp 25 -v", "room open @friends", "say lamp hello", "buyer cart add 1", "watch lamp", "report", "who lamp"):
+        for line in ("bid lamp 25 -v", "room open @friends", "room say lamp hello", "shop cart add 1", "watch lamp", "cluster report",
+                     "room show lamp"):
             self.typed("ann", line)
         self.cluster.add_node(self.options_of(4))  # which is sent all that there is
         self.cluster.wait_joined()
-        for line in ("clients", "status -o json", "account list -o json", f"backup --to {self.path('house.gavel')}"):
+        for line in ("cluster clients", "status -o json", "account list -o json", f"cluster backup --to {self.path('house.gavel')}"):
             self.typed("ops", line)
         self.assertEqual(self.recorder.end(), "")
         recording, self.recorder = self.recorder.file, None

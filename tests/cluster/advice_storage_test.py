@@ -154,7 +154,7 @@ class Replicas(NodeAdviceTest):
         self.wait_for("corruption_repaired", node=victim.name)
         self.assert_healthy()
         self.client.ask("cluster", "verify", auction)
-        self.assertIn("7654321.09", self.cluster.client([victim]).run("show", auction)[1])
+        self.assertIn("7654321.09", self.cluster.client([victim]).run("auction", "show", auction)[1])
 
     def test_one_node_was_not_rolled_back(self) -> None:
         """the advice for history_conflict keeps the rolled-back history, and leads to a healthy cluster"""

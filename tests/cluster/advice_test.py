@@ -59,7 +59,7 @@ class AdviceTest(ClusterTest):
         return re.search(pattern, node.log.read_text()) is not None
 
     def bidders_of(self, auction: str) -> list[str]:
-        return [row["bidder"] for row in self.client.ask("history", auction)]
+        return [row["bidder"] for row in self.client.ask("auction", "history", auction)]
 
 
 class Disks(AdviceTest):
@@ -195,7 +195,7 @@ class Clocks(AdviceTest):
     def test_all_clocks_corrected(self) -> None:
         """when all clocks are corrected during an auction, health blames the cluster's time, and sync-time corrects it"""
         auction = self.client.start_auction(self.client.add_item("a lamp"), 3600)["id"]
-        end = self.client.ask("show", auction)["end"]
+        end = self.client.ask("auction", "show", auction)["end"]
         self.assertEqual(self.client.ask("cluster", "sync-time")["corrected"], False)
         self.set_clocks(0)
         self.wait_for_health_report(r"is (299|300|301) s behind the system clocks of n1, n2, n3.*\[cluster_time_offset\]")
@@ -204,7 +204,7 @@ class Clocks(AdviceTest):
         self.follow(finding)
         self.assert_healthy()
         self.client.ask("bid", auction, "11.00", "--as", "ann")
-        self.assertEqual(self.client.ask("show", auction)["end"], end)
+        self.assertEqual(self.client.ask("auction", "show", auction)["end"], end)
 
 
 class Addresses(AdviceTest):

@@ -21,7 +21,7 @@ class ArchivedSaleTest(SaleTest):
 
     def archive_winter(self, *more: str, picture: str = "vase.png") -> None:
         self.winter(picture=picture)
-        for line in ("sale start winter --for 1h", "bid winter/12A 1200 --as bob", "sale end winter --reason due", *more):
+        for line in ("sale start winter --duration 1h", "bid winter/12A 1200 --as bob", "sale end winter --reason due", *more):
             self.typed(line)
         self.bids = self.data("sale export winter bids")
         self.assertEqual(len(self.bids), 1)
@@ -59,7 +59,7 @@ class RecentArchive(ArchivedSaleTest):
         """a backup is complete although staff archive sales while it runs"""
         sales = [f"sale{number}" for number in range(4)]
         for sale in sales:
-            for line in (f"sale add {sale} Sale", f"lot add {sale}/1 --title Vase --start 10", f"sale start {sale} --for 1h",
+            for line in (f"sale add {sale} Sale", f"lot add {sale}/1 --title Vase --start 10", f"sale start {sale} --duration 1h",
                          f"sale end {sale} --reason due"):
                 self.typed(line)
 

@@ -57,7 +57,7 @@ class ArchivedSales(ArchiveTest):
             self.sign_up(who)
         self.staff("person add --name 'Bob Roe' --sale winter", "person add --name 'Robert Roe'", "person add --name 'Sue Poe'",
                    "lot add winter/1 --title Vase --start 10 --reserve 55 --seller Poe", "lot add winter/2 --title Jug --start 10",
-                   "sale start winter --duration 1h", "bid winter/2 20 --for person:1")
+                   "sale start winter --duration 1h", "bid winter/2 20 --bidder person:1")
         self.gavel("ann", "sale register winter --accept")
         self.gavel("ann", "bid winter/1 --max 77")
         self.staff("sale end winter --reason over --yes", "sale bill winter", "ledger settle winter")

@@ -13,7 +13,8 @@ class AuctionList(ClusterTest):
     RECORDS = False
 
     def prices(self, timeout: int = 60) -> dict[str, tuple[str | None, str | None]]:
-        return {row["id"]: (row["current_price"], row["price"]) for row in self.client.try_ask("--timeout", timeout, "auctions") or []}
+        return {row["id"]: (row["current_price"], row["price"])
+                for row in self.client.try_ask("--timeout", timeout, "auction", "list") or []}
 
     def test_prices(self) -> None:
         """auction list shows current prices within 80 columns, and none for an auction that does not respond"""

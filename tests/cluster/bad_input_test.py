@@ -41,10 +41,10 @@ class BadInput(ClusterTest):
         self.refused(USAGE, ["decimal"], "bid", auction, "12.123456789")
         self.refused(USAGE, [], "bid", auction, "a lot")
         self.refused(EXIT_NOT_FOUND, ["lot-999"], "bid", "lot-999", "12.00")
-        self.refused(EXIT_NOT_FOUND, ["lot-999"], "start", "lot-999")
+        self.refused(EXIT_NOT_FOUND, ["lot-999"], "auction", "start", "lot-999")
         self.refused(REJECTED, ["too low"], "--as", "ann", "bid", auction, "0.01")
         self.refused(REJECTED, ["own item"], "--as", "the-seller", "bid", auction, "999.00")
-        self.refused(REJECTED, ["already running"], "start", auction)
+        self.refused(REJECTED, ["already running"], "auction", "start", auction)
         self.bids(load, 10)
         self.assert_nothing_lost(auction, load)
 
@@ -144,7 +144,7 @@ class BadInput(ClusterTest):
         second = bid("14.00")
         self.assertEqual([row["verdict"] for row in (first, second)], ["accepted"] * 2)
         self.assertEqual(first["session"], second["session"])
-        self.assertEqual([row["bidder"] for row in self.client.ask("history", auction)], ["ann", "ann"])
+        self.assertEqual([row["bidder"] for row in self.client.ask("auction", "history", auction)], ["ann", "ann"])
 
     def test_beacons(self):
         """beacons of another cluster or version, and garbage datagrams, bring nobody in and nobody down"""
@@ -178,7 +178,7 @@ class BadInput(ClusterTest):
         self.assertEqual(len(other.client().status()["nodes"]), 2)
         self.assertEqual(len(self.client.status()["nodes"]), self.NODES)
         self.assertEqual(other.client().auctions(), [])
-        code, _, message = self.cluster.client(other.nodes).run("--timeout", 1, "auctions")
+        code, _, message = self.cluster.client(other.nodes).run("--timeout", 1, "auction", "list")
         self.say(f"a client that goes to the wrong one: exit code {code}: {message.strip()}")
         self.assertNotEqual(code, 0)
         self.bids(load, 10)

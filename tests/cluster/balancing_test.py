@@ -42,10 +42,10 @@ class Balancing(ClusterTest):
         self.come(lambda: random.choice(self.cluster.nodes))
         self.say(f"spread: {self.spread_over(self.cluster.nodes)}")
         drained = self.cluster.nodes[1]
-        self.client.ask("drain", drained.name)
+        self.client.ask("cluster", "drain", drained.name)
         rest = [node for node in self.cluster.nodes if node is not drained]
         self.say(f"without {drained.name}: {self.spread_over(rest)}")
-        self.client.ask("undrain", drained.name)
+        self.client.ask("cluster", "undrain", drained.name)
         self.say(f"with {drained.name} again: {self.spread_over(self.cluster.nodes)}")
 
     @no_faults

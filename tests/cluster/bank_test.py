@@ -57,7 +57,7 @@ class Bank(ManualTest):
         self.check_imports()
         self.check_reports()
         self.check_questions()
-        self.data("verify house/ledger")
+        self.data("cluster verify house/ledger")
 
     def test_garbled_statement(self) -> None:
         """a statement that was imported in the wrong code page is not booked or listed again, and then holds its payout"""

@@ -228,9 +228,9 @@ class BiddingClient(ClusterTest):
         shell.wait_for("gavel>")
         for command, expected in (("bid 25", "joined no auction"), ("list", "lot-2 .*running"), ("join lot-2", "ann has joined"),
                                   ("bid 2..5", "not an amount"), ("bid 3 EUR", "too low"), ("bid 1 000", "without spaces"),
-                                  ("bid 25", "accepted: 25.00 EUR"), ("like", "1 like"), ("say lot-2 hello", "sent message"),
+                                  ("bid 25", "accepted: 25.00 EUR"), ("like", "1 like"), ("room say lot-2 hello", "sent message"),
                                   ("history", "ann +25.00 EUR"), ("auction item add Vase --start 1 --id lot-10", "added item"),
-                                  ("start lot-10", "bid with"), ("join lot-10", "has joined lot-10"),
+                                  ("auction start lot-10", "bid with"), ("join lot-10", "has joined lot-10"),
                                   ("bid 30", r"several \(lot-2, lot-10\)"), ("leave lot-10", "has left lot-10")):
             self.enter(shell, command, rf"(?s){expected}.*gavel>\s*\Z")
         self.client.ask("bid", "lot-2", "26", "--as", "ann")

@@ -117,7 +117,7 @@ class Billing(ManualTest):
         self.gavel("sale archive winter")
         self.assertIn("archived sale", self.gavel("ledger credit winter-0002 --reason typo", REJECTED))
         self.gavel("ledger credit winter-0001 --amount 5 --reason scratched")
-        self.gavel("verify house/ledger")
+        self.gavel("cluster verify house/ledger")
 
     def check_repeats_and_dates(self) -> None:
         credit = "ledger credit winter-0001 --amount 1 --reason dusty"

@@ -57,7 +57,7 @@ class CardTest(sales_test.SaleTest):
         (self.directory / "lots.csv").write_text("lot,title,start\n" + "".join(f"{n},Vase,100\n" for n in range(1, count + 1)))
         self.typed("sale add winter 'Winter sale'")
         self.typed("sale import winter lots.csv")
-        self.typed("sale start winter --for 1h")
+        self.typed("sale start winter --duration 1h")
         for n in range(1, count + 1):
             self.typed(f"sale register winter --accept --as b{n}")
             self.typed(f"bid winter/{n} 100 --as b{n}")
@@ -146,7 +146,7 @@ class WithStripe(StripeTest):
                 self.restart(leader)
         self.kill_at_each_step(invoices[5:], 2, kill_leaders)
         self.assertEqual((self.stock(), self.flags()), (1, {}))
-        self.typed("verify house/ledger")
+        self.typed("cluster verify house/ledger")
 
     def kill_at_each_step(self, invoices: list[str], purchase: int, kill: Any) -> None:
         """Holds one invoice at each step of a payment, and a purchase just after its buyer has paid. Then it calls `kill`."""
@@ -211,7 +211,7 @@ class WithSimulator(CardTest):
                 self.typed("ledger owner winter --ownership own")
                 self.assertTrue(self.data("sale invoices winter")[0]["decline_reason"])
         for line in ("ledger credit winter-0001 --reason Address", "sale bill winter", "lot cancel winter/1 --reason Returned",
-                     "sale add may May", "lot add may/1 --title Jug --start 150", "sale start may --for 1h",
+                     "sale add may May", "lot add may/1 --title Jug --start 150", "sale start may --duration 1h",
                      "sale register may --accept --as b1", "bid may/1 150 --as b1", "sale end may --reason Over", "sale bill may",
                      "sale paid may-0001 50 --by cash", "ledger offset winter-0003",
                      "ledger credit may-0001 --reason Address", "sale bill may"):
@@ -236,7 +236,7 @@ class WithSimulator(CardTest):
         self.payment.kill()
         self.typed(f"ledger credit {paid} --amount 10 --reason Scratch")
         self.typed(f"ledger card refund {paid} --timeout 5", 6)  # The outcome is unknown.
-        for line in ("sale add may May", "lot add may/1 --title Jug --start 150", "sale start may --for 1h",
+        for line in ("sale add may May", "lot add may/1 --title Jug --start 150", "sale start may --duration 1h",
                      "sale register may --accept --as b1", "bid may/1 150 --as b1", "sale end may --reason Over", "sale bill may"):
             self.typed(line)
         for line in (f"sale paid {paid} --refund --by cash", f"sale paid {paid} 10 --refund --by cash", f"ledger offset {paid}",

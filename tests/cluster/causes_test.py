@@ -28,7 +28,7 @@ class CauseTest(ClusterTest):
 class Quorum(CauseTest):
     def test_no_quorum(self):
         """a request to a sale without a quorum exits with code 5 and names the nodes to start, through any gateway"""
-        for line in ("sale add winter Winter", "lot add winter/1 --title Lamp --start 10", "sale start winter --for 1h",
+        for line in ("sale add winter Winter", "lot add winter/1 --title Lamp --start 10", "sale start winter --duration 1h",
                      "--as ann sale register winter --accept"):
             self.typed(line)
         members = sorted(self.replica_statuses("winter", 4))

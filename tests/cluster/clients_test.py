@@ -41,7 +41,7 @@ class StayingClients(ClusterTest):
 
     def seats(self, name="watcher"):
         """{node: how many clients of that name it serves}"""
-        rows = self.client.try_ask("clients") or []
+        rows = self.client.try_ask("cluster", "clients") or []
         served = {node.name: 0 for node in self.cluster.live()}
         for row in rows:
             if row["name"] == name:
@@ -126,6 +126,6 @@ class Watching(StayingClients):
         heard = [(e["session"], e["number"]) for e in events if e["event"] == "bid"]
         self.say(f"the watcher heard of {len(heard)} of {len(held)} bids, and last of: {events[-1]['event']}")
         self.assertEqual(heard, [(bid["session"], bid["number"]) for bid in held])
-        history = self.client.ask("history", auction)
+        history = self.client.ask("auction", "history", auction)
         self.assertEqual(heard, [(bid["session"], bid["number"]) for bid in history])
         self.assertEqual(events[-1]["event"], "closed")

@@ -65,7 +65,7 @@ class WrongClocks(ClusterTest):
             self.assertGreater(lasted, LENGTH - 0.1)
             self.assertLess(last_open - started, LENGTH + 2)
             self.wait_for_health_report(rf"{auctioneer.name}.*\[clock_offset\]")
-            self.assertEqual([bid_of(row)["bidder"] for row in self.client.ask("history", auction)], ["ann", "ben"])
+            self.assertEqual([bid_of(row)["bidder"] for row in self.client.ask("auction", "history", auction)], ["ann", "ben"])
             self.set_clock(auctioneer, "+0s")
 
 
@@ -100,7 +100,7 @@ class LongDowntime(ClusterTest):
         client.ask("bid", "winter/1", 200, "--as", "ann", "--yes")
         client.ask("bid", self.lamp, "20.00", "--as", "cleo")
         self.assertEqual(client.ask("lot", "show", "winter/1")["state"], "open")
-        stamped = datetime.datetime.fromisoformat(client.ask("history", self.lamp)[-1]["time"])
+        stamped = datetime.datetime.fromisoformat(client.ask("auction", "history", self.lamp)[-1]["time"])
         self.assertEqual(round((stamped.timestamp() - time.time()) / 86400), days_ahead)
 
     def test_corrected(self) -> None:
@@ -167,10 +167,12 @@ class RestoreThenRestart(ClusterTest):
         restored.launch(node)
         client = restored.client()
         wait_until("the node serves or waits",
-                   lambda: "clock_unconfirmed" in node.log.read_text() or client.run("--timeout", 1, "show", auction)[0] == 0, PATIENCE)
+                   lambda: "clock_unconfirmed" in node.log.read_text() or client.run("--timeout", 1, "auction", "show", auction)[0] == 0,
+                   PATIENCE)
         self.assertNotIn("clock_unconfirmed", node.log.read_text())
         client.ask("bid", auction, "12.00", "--as", "ben")
-        for name, end in (("auction", client.ask("show", auction)["end"]), ("lot", client.ask("lot", "list", "winter")[0]["ends"])):
+        for name, end in (("auction", client.ask("auction", "show", auction)["end"]),
+                          ("lot", client.ask("lot", "list", "winter")[0]["ends"])):
             with self.subTest(name):
                 left = datetime.datetime.fromisoformat(end).timestamp() - time.time() - shift * 86400
                 self.assertAlmostEqual(left, 1800, delta=600)
@@ -191,7 +193,7 @@ class OutageOverTheEnd(ClusterTest):
     def test_put_off(self) -> None:
         """a lot whose end comes while two of three nodes are away goes on after their return, and who watches is told"""
         auction = self.client.start_with_bid(self.client.add_item("a lamp", "10.00", "0.50"), LENGTH, "11.00", "ann")
-        announced = self.client.ask("show", auction)["announced_end"]
+        announced = self.client.ask("auction", "show", auction)["announced_end"]
         told = self.directory / "watch.log"
         watcher = Process.start(self.client.command("-o", "jsonl", "watch", auction, "-f"), told, tied=True)
         self.addCleanup(watcher.kill)
@@ -201,9 +203,9 @@ class OutageOverTheEnd(ClusterTest):
         time.sleep(LENGTH + 1)  # the end has passed
         self.restart(*away)
         self.client.ask("bid", auction, "12.00", "--as", "ben")
-        later = self.client.ask("show", auction)["end"]
+        later = self.client.ask("auction", "show", auction)["end"]
         self.assertGreater(later, announced)
-        listed = next(row for row in self.client.ask("--timeout", 25, "auctions") if row["id"] == auction)
+        listed = next(row for row in self.client.ask("--timeout", 25, "auction", "list") if row["id"] == auction)
         self.assertEqual((listed["end"], listed["announced_end"]), (later, announced))
         wait_until(f"{auction} is over", lambda: self.client.result(auction), 2 * LENGTH + 10)
         self.assertEqual(self.client.result(auction)["winner"], "ben")

@@ -28,9 +28,10 @@ class Copies(ClusterTest):
     def store_evidence(self, restarted: Node, other: Node) -> None:
         """Waits until the other node's disk has a log entry from this run of the restarted node. Heartbeats are not stored."""
         self.cluster.client([restarted]).add_item("a clock")
-        last = max(row["durable"] for row in self.client.ask("members", "directory"))
+        last = max(row["durable"] for row in self.client.ask("cluster", "members", "directory"))
         wait_until(f"{other.name} has stored log index {last}",
-                   lambda: any(row["node"] == other.name and row["durable"] >= last for row in self.client.ask("members", "directory")),
+                   lambda: any(row["node"] == other.name and row["durable"] >= last
+                               for row in self.client.ask("cluster", "members", "directory")),
                    PATIENCE)
 
     def is_kept_out(self, node: Node, *options: str) -> None:
@@ -142,7 +143,7 @@ class PutBackWhole(ClusterTest):
             shutil.rmtree(node.data)
         self.restart(node)
         self.assertNotEqual(node.uid, former)
-        wait_until("the former one is removed", lambda: self.client.run("remove", former, "--shrink")[0] == 0, PATIENCE)
+        wait_until("the former one is removed", lambda: self.client.run("cluster", "remove", former, "--shrink")[0] == 0, PATIENCE)
         self.is_well()
 
     def test_abandoned_data(self) -> None:

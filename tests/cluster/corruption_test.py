@@ -147,5 +147,5 @@ class Corruption(ClusterTest):
         self.expect_repair("log", 1)
         self.assertIn("corruption_repaired", self.expect_health())
         for group in ("shop/products", "shop/customers", auction):
-            code, output, errors = self.client.run("verify", group)
+            code, output, errors = self.client.run("cluster", "verify", group)
             self.assertEqual(code, 0, output + errors)

@@ -110,7 +110,7 @@ class ChangedByHand(ClusterTest):
         selma = log_in(visitor, customers, b"selma")
         put_on_sale(visitor, products, selma, b"A lamp")
         for group in ("shop/products", "shop/customers"):
-            code, _, errors = self.client.run("verify", group)
+            code, _, errors = self.client.run("cluster", "verify", group)
             self.assertEqual(code, 0, errors)
         changed = self.cluster.nodes[1]
 
@@ -120,7 +120,7 @@ class ChangedByHand(ClusterTest):
         wait_until("the row is there to be changed", has_lamp, PATIENCE)
 
         def repaired():
-            self.client.run("verify", "shop/products")
+            self.client.run("cluster", "verify", "shop/products")
             return "corruption_repaired" in changed.log.read_text()
         wait_until("the node has repaired its database", repaired, PATIENCE)
         self.assertIn("has found corruption", changed.log.read_text())
@@ -130,5 +130,5 @@ class ChangedByHand(ClusterTest):
         with sqlite3.connect(f"file:{database_of(changed, products)}?mode=ro", uri=True) as database:
             self.assertEqual(database.execute("SELECT price FROM items").fetchall(), [(250,)])
         for group in ("shop/products", "shop/customers"):
-            code, _, errors = self.client.run("verify", group)
+            code, _, errors = self.client.run("cluster", "verify", group)
             self.assertEqual(code, 0, errors)

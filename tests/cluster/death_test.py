@@ -41,7 +41,7 @@ class Death(ClusterTest):
         self.bids(load, 30)
         successor = self.client.wait_for_leader(DIRECTORY, other_than=[dead.name])
         self.say(f"{successor} is the idle node manager now")
-        items = {row["id"]: row for row in self.client.ask("items", "list")}
+        items = {row["id"]: row for row in self.client.ask("auction", "item", "list")}
         self.assertIn(kept, items)
         self.client.start_auction(kept, 60)
         self.restart(dead)
@@ -74,7 +74,7 @@ class Death(ClusterTest):
         auction = self.auction()
         auctioneer, manager = self.leader(auction), self.outsiders(auction)[0]
         if self.manager() is not manager:  # After an unplanned election, the two deaths could cost the auction its quorum.
-            self.client.ask("transfer-leader", DIRECTORY, manager.name)
+            self.client.ask("cluster", "transfer-leader", DIRECTORY, manager.name)
         self.assertNotEqual(auctioneer.name, manager.name)
         load = self.load(auction, client=self.cluster.client([manager]))
         self.kill(auctioneer, manager)

@@ -55,7 +55,7 @@ class Descriptors(ClusterTest):
         self.assertLess(max(self.open_files().values()), LIMIT - 16)
         self.bids(load, 20)
         viewers.close()
-        self.assertEqual(wait_until("there is room again", lambda: self.client.try_ask("servers"), PATIENCE)[0]["state"], "up")
+        self.assertEqual(wait_until("there is room again", lambda: self.client.try_ask("cluster", "nodes"), PATIENCE)[0]["state"], "up")
         self.assert_nothing_lost(auction, load)
 
     def test_silent(self) -> None:

@@ -73,8 +73,10 @@ class DistantClients(DistantTest):
         auction = self.start_auction()
         self.assertEqual(self.at(DISTANT, "house.pub").run("bid", auction, "20.00", "--as", "ann")[0], 0)
         operator = self.at(DISTANT, "ops.key")
-        commands = [["health"], ["status"], ["clients"], ["auctions"], ["history", auction], ["verify", auction],
-                    ["replicas", auction], ["backup", "--to", str(self.path("far.gavel"))], ["log-level", "all", "info"]]
+        commands = [["health"], ["status"], ["cluster", "clients"], ["auction", "list"], ["auction", "history", auction],
+                    ["cluster", "verify", auction],
+                    ["cluster", "replicas", auction], ["cluster", "backup", "--to", str(self.path("far.gavel"))],
+                    ["cluster", "log-level", "all", "info"]]
         with concurrent.futures.ThreadPoolExecutor(len(commands)) as pool:
             results = list(pool.map(lambda command: operator.run(*command, timeout=120), commands))
         for command, (code, output, errors) in zip(commands, results):
@@ -86,14 +88,14 @@ class DistantClients(DistantTest):
         self.kill(self.cluster.node(3))
         code, _, errors = self.at(DISTANT, "house.pub").run("bid", auction, "20.00", "--as", "ann", timeout=60)
         self.assertEqual(code, 0, errors)
-        code, _, errors = self.at(NEAR, "house.pub", 3).run("--timeout", 1, "auctions")
+        code, _, errors = self.at(NEAR, "house.pub", 3).run("--timeout", 1, "auction", "list")
         self.assertEqual(code, EXIT_NO_QUORUM)
         self.assertIn(f"cannot connect to {NEAR}:{self.port(3)}: connection refused", errors)
 
     def test_first_contact(self) -> None:
         """at a round trip of 600 ms, a client without the key or with a wrong one learns which key is required"""
         for key, words in ((None, "--key"), ("other.pub", "wrong")):
-            code, _, errors = self.at(DISTANT, key, 1).run("auctions", timeout=60)
+            code, _, errors = self.at(DISTANT, key, 1).run("auction", "list", timeout=60)
             self.assertEqual(code, keys_test.EXIT_NOT_AUTHORISED, errors)
             self.assertIn(words, errors)
 
@@ -154,5 +156,5 @@ class DistantPayments(DistantTest):
         for who, role in (("sue", "seller"), ("ann", "buyer")):
             self.typed(who, role, "create-account", who)
             self.typed(who, role, "login", who)
-        self.typed("sue", "seller", "register", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
-        self.assertIn("done", self.typed("ann", "-o", "json", "buyer", "purchase", "1"))
+        self.typed("sue", "shop", "add", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
+        self.assertIn("done", self.typed("ann", "-o", "json", "shop", "buy", "1"))

@@ -73,7 +73,7 @@ class Documents(KeyedClusterTest):
             self.typed(f"login {who}", who=who)
             self.typed(f"person add --name {who.title()} --email {who}@example.org --city Łódź --country PL --language {language}")
             self.typed(f"person link {lot + 1} {who}")
-        self.typed("house --accounts required")
+        self.typed("cluster settings --accounts required")
         for lot, who in enumerate(("ann", "bob"), 1):
             self.typed("sale register winter --accept", who=who)
             self.typed(f"bid winter/{lot} 100", who=who)
@@ -220,8 +220,8 @@ class Documents(KeyedClusterTest):
             os.utime(file, (time.time() - 7200,) * 2)
         self.typed("files clean --yes")
         self.assertEqual(len(self.stored_pdfs()), 3)
-        self.typed("backup --to all.gavel")
-        self.assertIn("3 files", self.typed("backup winter --to winter.gavel"))
+        self.typed("cluster backup --to all.gavel")
+        self.assertIn("3 files", self.typed("cluster backup winter --to winter.gavel"))
         self.typed("sale export winter settlements saved.pdf --file winter.gavel")
         self.assertIn("winter-S0001", self.text_of("saved.pdf"))
 

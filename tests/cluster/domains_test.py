@@ -87,7 +87,7 @@ class ThreeZones(SaleTest):
         self.typed("health --wait 60s")
         self.assertEqual([row["amount_minor"] for row in self.data("sale export winter bids")], [10000, 20000, 30000])
         self.assertEqual([row["amount_minor"] for row in self.data(f"auction history {auction}")], [2000, 4000, 6000])
-        self.typed("verify winter")
+        self.typed("cluster verify winter")
 
 
 class LabelledDuringUpgrade(SaleTest, upgrade_test.MixedClusterTest):
@@ -112,7 +112,7 @@ class LabelledDuringUpgrade(SaleTest, upgrade_test.MixedClusterTest):
         self.client.wait_for_voters("winter", ["n1", "n2", "n3", "n4"])
         self.assertEqual(self.labels(), [None] * 4)
         self.assertIn("upgrade all nodes", self.typed("sale add spring Spring --replicas 3", REJECTED))
-        self.typed("verify directory")
+        self.typed("cluster verify directory")
 
         self.upgrade(third)
         wait_until("all nodes have their labels", lambda: self.labels() == [*ZONES, ZONES[0]], PATIENCE, interval=0.2)

@@ -52,8 +52,9 @@ class Keys(ManualTest):
         auction = self.auction()
         bid = self.client.ask("--as", "ann", "bid", auction, "20.50")
         self.assert_printed(passage(CLI, "appear in minor units:", "\n"), bid)
-        self.assert_printed(passage(CLI, "identifies each bid by", "\n"), self.lines_of("bidders", auction, count=3))
-        said = subprocess.run(self.client.command("-o", "jsonl", "--as", "ann", "chat", "lobby"), input="hello\n", capture_output=True,
+        self.assert_printed(passage(CLI, "identifies each bid by", "\n"), self.lines_of("load", "bids", auction, count=3))
+        said = subprocess.run(self.client.command("-o", "jsonl", "--as", "ann", "room", "chat", "lobby"), input="hello\n",
+                              capture_output=True,
                               text=True, timeout=COMMAND_LIMIT, check=True, env=plain_environment()).stdout
         self.assert_printed(passage(CLI, "a message has the keys", "\n"),
                             [json.loads(line) for line in said.splitlines()])
@@ -65,7 +66,7 @@ class Keys(ManualTest):
         self.assert_printed("{" + passage("tools/docs/reference/node.md", "\n{", "```"), logged)
 
         (self.directory / "lots.csv").write_text("lot,title,start\n1,A lamp,100\n")
-        self.typed(["gavel sale add winter Winter", "gavel sale import winter lots.csv", "gavel sale start winter --for 1h",
+        self.typed(["gavel sale add winter Winter", "gavel sale import winter lots.csv", "gavel sale start winter --duration 1h",
                     *(f"gavel sale register winter --accept --as {name} && gavel bid winter/1 {amount} --as {name}"
                       for name, amount in (("ann", 100), ("ben", 150)))])
         self.assert_printed(passage("tools/docs/how-to/manage-a-sale.md", "Each line has the keys", "."),

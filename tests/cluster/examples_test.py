@@ -135,7 +135,8 @@ class Accounts(ManualTest):
 
     def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
-        subprocess.run([cluster.programs / "gavel", "keygen", "cluster.key", "--operator", "ops.key"], cwd=self.directory, check=True)
+        subprocess.run([cluster.programs / "gavel", "cluster", "keygen", "cluster.key", "--operator", "ops.key"], cwd=self.directory,
+                       check=True)
         cluster.options += ["--key", str(self.directory / "cluster.key")]
         cluster.operators_key = self.directory / "ops.key"
         return cluster
@@ -147,7 +148,7 @@ class Accounts(ManualTest):
         for line in lines:
             elsewhere = "export HOME=$PWD/ann; " if line.startswith(("gavel account create", "gavel bid")) else ""
             self.assertEqual(self.shell(f"{elsewhere}{export}; {line}").returncode, 0, line)
-        self.assertEqual([row["bidder"] for row in self.client.ask("history", "lot-7")], ["ann"])
+        self.assertEqual([row["bidder"] for row in self.client.ask("auction", "history", "lot-7")], ["ann"])
 
 
 class Survivor(ManualTest):
@@ -164,7 +165,8 @@ class Survivor(ManualTest):
             self.assertEqual(self.shell(step.replace("/var/lib/gavel", str(left.data))).returncode, 0, step)
         flags = founding.replace("rescue.gavel", str(self.directory / "rescue.gavel")).split()[3:]
         self.cluster.wait_serving([self.cluster.add_node(flags)])
-        wait_until("the bid is there", lambda: [row["bidder"] for row in self.client.try_ask("history", auction) or []] == ["ann"],
+        wait_until("the bid is there", lambda: [row["bidder"]
+                                                for row in self.client.try_ask("auction", "history", auction) or []] == ["ann"],
                    PATIENCE)
 
 

@@ -79,21 +79,21 @@ class Former(ClusterTest):
         auction = self.auction()
         for amount in (11, 12, 13):
             self.gavel("bid", auction, f"{amount}.00", "--as", "ann")
-        self.gavel("like", auction, 3)
-        self.gavel("say", auction, "before", "--as", "ann")
+        self.gavel("auction", "like", auction, 3)
+        self.gavel("room", "say", auction, "before", "--as", "ann")
         file = self.directory / "house.gavel"
-        self.gavel("backup", "--to", file)
+        self.gavel("cluster", "backup", "--to", file)
         for amount in (21, 22):
             self.gavel("bid", auction, f"{amount}.00", "--as", "ben")
-        self.gavel("like", auction, 4)
-        watcher, counts = self.told("watch", auction, "-f"), self.told("likes", auction, "-f")
+        self.gavel("auction", "like", auction, 4)
+        watcher, counts = self.told("watch", auction, "-f"), self.told("auction", "likes", auction, "-f")
         wait_until("they are told", lambda: len(watcher) >= 5 and counts and counts[-1]["total"] == 7, PATIENCE)
 
         first, second, old = self.found_again(file, auction)
         self.client.wait_for_voters(auction, [first.name, second.name])
-        self.gavel("say", auction, "after", "--as", "ann")
+        self.gavel("room", "say", auction, "after", "--as", "ann")
         self.gavel("bid", auction, "14.00", "--as", "eve")
-        self.gavel("like", auction, 1)
+        self.gavel("auction", "like", auction, 1)
 
         def bids(events: list[dict]) -> list[str]:
             return [event["amount"].split()[0] for event in events if event["event"] == "bid"]
@@ -111,21 +111,22 @@ class Former(ClusterTest):
         way = wait_until("the old node says how it comes in",
                          lambda: re.search(r"move this node into the other cluster.*?(--leave-cluster [0-9a-f]+)", old.log.read_text()),
                          PATIENCE)
-        told = wait_until("clients are told so too", lambda: re.search(r"excluded from .*", cluster.client([old]).run("servers")[2]),
+        told = wait_until("clients are told so too",
+                          lambda: re.search(r"excluded from .*", cluster.client([old]).run("cluster", "nodes")[2]),
                           PATIENCE)
         self.assertIn(way[1], told[0])
         self.assertIn("has the newer bids", old.log.read_text())
         client = cluster.client([first, second])
         self.wait_for_health_report(r"belongs to a different cluster.*has the newer bids.*\[foreign_cluster\]", client)
-        self.assertEqual(len(client.ask("servers")), 2)
+        self.assertEqual(len(client.ask("cluster", "nodes")), 2)
         old.process.end(5)
         cluster.launch(old, way[1].split())
         self.client.wait_for_voters(DIRECTORY, [node.name for node in cluster.nodes])
         self.client.wait_for_voters(auction, [node.name for node in cluster.nodes])
         archive = next((old.data / "archive").glob("former-*.gavel"))
         self.assertIn(str(archive), old.log.read_text())
-        self.assertIn("22.00", self.gavel("history", auction, "--file", archive))
-        self.gavel("verify", "--file", archive)
+        self.assertIn("22.00", self.gavel("auction", "history", auction, "--file", archive))
+        self.gavel("cluster", "verify", "--file", archive)
         self.gavel("health", "--wait", "15s")
 
         old.process.end(5)
@@ -148,7 +149,7 @@ class FirstRelease(Former):
         """a node of the first release, whose clusters had no identity, comes back to an archive of what it held, and joins by itself"""
         auction = self.auction()
         file = self.directory / "house.gavel"
-        self.gavel("backup", "--to", file)
+        self.gavel("cluster", "backup", "--to", file)
         self.gavel("bid", auction, "22.00", "--as", "ben")
         watcher = self.told("watch", auction, "-f", "--no-chat")
         wait_until("the watcher is told of the bid", lambda: len(watcher) == 1, PATIENCE)
@@ -157,6 +158,6 @@ class FirstRelease(Former):
         self.restart(old)
         self.client.wait_for_voters(auction, [node.name for node in self.cluster.nodes])
         archive = next((old.data / "archive").glob("former-*.gavel"))
-        self.assertIn("22.00", self.gavel("history", auction, "--file", archive))
-        self.assertEqual(self.client.ask("history", auction), [])
+        self.assertIn("22.00", self.gavel("auction", "history", auction, "--file", archive))
+        self.assertEqual(self.client.ask("auction", "history", auction), [])
         wait_until("the watcher is told that it is gone", lambda: [event.get("lost") for event in watcher] == [None, 1], PATIENCE)

@@ -154,7 +154,7 @@ class Gala(mail_test.MailTest):
         self.assertTrue(self.office("person show 2")["email_verified"])
 
         self.assertIn("start bidding", self.inbox.wait_for("ann@example.net", "invitation")["text"])
-        for line in ("sale start gala --for 1h", "sale end gala --reason over --yes"):
+        for line in ("sale start gala --duration 1h", "sale end gala --reason over --yes"):
             self.office(line)
         self.office("person set 2 --email bo@example.com --unlink-changed")
         late = self.inbox.wait_for("bo@example.com", "invitation")

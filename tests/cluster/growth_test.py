@@ -19,7 +19,7 @@ class Growth(ClusterTest):
         self.cluster.wait_joined()
         self.say(f"{added.name} is a voter of the directory")
         self.bids(load, 20)
-        shown = self.cluster.client([added]).ask("show", auction)
+        shown = self.cluster.client([added]).ask("auction", "show", auction)
         self.assertEqual(shown["auction"], auction)
         second = self.auction("a vase")
         self.assertIn(added.name, self.member_names(second), "a node that serves nothing yet is taken first")

@@ -50,7 +50,7 @@ class Samples(sales_test.SaleTest):
             self.typed(f"sale add {sale} Sale --premium 25 --currency {'USD' if sale == 'charity' else 'GBP'}")
             lines = self.data(f"sale import {sale} {self.path_of(name)} {options}")
             self.assertEqual([(line["lot"], line["finding"]) for line in lines], [(lot, "new") for lot in lots.split()])
-            self.typed(f"sale start {sale} --for 1h")
+            self.typed(f"sale start {sale} --duration 1h")
             self.typed(f"sale register {sale} --accept --as ann")
             self.typed(f"bid {sale}/{lots.split()[0]} --max 1100 --yes --as ann")
 

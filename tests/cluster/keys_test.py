@@ -28,7 +28,7 @@ class KeyTest(ClusterTest):
         return self.directory / name
 
     def keygen(self, *arguments: Any) -> None:
-        subprocess.run([str(self.cluster.programs / "gavel"), "keygen", *[str(a) for a in arguments]], check=True,
+        subprocess.run([str(self.cluster.programs / "gavel"), "cluster", "keygen", *[str(a) for a in arguments]], check=True,
                        stdout=subprocess.DEVNULL, env=plain_environment())
 
     def with_key(self, key: str | None, nodes: list[Node] | None = None) -> Client:
@@ -38,7 +38,7 @@ class KeyTest(ClusterTest):
         return cluster.client(nodes)
 
     def refused(self, client: Client, *words: str, code: int = EXIT_NOT_AUTHORISED) -> None:
-        got, _, message = client.run("--timeout", 2, "auctions")
+        got, _, message = client.run("--timeout", 2, "auction", "list")
         self.say(f"exit code {got}: {message.strip()}")
         self.assertEqual(got, code)
         for word in words:
@@ -89,7 +89,7 @@ class Keys(KeyedClusterTest):
             self.say(next(line for line in node.log.read_text().splitlines() if "wrong cluster key" in line))
         first = self.cluster.nodes[0]
         wait_until("the cluster says so as well", lambda: f"node {strangers[1].name} at" in first.log.read_text(), PATIENCE)
-        names = {row["node"] for row in self.client.ask("servers")}
+        names = {row["node"] for row in self.client.ask("cluster", "nodes")}
         self.assertEqual(names, {"n1", "n2", "n3"})
 
     def test_strange_node_without_beacons(self) -> None:
@@ -102,7 +102,7 @@ class Keys(KeyedClusterTest):
     def test_first_contact(self) -> None:
         """who comes without a file is shown the key and asked once, and is warned when the key is another one later"""
         state = {"XDG_STATE_HOME": str(self.path("state"))}
-        command = self.with_key(None).command("servers")
+        command = self.with_key(None).command("cluster", "nodes")
         terminal = Terminal(command, **state)
         terminal.wait_for("this is your first connection")
         terminal.wait_for("[y/N]")
@@ -169,9 +169,9 @@ class KeyedPayment(KeyedClusterTest):
         for who, role in (("sue", "seller"), ("ann", "buyer")):
             self.typed(who, "account", "create", who)
             self.typed(who, role, "login", who)
-        self.typed("sue", "seller", "register", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
-        self.typed("ann", "buyer", "cart", "add", "1", "2")
-        self.assertIn("done", self.typed("ann", "-o", "json", "buyer", "purchase"))
+        self.typed("sue", "shop", "add", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
+        self.typed("ann", "shop", "cart", "add", "1", "2")
+        self.assertIn("done", self.typed("ann", "-o", "json", "shop", "buy"))
 
 
 @no_faults
@@ -203,7 +203,7 @@ class AnyName(PublicKeyTest):
             for line in ("sale export s catalogue", "lot void s/1 1 --reason none", "sale end s --reason none --yes", "sale add t T",
                          "sale register s --bidder Jones", "lot bids s/1"):
                 self.assertIn("--key ops.key", self.typed(who, line, EXIT_NOT_AUTHORISED))
-            self.assertNotIn("640.00", self.typed(who, "history s/1"))
+            self.assertNotIn("640.00", self.typed(who, "auction history s/1"))
             self.assertNotIn("hidden", self.typed(who, "sale list"))
         for who in ("ops", "office", "desk"):
             self.assertIn("777", self.typed(who, "sale export s catalogue"))

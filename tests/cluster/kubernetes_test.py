@@ -78,7 +78,7 @@ class Manifests(unittest.TestCase):
 
     def assert_healthy_with_all_bids(self) -> None:
         self.succeeds(self.gavel("health", "--wait", f"{PATIENCE}s", "--expect", "3"))
-        history = json.loads(self.succeeds(self.gavel("history", "lamp", "-o", "json")))
+        history = json.loads(self.succeeds(self.gavel("auction", "history", "lamp", "-o", "json")))
         self.assertEqual([bid["amount"] for bid in history], self.acknowledged)
 
     def assert_refuses(self, kustomization: str, reason: str) -> None:

@@ -163,7 +163,8 @@ class Tutorial(LaptopsTest):
 
     def keep_out_a_stranger(self) -> None:
         """The fifth machine has no code. Anyone can get the public key, so the test gives it that."""
-        for line in ("sale add winter Winter", "lot add winter/1 --title Clock --start 10 --reserve 7654", "sale start winter --for 1h"):
+        for line in ("sale add winter Winter", "lot add winter/1 --title Clock --start 10 --reserve 7654",
+                     "sale start winter --duration 1h"):
             self.run_on(CLIENT, f"gavel {line} --timeout 30")
         self.run_on(1, f"gavel cluster keygen --from .node/cluster.key --public {self.home(4)}/cluster.pub")
         backup, export = "cluster backup --to taken.backup", "sale export winter catalogue"

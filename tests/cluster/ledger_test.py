@@ -34,7 +34,7 @@ class LedgerUpgrade(SaleTest, upgrade_test.MixedClusterTest):
     def test_invoices_move(self) -> None:
         """invoices of 1.0.0 move to the ledger once with a pending charge, and the client of 1.0.0 bills and pays as before"""
         self.winter(picture="")  # 1.0.0 has no file store.
-        self.typed("sale start winter --for 1h")
+        self.typed("sale start winter --duration 1h")
         for line in ("bid winter/7.10 50 --as ann", "bid winter/12A 1200 --as bob", "bid winter/7.1 300 --as ann",
                      "lot end winter/7.10 --reason due", "lot end winter/12A --reason due"):
             self.typed(line)
@@ -59,7 +59,7 @@ class LedgerUpgrade(SaleTest, upgrade_test.MixedClusterTest):
         self.old("sale archive winter", 3)
         self.assertEqual(self.old("sale paid winter-0003 --by cash")["state"], "settled")
         self.assertEqual(list(self.payment.journal().values()), ["approved"] * 2)
-        self.typed("verify house/ledger")
+        self.typed("cluster verify house/ledger")
         self.old("sale archive winter", 3)  # Its consignors are not settled.
         self.old("sale archive winter --unsettled")
 
@@ -85,7 +85,7 @@ class LedgerDocuments(SaleTest):
         self.winter()
         self.typed("person add --name 'Jan Meyer' --street 'Alte Gasse 1' --postcode 20457 --city Hamburg --country DE --sale winter")
         self.typed("ledger house --name 'Moor GmbH' --address 'Musterkai 12|20457 Hamburg'")
-        for line in ("sale start winter --for 1h", "bid winter/12A 1200 --for person:1", "bid winter/7.10 50 --as ann",
+        for line in ("sale start winter --duration 1h", "bid winter/12A 1200 --bidder person:1", "bid winter/7.10 50 --as ann",
                      "sale end winter --reason due", "sale bill winter",
                      "person set 1 --street 'Neue Gasse 2'", "ledger house --address 'Neuer Kai 3|20457 Hamburg'"):
             self.typed(line)

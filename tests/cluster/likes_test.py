@@ -17,11 +17,11 @@ class Likes(ClusterTest):
     def setUp(self):
         super().setUp()
         self.thing = self.client.add_item("a lamp", "10.00", "0.50")
-        self.client.ask("like", self.thing)
+        self.client.ask("auction", "like", self.thing)
         self.liked = 1
 
     def likers(self, count, seconds, *options):
-        load = LoadProcess(self.client, "likers", self.thing, "--likers", count, *options, "--timeout", 60, seconds=seconds)
+        load = LoadProcess(self.client, "likes", self.thing, "--likers", count, *options, "--timeout", 60, seconds=seconds)
         self.loads.append(load)
         wait_until("the first likes are counted", lambda: len(load.rows()) >= count, PATIENCE)
         return load
@@ -46,7 +46,7 @@ class Likes(ClusterTest):
         return rows
 
     def count_on(self, node):
-        rows = self.cluster.client([node]).try_ask("--timeout", 20, "likes", self.thing)
+        rows = self.cluster.client([node]).try_ask("--timeout", 20, "auction", "likes", self.thing)
         rows = rows if isinstance(rows, list) else [rows] if rows else []
         return {row["thing"]: row["total"] for row in rows}.get(self.thing)
 
@@ -54,7 +54,7 @@ class Likes(ClusterTest):
         counts = {node.name: self.count_on(node) for node in self.cluster.live()}
         self.say(f"counted: {counts}")
         self.assertEqual(set(counts.values()), {self.liked})
-        code, out, message = self.client.run("verify", "likes")
+        code, out, message = self.client.run("cluster", "verify", "likes")
         self.assertEqual(code, 0, out + message)
 
     def test_kills(self):
@@ -103,7 +103,7 @@ class Likes(ClusterTest):
         entries = self.committed()
         start = time.monotonic()
         with open(self.directory / "watcher", "w") as output:
-            watcher = subprocess.Popen(self.client.command("-o", "jsonl", "likes", self.thing, "-f"), stdout=output,
+            watcher = subprocess.Popen(self.client.command("-o", "jsonl", "auction", "likes", self.thing, "-f"), stdout=output,
                                        env=plain_environment())
         self.addCleanup(watcher.wait)
         self.addCleanup(watcher.kill)

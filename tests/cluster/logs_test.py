@@ -24,7 +24,7 @@ class Logs(ClusterTest):
         return [json.loads(line) for line in self.lines(node)]
 
     def level(self, node, level):
-        code, _, errors = self.client.run("log-level", node.name, level)
+        code, _, errors = self.client.run("cluster", "log-level", node.name, level)
         self.assertEqual(code, 0, errors)
 
     def test_lines(self):

@@ -48,7 +48,7 @@ class OpenToAll(MachinesTest):
         client = self.machines.client(self.at(1))
         health = client.ask("health", "--wait", "10s")
         self.assertEqual((health["health"], [one["finding"] for one in health["findings"]]), ("healthy", ["no_key"]))
-        code, _, message = client.run("house", "--accounts", "required")
+        code, _, message = client.run("cluster", "settings", "--accounts", "required")
         self.assertEqual(code, 7)
         self.assertIn("the node's own machine", message)
 
@@ -59,7 +59,7 @@ class OpenToAll(MachinesTest):
         self.machines.start(1, "--listen", self.at(1), "--key", key)
         health = client.ask("--key", operator_key, "health", "--wait", "20s")
         self.assertEqual((health["health"], [one["code"] for one in health["findings"]]), ("healthy", ["accounts_optional"]))
-        client.ask("--key", operator_key, "house", "--accounts", "required")
+        client.ask("--key", operator_key, "cluster", "settings", "--accounts", "required")
         self.assertEqual(client.ask("--key", operator_key, "health", "--wait", "20s")["findings"], [])
 
 
@@ -82,7 +82,7 @@ class OneName(MachinesTest):
             self.machines.wait_for_log(number,
                                        f"node n{3 - number} at {self.at(3 - number)} is ignored because it belongs to a different cluster")
             self.machines.wait_for_members(self.at(number), number)
-            self.assertEqual([item["title"] for item in clients(number).ask("items", "list")], [f"of n{number}"])
+            self.assertEqual([item["title"] for item in clients(number).ask("auction", "item", "list")], [f"of n{number}"])
 
 
 class Boot(MachinesTest):
@@ -234,7 +234,7 @@ class Alone(MachinesTest):
         self.found()
         self.machines.start(2, "--listen", self.at(2))
         self.machines.wait_for_log(2, f"receives beacons from n1 at {self.at(1)}")
-        code, _, words = self.machines.client(self.at(2)).run("--timeout", "1", "items")
+        code, _, words = self.machines.client(self.at(2)).run("--timeout", "1", "auction", "item")
         self.assertEqual(code, EXIT_NO_QUORUM)
         self.assertIn(f"{PORT + 1} and {PORT + 2} on this node", words)
         self.machines.filter(1)

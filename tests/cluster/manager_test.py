@@ -24,7 +24,7 @@ class ManagerDeath(ClusterTest):
     def refuse_sold(self, sales):
         """A sold item cannot be sold again. An auction that closes before its first bid sells nothing."""
         for sale in filter(Sale.accepted, sales):
-            code, _, message = self.client.run("start", sale.item, "--for", "2s")
+            code, _, message = self.client.run("auction", "start", sale.item, "--duration", "2s")
             self.assertEqual(code, EXIT_REJECTED, f"{sale.item}: {message}")
 
     def test_while_auctions_start(self):

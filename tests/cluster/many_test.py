@@ -23,8 +23,8 @@ class ManyAuctions(ClusterTest):
         return len({row["group"] for row in self.client.status()["groups"]} - {"directory"})
 
     def sell(self, item, milliseconds):
-        self.client.ask("items", "add", "A thing", "--id", item, "--start", "10.00")
-        self.client.ask("start", item, "--for", f"{milliseconds}ms")
+        self.client.ask("auction", "item", "add", "A thing", "--id", item, "--start", "10.00")
+        self.client.ask("auction", "start", item, "--duration", f"{milliseconds}ms")
 
     def ended(self):
         return {row["id"]: row for row in self.client.auctions() if row["state"] == "ended"}

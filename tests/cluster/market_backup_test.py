@@ -101,19 +101,20 @@ class MarketBackup(ClusterTest):
         buyer.start()
         file = self.directory / "house.gavel"
         try:
-            self.assertIn("a database of", self.gavel("backup", "--to", file))
+            self.assertIn("a database of", self.gavel("cluster", "backup", "--to", file))
         finally:
             stop.set()
             buyer.join(40)
-        self.assertNotIn("not included", self.gavel("restore", file))
-        self.gavel("verify", "--file", file)
+        self.assertNotIn("not included", self.gavel("cluster", "restore", file))
+        self.gavel("cluster", "verify", "--file", file)
 
         with self.subTest("damage is found and named"):
             damaged = self.directory / "damaged.gavel"
             whole = bytearray(file.read_bytes())
             whole[whole.index(b"SQLite format 3") + 5000] ^= 1
             damaged.write_bytes(whole)
-            self.assertRegex(self.gavel("verify", "--file", damaged, code=1), r"the database of group \d+ has changed in piece 1 of")
+            self.assertRegex(self.gavel("cluster", "verify", "--file", damaged, code=1),
+                             r"the database of group \d+ has changed in piece 1 of")
         with self.subTest("a released program refuses it"):
             program = released.programs(self.directory / "released") / "gavel"
             refused = subprocess.run([program, "verify", "--file", file], capture_output=True, text=True, timeout=COMMAND_LIMIT,
@@ -134,13 +135,13 @@ class MarketBackup(ClusterTest):
         self.assertEqual(len(self.over(products, len(states) + 1)), len(states) + 1)
         wait_until("three nodes serve the marketplace",
                    lambda: all(list(node.data.glob(f"group-{products}.*.db")) for node in self.cluster.nodes), PATIENCE)
-        wait_until("their digests are equal", lambda: self.client.run("verify", "shop/products")[0] == 0, PATIENCE)
+        wait_until("their digests are equal", lambda: self.client.run("cluster", "verify", "shop/products")[0] == 0, PATIENCE)
 
         left = self.cluster.nodes[0]
         self.cluster.stop()
         survivor = self.directory / "survivor.gavel"
-        self.gavel("backup", "--data-dir", left.data, "--to", survivor)
-        self.assertIn("a database of", self.gavel("verify", "--file", survivor))
-        self.gavel("verify", "--data-dir", left.data)
+        self.gavel("cluster", "backup", "--data-dir", left.data, "--to", survivor)
+        self.assertIn("a database of", self.gavel("cluster", "verify", "--file", survivor))
+        self.gavel("cluster", "verify", "--data-dir", left.data)
         shopper = self.found_from(survivor, "again")
         self.assert_right(products, customers, self.over(products, len(states) + 1))

@@ -45,7 +45,7 @@ class Network(ClusterTest):
         auction = self.auction()
         load = self.load(auction)
         manager = self.outsiders(auction)[0]
-        self.client.ask("transfer-leader", DIRECTORY, manager.name)  # The auction loses its quorum if two voters fail.
+        self.client.ask("cluster", "transfer-leader", DIRECTORY, manager.name)  # The auction loses its quorum if two voters fail.
         side = [manager, self.followers(auction)[0]]
         self.cut(*side)
         self.bids(load, 50)

@@ -24,7 +24,7 @@ class OldViewTest(ClusterTest):
         return self.client.ask("--timeout", 30, *shlex.split(line))
 
     def open_sale(self) -> None:
-        for line in ("sale add may May --replicas 3", "lot add may/1 --title Jug --start 10", "sale start may --for 1h",
+        for line in ("sale add may May --replicas 3", "lot add may/1 --title Jug --start 10", "sale start may --duration 1h",
                      "sale register may --accept --as ann"):
             self.gavel(line)
 
@@ -59,13 +59,13 @@ class FirstNodeBack(OldViewTest, upgrade_test.MixedClusterTest):
         self.assertIn("view of the cluster is", self.client.run("--timeout", 20, "cluster", "nodes")[2])
         self.start_web()
         self.assertEqual([self.get(path)[0] for path in ("/api/sales", "/api/sales/may")], [503, 503])
-        self.assertEqual(self.client.run("--timeout", 1, "show", "may")[0], UNAVAILABLE)
+        self.assertEqual(self.client.run("--timeout", 1, "auction", "show", "may")[0], UNAVAILABLE)
 
         self.restart(*others)
-        self.assertIn("May", json.dumps(self.gavel("show may")))
+        self.assertIn("May", json.dumps(self.gavel("auction show may")))
         wait_until("the list is current", lambda: self.get("/api/sales")[1].get("outdated") is False, PATIENCE)
         self.assertEqual([self.get(f"/api/sales/{sale}")[0] for sale in ("may", "june")], [200, 404])
-        self.assertEqual(self.client.run("--timeout", 20, "show", "june")[0], NOT_FOUND)
+        self.assertEqual(self.client.run("--timeout", 20, "auction", "show", "june")[0], NOT_FOUND)
 
 
 class WithoutMetadataQuorum(OldViewTest):
@@ -84,6 +84,6 @@ class WithoutMetadataQuorum(OldViewTest):
         self.kill(*(node for node in self.cluster.nodes if node.name not in survivors))
         self.start_web()
         wait_until("the list warns", lambda: self.get("/api/sales?state=current")[1].get("outdated"), PATIENCE)
-        for line in ("bid may/1 10 --as ann", f"bid {auction} 20 --as ann", f"show {auction}", "show may"):
+        for line in ("bid may/1 10 --as ann", f"bid {auction} 20 --as ann", f"auction show {auction}", "auction show may"):
             self.gavel(line)
         self.assertEqual([self.get(f"/api/sales{rest}")[0] for rest in ("?state=past", "/may", "/june")], [200, 200, 503])

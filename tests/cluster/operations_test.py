@@ -22,17 +22,18 @@ class Operations(ClusterTest):
         auction = self.auction()
         self.client.wait_for_leader(auction, 10, other_than=["n1", "n2", "n3", "n4"])
         load = self.load(auction)
-        self.gavel("transfer-leader", auction, "n3")
+        self.gavel("cluster", "transfer-leader", auction, "n3")
         self.assertEqual(self.leader(auction).name, "n3")
-        self.gavel("transfer-leader", DIRECTORY, "n2")  # A node that already leads gets no appointment, and n4 may lead by chance.
-        self.gavel("transfer-leader", DIRECTORY, "n4")
+        self.gavel("cluster", "transfer-leader", DIRECTORY,
+                   "n2")  # A node that already leads gets no appointment, and n4 may lead by chance.
+        self.gavel("cluster", "transfer-leader", DIRECTORY, "n4")
         self.assertEqual(self.manager().name, "n4")
         self.bids(load, 100)
         time.sleep(2.5)  # longer than the hold-down: nobody takes it back
         self.assertEqual((self.leader(auction).name, self.manager().name), ("n3", "n4"))
-        self.gavel("transfer-leader", auction, "n1", code=EXIT_REJECTED)  # no member of it
-        self.gavel("transfer-leader", auction, "n9", code=EXIT_NOT_FOUND)
-        self.gavel("transfer-leader", "lot-99", "n3", code=EXIT_NOT_FOUND)
+        self.gavel("cluster", "transfer-leader", auction, "n1", code=EXIT_REJECTED)  # no member of it
+        self.gavel("cluster", "transfer-leader", auction, "n9", code=EXIT_NOT_FOUND)
+        self.gavel("cluster", "transfer-leader", "lot-99", "n3", code=EXIT_NOT_FOUND)
         self.assertEqual([answer for answer in load.answers() if not answer["acknowledged"]], [])
         self.assert_nothing_lost(auction, load)
 
@@ -41,19 +42,19 @@ class Operations(ClusterTest):
         auction = self.auction()
         load = self.load(auction)
         node = self.leader(auction)
-        self.gavel("drain", node.name)
+        self.gavel("cluster", "drain", node.name)
         self.assertNotIn(node.name, self.member_names(auction))
         self.assertNotEqual(self.leader(auction).name, node.name)
-        row = next(row for row in self.client.ask("servers") if row["node"] == node.name)
+        row = next(row for row in self.client.ask("cluster", "nodes") if row["node"] == node.name)
         self.assertEqual((row["used"], row["draining"]), (0, True))
         another = self.cluster.node(sorted(self.member_names(auction))[0])
-        self.assertIn("--replicas 3", self.gavel("drain", another.name, code=EXIT_REJECTED))  # The others all have a replica.
+        self.assertIn("--replicas 3", self.gavel("cluster", "drain", another.name, code=EXIT_REJECTED))  # The others all have a replica.
         self.assertIn(another.name, self.member_names(auction))
         self.gavel("cluster", "settings", "--replicas", "3")
-        self.gavel("drain", another.name)
+        self.gavel("cluster", "drain", another.name)
         self.assertNotIn(another.name, self.member_names(auction))
-        self.gavel("undrain", another.name)
-        self.gavel("undrain", node.name)
+        self.gavel("cluster", "undrain", another.name)
+        self.gavel("cluster", "undrain", node.name)
         self.bids(load, 20)
         self.assertEqual([answer for answer in load.answers() if not answer["acknowledged"]], [])
         self.assert_nothing_lost(auction, load)
@@ -62,25 +63,26 @@ class Operations(ClusterTest):
         """members shows who belongs; remove refuses a node that is up or irreplaceable, and strikes off a dead one"""
         auction = self.auction()
         load = self.load(auction)
-        rows = self.client.ask("members", auction)
+        rows = self.client.ask("cluster", "members", auction)
         self.assertEqual({row["node"] for row in rows}, self.member_names(auction))
         self.assertEqual([row["role"] for row in rows].count("leader"), 1)
-        self.assertIn("up", self.gavel("remove", "n1", code=EXIT_REJECTED).lower())
-        self.gavel("remove", "n9", code=EXIT_NOT_FOUND)
+        self.assertIn("up", self.gavel("cluster", "remove", "n1", code=EXIT_REJECTED).lower())
+        self.gavel("cluster", "remove", "n9", code=EXIT_NOT_FOUND)
         spare, dead = self.outsiders(auction)[0], self.followers(auction)[0]
         self.kill(spare)
         wait_until(f"{spare.name} is removed",
-                   lambda: self.client.run("remove", spare.name)[0] == 0, PATIENCE, 0.2)  # when it is not up any more
+                   lambda: self.client.run("cluster", "remove", spare.name)[0] == 0, PATIENCE, 0.2)  # when it is not up any more
         self.kill(dead)
         for group in (auction, DIRECTORY):  # A group of four drops its lost member, so this removal shrinks nothing.
             self.client.wait_for_voters(group, [node.name for node in self.cluster.live()])
-        wait_until(f"{dead.name} is removed", lambda: self.client.run("remove", dead.name)[0] == 0, PATIENCE, 0.2)
+        wait_until(f"{dead.name} is removed", lambda: self.client.run("cluster", "remove", dead.name)[0] == 0, PATIENCE, 0.2)
         dead = self.followers(auction)[0]
         self.kill(dead)
-        wait_until(f"{dead.name} counts as down", lambda: "shrink" in self.gavel("remove", dead.name, code=EXIT_REJECTED).lower(), PATIENCE,
+        wait_until(f"{dead.name} counts as down",
+                   lambda: "shrink" in self.gavel("cluster", "remove", dead.name, code=EXIT_REJECTED).lower(), PATIENCE,
                    0.2)
         self.assertIn(dead.name, self.member_names(auction))
-        self.assertNotIn("warning", self.gavel("remove", dead.name, "--shrink"))
+        self.assertNotIn("warning", self.gavel("cluster", "remove", dead.name, "--shrink"))
         names = sorted(node.name for node in self.cluster.live())
         self.client.wait_for_voters(auction, names)
         self.client.wait_for_voters(DIRECTORY, names)
@@ -94,7 +96,7 @@ class Operations(ClusterTest):
         dead = self.followers(self.auction())
         self.kill(*dead)
         removal = wait_until(f"{dead[0].name} is removed",
-                             lambda: (run := self.client.run("remove", dead[0].name))[0] == 0 and run, PATIENCE, 0.2)
+                             lambda: (run := self.client.run("cluster", "remove", dead[0].name))[0] == 0 and run, PATIENCE, 0.2)
         self.assertIn("only one running replica remains of 1 group", removal[2])
 
     def test_backup_and_restore(self):
@@ -107,12 +109,12 @@ class Operations(ClusterTest):
         load = self.load(auction)
         self.bids(load, 100)
         load.end()
-        bids = self.client.ask("history", auction)
+        bids = self.client.ask("auction", "history", auction)
         wait_until(f"{ended} is listed as ended",
                    lambda: (ended, "ended") in [(row["id"], row["state"]) for row in self.client.auctions()], PATIENCE, 0.1)
         file = self.directory / "house.gavel"
-        self.gavel("backup", "--to", file)
-        self.assertIn(auction, self.gavel("restore", file))
+        self.gavel("cluster", "backup", "--to", file)
+        self.assertIn(auction, self.gavel("cluster", "restore", file))
         self.cluster.kill_all()
         self.say("all nodes are killed and never come back")
 
@@ -120,12 +122,12 @@ class Operations(ClusterTest):
         self.addCleanup(other.kill_all)
         other.start_from(file, 5)
         client = other.client()
-        wait_until("the auctions are there", lambda: len(client.try_ask("auctions") or []) == 2, PATIENCE, 0.1)
+        wait_until("the auctions are there", lambda: len(client.try_ask("auction", "list") or []) == 2, PATIENCE, 0.1)
         self.say(f"restored: {[(row['id'], row['state']) for row in client.auctions()]}")
         self.assertEqual(client.result(ended)["winner"], "ann")
-        self.assertIn(offered, {row["id"] for row in client.ask("items", "list") if row["state"] == "on offer"})
+        self.assertIn(offered, {row["id"] for row in client.ask("auction", "item", "list") if row["state"] == "on offer"})
         client.wait_for_leader(auction)
-        self.assertEqual(client.ask("history", auction), bids)
+        self.assertEqual(client.ask("auction", "history", auction), bids)
         # The bidders of before, and a new one.
         amount = f"{int(float(bids[-1]['amount'].split()[0])) + 10}.00"
         code, _, message = client.run("bid", auction, amount, "--as", "eve")
@@ -138,7 +140,7 @@ class Operations(ClusterTest):
         self.say(f"{result['winner']} won for {result['price']} after {result['bids']} bids")
         self.assertEqual((result["winner"], result["bids"]), ("eve", len(bids) + 1))
         client.wait_for_voters(DIRECTORY, names)
-        self.assertEqual(client.run("verify", DIRECTORY)[0], 0)
+        self.assertEqual(client.run("cluster", "verify", DIRECTORY)[0], 0)
 
 
 class Verify(ClusterTest):
@@ -151,11 +153,11 @@ class Verify(ClusterTest):
         auction = self.auction()
         load = self.load(auction)
         for group, count in ((auction, 4), (DIRECTORY, 5)):
-            rows = self.client.ask("verify", group)
+            rows = self.client.ask("cluster", "verify", group)
             self.assertEqual([row["verdict"] for row in rows], ["agrees"] * count)
             self.assertEqual((len({row["digest"] for row in rows}), len({row["slot"] for row in rows})), (1, 1))
-        self.gavel("verify", "lot-99", code=EXIT_NOT_FOUND)
+        self.gavel("cluster", "verify", "lot-99", code=EXIT_NOT_FOUND)
         self.kill(self.followers(auction)[0])
-        rows = self.client.ask("verify", auction)
+        rows = self.client.ask("cluster", "verify", auction)
         self.assertEqual(len([row for row in rows if row["verdict"] == "agrees"]), 3)
         self.assert_nothing_lost(auction, load)

@@ -32,15 +32,15 @@ class FullDisk(ClusterTest):
 
     def test_backup(self) -> None:
         """a backup onto a full disk blames the disk, not the nodes"""
-        self.assertIn("File too large", self.fails_locally("backup", "--to", self.file))
+        self.assertIn("File too large", self.fails_locally("cluster", "backup", "--to", self.file))
 
     def test_stopped_node(self) -> None:
         """a full disk neither drops the databases from a stopped node's backup nor makes its data look corrupt"""
         data = self.cluster.nodes[0].data
         self.cluster.stop()
-        self.assertIn("free space", self.fails_locally("backup", "--data-dir", data, "--to", self.file))
-        self.assertIn("TMPDIR", self.fails_locally("verify", "--data-dir", data))
-        code, _, message = self.cramped.run("backup", "directory", "--data-dir", data, "--to", self.file)
+        self.assertIn("free space", self.fails_locally("cluster", "backup", "--data-dir", data, "--to", self.file))
+        self.assertIn("TMPDIR", self.fails_locally("cluster", "verify", "--data-dir", data))
+        code, _, message = self.cramped.run("cluster", "backup", "directory", "--data-dir", data, "--to", self.file)
         self.assertEqual(code, 0, message)
 
 

@@ -25,7 +25,7 @@ class PastSale:
     def archive(self) -> None:
         """Returns when the sale exists only as a file on each node."""
         for line in ("sale add past Past --premium 20 --commission 10", "lot add past/1 --title Jug --start 100 --seller Estate",
-                     "sale start past --for 1h", "sale register past --bidder Jones", "bid past/1 100 --for Jones",
+                     "sale start past --duration 1h", "sale register past --bidder Jones", "bid past/1 100 --bidder Jones",
                      "sale end past --reason over", "sale bill past", "sale paid past-0001 50 --by cash"):
             self.gavel(line)
         self.before = self.read()

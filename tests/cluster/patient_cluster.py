@@ -18,7 +18,7 @@ COMMAND_LIMIT = 2 * PATIENCE  # A command gets the time to report that its reque
 SLOW_HEARTBEATS = ("--heartbeat", "200", "--suspect", "1500")
 NODE_PORTS = PORTS + 3  # A node accepts a second key on three more ports.
 # These commands report on a cluster in any state. They wait for a stopped node or group until their timeout.
-REPORTS = {"status", "health", "ring", "replicas", "servers", "nodes", "clients", "auctions"}
+REPORTS = {"status", "health", "ring", "replicas", "nodes", "clients"}
 
 
 @functools.cache
@@ -31,7 +31,8 @@ class PatientClient(Client):
 
     def run(self, *arguments: Any, timeout: float | None = None) -> tuple[int, str, str]:
         """To test the client's default timeout, pass a `timeout` for the process."""
-        if timeout is None and (REPORTS | {"--timeout"}).isdisjoint(arguments):
+        lists_auctions = ("auction", "list") in zip(arguments, arguments[1:])
+        if timeout is None and not lists_auctions and (REPORTS | {"--timeout"}).isdisjoint(arguments):
             arguments = ("--timeout", PATIENCE, *arguments)
         return super().run(*arguments, timeout=timeout or COMMAND_LIMIT)
 
@@ -41,7 +42,7 @@ class PatientClient(Client):
     def start_with_bid(self, item: str, seconds: int, amount: str, bidder: str) -> str:
         """Starts a short auction from the bidder's own process, so that the closing clock does not run while that connects."""
         done = subprocess.run(self.command("--timeout", PATIENCE, "--as", bidder, "shell"), env=plain_environment(),
-                              input=f"start {item} --for {seconds}s\nbid {item} {amount}\n", capture_output=True, text=True,
+                              input=f"auction start {item} --duration {seconds}s\nbid {item} {amount}\n", capture_output=True, text=True,
                               timeout=COMMAND_LIMIT, start_new_session=True, check=False)
         if "accepted" not in done.stdout:
             raise Failure(f"the first bid for {item} failed: {done.stdout}{done.stderr}")

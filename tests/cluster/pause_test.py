@@ -39,7 +39,7 @@ class Pause(ClusterTest):
         added = others.add_item("a vase")
         self.resume(stopped)
         self.bids(load, 20)
-        self.assertIn(added, {row["id"] for row in self.client.ask("items", "list")})
+        self.assertIn(added, {row["id"] for row in self.client.ask("auction", "item", "list")})
         self.assert_nothing_lost(auction, load)
 
     def test_gateway(self):
@@ -58,7 +58,7 @@ class Pause(ClusterTest):
         auction = self.auction()
         load = self.load(auction)
         manager = self.outsiders(auction)[0]
-        self.client.ask("transfer-leader", DIRECTORY, manager.name)  # The auction loses its quorum if two voters fail.
+        self.client.ask("cluster", "transfer-leader", DIRECTORY, manager.name)  # The auction loses its quorum if two voters fail.
         stopped = [self.leader(auction), manager]
         self.pause(*stopped)
         self.bids(load, 30)
@@ -71,7 +71,7 @@ class Pause(ClusterTest):
         auction = self.auction()
         load = self.load(auction)
         self.pause(*self.cluster.nodes)
-        code, _, message = self.client.run("--timeout", 1, "show", auction)  # a second: longer than the suspicion time
+        code, _, message = self.client.run("--timeout", 1, "auction", "show", auction)  # a second: longer than the suspicion time
         self.say(f"meanwhile a question ends with exit code {code}: {message.strip()}")
         self.assertEqual(code, EXIT_NO_QUORUM)
         self.resume(*self.cluster.nodes)

@@ -58,8 +58,8 @@ class PaymentFailures(sales_test.SaleTest):
         """an invoice's refund that fails stays open and shows in health, also under a new leader, until it succeeds"""
         self.restart_payment("--approve", "100", "--outage", "mute")
         self.winter()
-        self.typed("bid winter/7.1 --max 400 --for ann")
-        self.typed("sale start winter --for 1h")
+        self.typed("bid winter/7.1 --max 400 --bidder ann")
+        self.typed("sale start winter --duration 1h")
         self.typed("sale end winter --reason 'it is late'")
         self.typed("sale bill winter")
         self.typed("sale pay winter-0001 --as ann --timeout 3", UNKNOWN)
@@ -85,16 +85,16 @@ class PaymentFailures(sales_test.SaleTest):
         self.restart_payment("--approve", "0")
         self.log_in("selma")
         self.log_in("ada")
-        self.typed("seller register 'A lamp' --category Lamps --price 25 --as selma")
-        message = self.typed("buyer purchase 1 --as ada", REJECTED)
+        self.typed("shop add 'A lamp' --category Lamps --price 25 --as selma")
+        message = self.typed("shop buy 1 --as ada", REJECTED)
         self.assertRegex(message, rf"the payment was declined \(({REASONS})\)")
-        self.typed("verify shop/products")
-        self.typed("backup --to house.gavel")
-        self.typed("verify --file house.gavel")
+        self.typed("cluster verify shop/products")
+        self.typed("cluster backup --to house.gavel")
+        self.typed("cluster verify --file house.gavel")
         self.kill(self.leader("shop/products"))
-        reason = self.data("buyer purchases --as ada")[0]["decline_reason"]
+        reason = self.data("shop purchases --as ada")[0]["decline_reason"]
         self.assertIn(f"({reason})", message)
-        self.assertIn(reason, self.typed("buyer purchases --as ada"))
+        self.assertIn(reason, self.typed("shop purchases --as ada"))
 
     @no_faults
     def test_lot_of_a_sale(self) -> None:
@@ -102,23 +102,23 @@ class PaymentFailures(sales_test.SaleTest):
         self.log_in("ada")
         self.winter()
         for what in ("winter/7.1", "winter", "winter-0001"):
-            self.assertIn("gavel sale pay", self.typed(f"buyer pay {what} --as ada", NOT_FOUND))
-        self.assertNotIn("gavel sale pay", self.typed("buyer pay lot-7 --as ada", NOT_FOUND))
+            self.assertIn("gavel sale pay", self.typed(f"shop pay {what} --as ada", NOT_FOUND))
+        self.assertNotIn("gavel sale pay", self.typed("shop pay lot-7 --as ada", NOT_FOUND))
 
     def test_restored_auction(self) -> None:
         """a winner who paid before a restore, after which the auction ends at another price, pays only the new price"""
         def wait_for_order() -> None:
-            wait_until("the winner has an order", lambda: self.data("buyer purchases --as ada"), PATIENCE, interval=1)
+            wait_until("the winner has an order", lambda: self.data("shop purchases --as ada"), PATIENCE, interval=1)
 
         self.restart_payment("--approve", "100")
         self.log_in("ada")
-        self.typed("buyer purchases --as ada")
+        self.typed("shop purchases --as ada")
         auction = self.client.start_auction(self.client.add_item("a lamp"), 20)["id"]
         self.typed(f"bid {auction} 12 --as ada")
-        self.typed("backup --to house.gavel")
+        self.typed("cluster backup --to house.gavel")
         self.typed(f"bid {auction} 15 --as ada")
         wait_for_order()
-        self.assertIn("15.00 EUR", self.typed(f"buyer pay {auction} --as ada"))
+        self.assertIn("15.00 EUR", self.typed(f"shop pay {auction} --as ada"))
 
         self.cluster.kill_all()
         self.restart_payment("--approve", "100", "--outage", "refunds")
@@ -126,7 +126,7 @@ class PaymentFailures(sales_test.SaleTest):
         self.addCleanup(self.cluster.kill_all)
         self.cluster.start_from(self.directory / "house.gavel", 3)
         wait_for_order()
-        paying = subprocess.Popen(self.command(f"buyer pay {auction} --as ada"), env=self.environment(), stdin=subprocess.DEVNULL)
+        paying = subprocess.Popen(self.command(f"shop pay {auction} --as ada"), env=self.environment(), stdin=subprocess.DEVNULL)
         self.addCleanup(paying.wait)
         self.addCleanup(paying.kill)
         self.wait_for_alarm(f"auction:{auction}#1", "shop purchase 1")

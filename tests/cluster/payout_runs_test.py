@@ -170,7 +170,7 @@ class OpenBankLines(PayoutTest):
             self.typed("ledger bank " + line, code)
         self.assertIn("1 open debit fits nothing", self.typed("ledger payouts due"))
         self.assertEqual(self.balances(), {"may-S0001": 60000, "may-S0002": 3000})
-        self.typed("verify house/ledger")
+        self.typed("cluster verify house/ledger")
 
     def test_wages(self) -> None:
         """an import prints each wage once, its advice to dismiss works, and a refused run lists the newest debits"""
@@ -519,4 +519,4 @@ class PayoutRuns(PayoutTest):
         self.assertEqual([row["account"] for row in self.data("person export 1")["payouts"]], ["01234567"])
         self.typed("person delete 1 --yes")
         wait_until("the account is erased", lambda: not self.data("ledger payouts show 1")[0]["account"], PATIENCE, interval=0.3)
-        self.typed("verify house/ledger")
+        self.typed("cluster verify house/ledger")

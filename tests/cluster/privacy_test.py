@@ -55,7 +55,7 @@ class Secrets(ClusterTest):
         self.typed("office", f"sale add winter Winter --commission {COMMISSION} --factor 0")
         for lot, reserve in RESERVES.items():
             if lot == "6":
-                self.typed("office", "sale start winter --for 1h")
+                self.typed("office", "sale start winter --duration 1h")
             self.typed("office", f"lot add winter/{lot} --title Lamp --start 100 --reserve {reserve} --seller {SELLER} "
                                  f"--kind {KINDS.get(lot, 'english')}")
         for who in (WINNER, "rival"):
@@ -67,19 +67,22 @@ class Secrets(ClusterTest):
             self.typed("rival", f"bid winter/{lot} {amount} --as rival")
         for lot, amount in MAXIMUM_BIDS.items():
             self.typed(WINNER, f"bid winter/{lot} {'' if lot in KINDS else '--max'} {amount} --as {WINNER}")
-        self.typed(WINNER, f"say winter 'What a lamp' --as {WINNER}")
+        self.typed(WINNER, f"room say winter 'What a lamp' --as {WINNER}")
         return json.loads(self.run_as("rival", "-o json bid winter/1 --max 2700 --as rival").stdout)["receipt"]
 
     def close(self) -> None:
         for line in ("lot withdraw winter/3 --reason 'not genuine'", "sale end winter --reason 'it is late'",
-                     "lot offer winter/2 --for 1h --reason 'below the reserve'", "sale bill winter"):
+                     "lot offer winter/2 --duration 1h --reason 'below the reserve'", "sale bill winter"):
             self.typed("office", line)
 
     def by_cli(self, who: str, program: pathlib.Path | None = None) -> str:
-        lines = ["sale show winter", "sale list", "audit winter", "mine", "who winter", "watch winter", "sale invoices winter",
-                 "sale bidders winter", "sale notices winter", f"receipt get winter/1 --for {WINNER}",
+        lines = ["sale show winter", "sale list", "sale audit winter", "sale mine", "room show winter", "watch winter",
+                 "sale invoices winter",
+                 "sale bidders winter", "sale notices winter", f"lot receipt get winter/1 --bidder {WINNER}",
                  *(f"sale export winter {book}" for book in ("catalogue", "results", "bids", "invoices", "settlements")),
-                 *(f"{verb} winter/{lot}" for lot in RESERVES for verb in ("lot show", "history", "audit", "lot bids"))]
+                 *(f"{verb} winter/{lot}" for lot in RESERVES for verb in ("lot show", "auction history", "sale audit", "lot bids"))]
+        if program:
+            lines = [released.old_spelling(line) for line in lines]
         answers = [self.run_as(who, f"-o json {line}", program) for line in lines]
         self.assertEqual([done.args for done in answers if done.returncode == INTERNAL or "failed verification" in done.stderr], [])
         # A refusal repeats the name that its command gave.
@@ -116,7 +119,7 @@ class Secrets(ClusterTest):
             self.typed(who, f"account create {who}")
         for who in ("office", WINNER, "rival"):
             self.typed(who, f"login {who}")
-        self.typed("office", "house --accounts required")
+        self.typed("office", "cluster settings --accounts required")
 
     def test_with_accounts(self) -> None:
         """no planted secret is in anything that a stranger or a rival can fetch, before or after the close"""
@@ -144,32 +147,33 @@ class Secrets(ClusterTest):
             received += events.recv(1 << 16, socket.MSG_NOSIGNAL)
         self.assert_no_secret("the WebSocket", received.decode(errors="replace"), "290000")
 
-        history = json.loads(self.typed("stranger", "-o json history winter/1"))
+        history = json.loads(self.typed("stranger", "-o json auction history winter/1"))
         self.assertEqual([(row["amount"], row["maximum"], row["outbid"]) for row in history],
                          [("2000.00 EUR", None, False), ("2200.00 EUR", None, False), ("2900.00 EUR", None, True)])
         own = self.typed(WINNER, "-o json mine")
         self.assertEqual([amount for amount in MAXIMUM_BIDS.values() if amount not in own], [MAXIMUM_BIDS["3"]], "but for a void bid")
         self.assertIn(COMMISSION, self.typed("office", "sale show winter"))
-        self.assertIn("--receipt", self.typed("rival", "audit winter/1", NOT_AUTHORISED))
-        self.assertIn("receipt matches", self.typed("rival", f"audit winter/1 --receipt {receipt}"))
+        self.assertIn("--receipt", self.typed("rival", "sale audit winter/1", NOT_AUTHORISED))
+        self.assertIn("receipt matches", self.typed("rival", f"sale audit winter/1 --receipt {receipt}"))
 
         signer = rival.get("sales/winter")["sale"]["signer"]
-        self.typed("auditor", f"receipt verify {receipt} --signer {signer}")
-        self.typed("rival", "audit winter --export stolen.audit", NOT_AUTHORISED)
-        self.typed("office", "audit winter --export winter.audit")
-        self.assertRegex(self.typed("auditor", "audit winter --file winter.audit"), r"verified 6 of 6 lots\n.*produce a winner: 6\n")
-        self.assertIn("They include the receipt's bid", self.typed("auditor", f"audit winter/1 --file winter.audit --receipt {receipt}"))
-        self.assertIn("Staff withdrew the lot", self.typed("auditor", "audit winter/3 --file winter.audit"))
+        self.typed("auditor", f"lot receipt verify {receipt} --signer {signer}")
+        self.typed("rival", "sale audit winter --export stolen.audit", NOT_AUTHORISED)
+        self.typed("office", "sale audit winter --export winter.audit")
+        self.assertRegex(self.typed("auditor", "sale audit winter --file winter.audit"), r"verified 6 of 6 lots\n.*produce a winner: 6\n")
+        self.assertIn("They include the receipt's bid",
+                      self.typed("auditor", f"sale audit winter/1 --file winter.audit --receipt {receipt}"))
+        self.assertIn("Staff withdrew the lot", self.typed("auditor", "sale audit winter/3 --file winter.audit"))
         audit = (self.directory / "winter.audit").read_bytes()
         self.assertNotRegex(audit, f"{WINNER}|{SELLER}".encode())
         (self.directory / "forged.audit").write_bytes(audit.replace((2601357).to_bytes(4, "big"), (2601358).to_bytes(4, "big")))
-        self.assertIn("failed verification", self.typed("auditor", "audit winter --file forged.audit", INTERNAL))
+        self.assertIn("failed verification", self.typed("auditor", "sale audit winter --file forged.audit", INTERNAL))
         (self.directory / "short.audit").write_bytes(audit[:-9])
-        self.assertIn("is corrupt", self.typed("auditor", "audit winter --file short.audit", INTERNAL))
+        self.assertIn("is corrupt", self.typed("auditor", "sale audit winter --file short.audit", INTERNAL))
 
         self.typed("office", "sale set winter --disclosure full", REJECTED)
         self.typed("office", "sale set winter --disclosure full --reason 'a public tender'")
-        self.assertIn(MAXIMUM_BIDS["1"], self.typed("stranger", "audit winter/1"))
+        self.assertIn(MAXIMUM_BIDS["1"], self.typed("stranger", "sale audit winter/1"))
 
     @no_faults
     def test_without_accounts(self) -> None:
@@ -178,23 +182,23 @@ class Secrets(ClusterTest):
         self.bid()
         self.close()
         self.assert_no_secret("HTTP", self.by_http(self.start_web(), {}), "290000")
-        self.assertIn(MAXIMUM_BIDS["1"], self.typed("anyone", "audit winter/1"))
+        self.assertIn(MAXIMUM_BIDS["1"], self.typed("anyone", "sale audit winter/1"))
 
     @no_faults
     def test_names_in_chat(self) -> None:
         """in a sale's chat, people appear by paddle, by alias or as guests, and staff can mute a paddle"""
         self.require_accounts()
         self.typed("office", "sale add winter Winter")
-        self.typed(WINNER, "say winter 'before I register'")
+        self.typed(WINNER, "room say winter 'before I register'")
         self.typed(WINNER, "sale register winter --accept")
-        self.typed(WINNER, "say winter 'with a paddle'")
+        self.typed(WINNER, "room say winter 'with a paddle'")
         self.typed("rival", "account alias magpie")
-        self.typed("rival", "say winter 'under an alias'")
+        self.typed("rival", "room say winter 'under an alias'")
         self.typed("rival", "account alias 'paddle 1'")
-        self.typed("rival", "say winter 'as another bidder'")
-        self.typed("office", "sale register winter --for 'Jane Doe'")
+        self.typed("rival", "room say winter 'as another bidder'")
+        self.typed("office", "sale register winter --bidder 'Jane Doe'")
         self.typed("rival", "account alias 'Jane Doe'")
-        self.typed("rival", "say winter 'as a bidder on the floor'")
+        self.typed("rival", "room say winter 'as a bidder on the floor'")
         winner = Visitor(self.start_web().split("/")[2], WINNER)
         winner.command("sales/winter", "room/enter")
         lines = winner.get("sales/winter")["lines"].values()

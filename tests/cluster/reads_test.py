@@ -88,7 +88,7 @@ class HangingDisks(ClusterTest):
         for node in self.cluster.nodes:
             faults.inject(node, sync_delay=60000)
         for node in self.cluster.nodes:
-            self.assertEqual(len(self.cluster.client([node]).ask("history", auction)), 1)
+            self.assertEqual(len(self.cluster.client([node]).ask("auction", "history", auction)), 1)
         # This comes first, because the entries of `gavel health` would stall any kind of read.
         wait_until("/api/health fails", lambda: web_health() == 503, REPORT_LIMIT, 0.5)
         code, output, _ = self.client.run("health", "--timeout", "1s", timeout=PATIENCE)
@@ -113,7 +113,8 @@ class ReadBeforeBid(ClusterTest):
         other._send(CALL, [0, group, mark, 0, 0, b""])
         shell.type(f"bid {auction} 11\n")
         wait_until("the shell has sent its read", lambda: any(
-            row["name"] == "ann" and (row["calls"] or auction in row["watches"]) for row in self.client.ask("clients")), PATIENCE)
+            row["name"] == "ann" and (row["calls"] or auction in row["watches"]) for row in self.client.ask("cluster", "clients")),
+                   PATIENCE)
         faults.heal(self.cluster)
         other.ask(CALL, ANSWER, group, command, session, 1, pack([bid, [b"ben", [4200, b"EUR"]]]))
         shell.wait_for(rf"  {auction}: .*42\.00")
@@ -138,7 +139,7 @@ class UpgradeWhileReading(MixedClusterTest):
             client = self.cluster.client([node])
             client.program = old_client.program
             before = last_index(self.client, quiet)
-            client.ask("history", quiet)
+            client.ask("auction", "history", quiet)
             return last_index(self.client, quiet) > before
 
         def read_and_bid() -> None:

@@ -31,7 +31,7 @@ class RecoveryTest(SaleTest):
     def open_sale(self, sale: str = "winter") -> None:
         self.typed(f"sale add {sale} 'A sale'")
         self.typed(f"lot add {sale}/1 --title Vase --start 10")
-        self.typed(f"sale start {sale} --for 1h")
+        self.typed(f"sale start {sale} --duration 1h")
         for name in ("ann", "bob"):
             self.typed(f"sale register {sale} --accept --as {name}")
 

@@ -22,7 +22,7 @@ REFUSALS = [
     ("office", "lot resume gala/2 --reason test", REJECTED, "lot_not_paused", "not paused"),
     ("ann", "bid gala/2 --max 200", REJECTED, "maximum_not_raised", "only be raised"),
     ("ann", "bid gala/1 200", REJECTED, "closed", "closed"),
-    ("ann", "history gala/9", NOT_FOUND, "unknown_lot", "no lot"),
+    ("ann", "auction history gala/9", NOT_FOUND, "unknown_lot", "no lot"),
     ("ann", "sale pause gala --reason test", NOT_AUTHORISED, "staff_required", "admin"),
     ("ann", "sale pay gala-0001", NOT_AUTHORISED, "no_payment_service", "no payment service"),
     ("ann", "account create ann", REJECTED, "name_taken", "ann"),
@@ -46,7 +46,7 @@ class RefusalCodes(ClusterTest):
         for name, role in (("office", "house"), ("ann", "bidder")):
             self.errors_of("office", f"account add {name} --role {role}")
             self.errors_of(name, f"login {name}")
-        for line in ("house --accounts required", "sale add gala Gala", "lot add gala/1 --title Basket --start 100",
+        for line in ("cluster settings --accounts required", "sale add gala Gala", "lot add gala/1 --title Basket --start 100",
                      "lot add gala/2 --title Vase --start 100", "sale start gala --duration 1h"):
             self.errors_of("office", line)
         for line in ("sale register gala --accept", "bid gala/1 100", "bid gala/2 --max 300"):
@@ -77,4 +77,4 @@ class RefusalCodes(ClusterTest):
         for samples in (released.FORMAT_2, released.FORMAT_3):
             program = released.programs(self.directory / samples.name, samples) / "gavel"
             for who, line, exit_code, _, words in REFUSALS:
-                self.assertIn(words, self.errors_of(who, line, exit_code, program), f"{samples.name}: {line}")
+                self.assertIn(words, self.errors_of(who, released.old_spelling(line), exit_code, program), f"{samples.name}: {line}")

@@ -92,12 +92,12 @@ class Week(SaleTest):
     def test_week(self) -> None:
         """a sale goes from a spreadsheet through bids and corrections to paid invoices, and into its archive"""
         self.winter()
-        self.assertIn("gavel cluster settings --zone", self.typed("sale start winter --at '2030-01-01 18:00' --for 1h", USAGE))
-        self.typed("house --zone Europe/Berlin")
-        self.assertIn("does not exist", self.typed("sale start winter --at '2030-03-31 02:30' --for 1h", USAGE))
-        self.typed("bid winter/7.1 --max 400 --for ann")
+        self.assertIn("gavel cluster settings --zone", self.typed("sale start winter --at '2030-01-01 18:00' --duration 1h", USAGE))
+        self.typed("cluster settings --zone Europe/Berlin")
+        self.assertIn("does not exist", self.typed("sale start winter --at '2030-03-31 02:30' --duration 1h", USAGE))
+        self.typed("bid winter/7.1 --max 400 --bidder ann")
         self.assertIn("--max", self.typed("bid winter/7.1 100 --as bob", REJECTED))
-        self.typed("sale start winter --for 1h --every 1m")
+        self.typed("sale start winter --duration 1h --every 1m")
         _, mail = self.background("sale notices winter --follow", "mail.jsonl")
         self.assertIn("sale register", self.typed("bid winter/7.1 300 --as eve", REJECTED))
         self.assertIn("outbid immediately", self.typed("bid winter/7.1 300 --as bob"))
@@ -109,11 +109,11 @@ class Week(SaleTest):
         self.typed("sale end winter --reason 'it is late'")
         self.assertEqual(self.data("sale bill winter")[0]["total"], "1947.33 EUR")  # 310 + 77.50 + 14.73, and 1200 + 290 + 55.10
 
-        self.assertIn("sale bill", self.typed("lot offer winter/7.1 --for 1h --reason 'the buyer steps back'"))
+        self.assertIn("sale bill", self.typed("lot offer winter/7.1 --duration 1h --reason 'the buyer steps back'"))
         self.assertIn("has corrected it", self.typed("sale pay winter-0001 --as ann", REJECTED))
         self.typed("lot accept winter/7.1 --as bob")
         self.assertEqual([row["total"] for row in self.data("sale bill winter")], ["-402.23 EUR", "389.25 EUR"])
-        self.assertEqual(self.data("mine --as ann")["sales"][0]["owed"], "1545.10 EUR")
+        self.assertEqual(self.data("sale mine --as ann")["sales"][0]["owed"], "1545.10 EUR")
         self.typed("sale archive winter", REJECTED)
         self.assertIn("nothing is due", self.typed("sale paid winter-0001 --by bank --reference 17"))
         self.payment.kill()
@@ -136,11 +136,11 @@ class Week(SaleTest):
         archive = self.cluster.live()[0].data / "archive" / "winter.gavel"
         wait_until("its archive is written", archive.exists, PATIENCE)
         self.assertEqual(self.data("sale show winter")["state"], "archived")
-        self.assertIn("a slip", self.typed(f"audit winter/7.1 --file {archive}"))
-        self.assertIn("They include the receipt's bid", self.typed(f"audit winter/12A --file {archive} --receipt {receipt}"))
-        self.typed(f"receipt verify {receipt} --signer " + self.data(f"sale show winter --file {archive}")["signer"])
+        self.assertIn("a slip", self.typed(f"sale audit winter/7.1 --file {archive}"))
+        self.assertIn("They include the receipt's bid", self.typed(f"sale audit winter/12A --file {archive} --receipt {receipt}"))
+        self.typed(f"lot receipt verify {receipt} --signer " + self.data(f"sale show winter --file {archive}")["signer"])
         (self.directory / "forged.json").write_text(pathlib.Path(receipt).read_text().replace("1200.00", "1300.00"))
-        self.assertIn("failed verification", self.typed("receipt verify forged.json", REJECTED))
+        self.assertIn("failed verification", self.typed("lot receipt verify forged.json", REJECTED))
 
 
 class Catalogues(SaleTest):
@@ -160,20 +160,20 @@ class Catalogues(SaleTest):
         self.assertEqual(self.data("sale show winter")["lots"], 3)
         for lot, seller in (("20", "Müller"), ("21", "MÜLLER")):
             self.typed(f"lot add winter/{lot} --title Jug --start 5 --seller {seller}")
-        self.assertEqual([row["lot"] for row in self.data("sale export winter settlements --for müller")], ["20", "21"])
-        self.typed("items add skis --start 5 --id winter", REJECTED)
+        self.assertEqual([row["lot"] for row in self.data("sale export winter settlements --bidder müller")], ["20", "21"])
+        self.typed("auction item add skis --start 5 --id winter", REJECTED)
         self.typed("lot picture winter/7.1 again.png")
         self.assertEqual((self.directory / "again.png").read_bytes()[:2], b"\xff\xd8")
 
     def test_backups(self) -> None:
         """a sale goes on from a backup, in the cluster that runs and in one that is founded from it"""
         self.winter()
-        self.typed("sale start winter --for 1h")
+        self.typed("sale start winter --duration 1h")
         self.typed("bid winter/7.10 --max 90 --as ann")
-        self.typed("backup --to all.gavel")
+        self.typed("cluster backup --to all.gavel")
         self.typed("bid winter/7.10 200 --as bob")
-        self.assertIn("is still running", self.typed("restore all.gavel winter", REJECTED))
-        self.typed("restore all.gavel winter --force")
+        self.assertIn("is still running", self.typed("cluster restore all.gavel winter", REJECTED))
+        self.typed("cluster restore all.gavel winter --force")
         self.assertEqual(self.data("bid winter/7.10 70 --as bob")["price"], "80.00 EUR")
         self.typed("health --wait 20s")
         self.assertEqual(self.recorder.end() if self.recorder else "", "")
@@ -193,7 +193,7 @@ class Terminals(SaleTest):
         self.winter("--patience 3s")
         self.typed("sale start winter --live")
         clerk, view = (self.enterContext(Tmux(self.command(line), {"XDG_STATE_HOME": str(self.directory / "state")}))
-                       for line in ("clerk winter", "view winter --as ann"))
+                       for line in ("sale clerk winter", "sale view winter --as ann"))
         shell = self.terminal("shell --as ann")
 
         def press(keys: str, shown: str) -> None:
@@ -233,7 +233,7 @@ class Terminals(SaleTest):
         press("p", "passed")
         press("n", "asking 1200.00")
         press("f2h", "sold to paddle 2 for 1200.00")
-        self.assertEqual(self.data("mine --as bob")["sales"][0]["owed"], "1545.10 EUR")
+        self.assertEqual(self.data("sale mine --as bob")["sales"][0]["owed"], "1545.10 EUR")
         press("u", "high bid 1200.00 EUR from the floor")
         clerk.type("q")
         view.wait_for("the clerk is disconnected")
@@ -243,7 +243,7 @@ class Terminals(SaleTest):
         view.type("q")
         shell.type("exit\r")
         self.assertEqual([clerk.wait_for_exit(), view.wait_for_exit(), shell.wait_for_end()], [0, 0, 0])
-        self.assertNotIn("\x1b", self.typed("view winter --as ann"))
+        self.assertNotIn("\x1b", self.typed("sale view winter --as ann"))
 
 
 class Large(SaleTest):
@@ -258,8 +258,8 @@ class Large(SaleTest):
             f"{i},Lot {i},{10 + i},{(i % 7 == 0) * 9 * i},{kinds[i % 5]}\n" for i in range(1, 301)))
         self.typed("sale add winter Winter --soft-close 200ms --cap 1s --premium '25 500:20' --tax 7.7 --limit 50000")
         self.typed("sale import winter lots.csv")
-        self.typed("sale start winter --for 1h")
-        bidders, told = self.background("bidders winter --bidders 50 --for 200s --pause 100ms", "told.jsonl")
+        self.typed("sale start winter --duration 1h")
+        bidders, told = self.background("load bids winter --bidders 50 --duration 200s --pause 100ms", "told.jsonl")
 
         def more_bids() -> None:
             before = told.read_text().count('"accepted"')
@@ -286,7 +286,7 @@ class Large(SaleTest):
         self.assertGreater(len(sold), 150)
         self.assertEqual(sum(Decimal(row["hammer"]) for row in billed), Decimal(self.data("sale show winter")["hammer_minor"]) / 100)
         self.assertCountEqual(*([(row["lot"], row["buyer"], row["hammer"]) for row in rows] for rows in (sold, billed)))
-        before = self.data("verify winter")
-        self.assertEqual(self.data("audit winter")["proven"], 300)
+        before = self.data("cluster verify winter")
+        self.assertEqual(self.data("sale audit winter")["proven"], 300)
         self.assertEqual(len(recorded), len(self.exported("bids")))
-        self.assertLess(self.data("verify winter")[0]["slot"] - before[0]["slot"], 50, "reading a lot adds no log entry")
+        self.assertLess(self.data("cluster verify winter")[0]["slot"] - before[0]["slot"], 50, "reading a lot adds no log entry")

@@ -29,16 +29,16 @@ class ShellEvents(ClusterTest):
     def test_after_following_likes(self) -> None:
         """the shell announces auctions and likes after `auction likes -f`, and prints each like once"""
         self.enter("join lamp", rf"(?s)has joined.*{PROMPT}")
-        self.client.ask("like", "lamp")
+        self.client.ask("auction", "like", "lamp")
         self.shell.wait_for("1 like")
         self.enter("auction likes lamp -f", r"(?s)likes lamp -f.*1 like")
-        self.client.ask("like", "lamp")
+        self.client.ask("auction", "like", "lamp")
         self.shell.wait_for("2 likes")
         self.shell.press("C-c")
         self.shell.wait_for(PROMPT)
         self.start("vase")
         self.shell.wait_for("auction vase runs")
-        self.client.ask("like", "lamp")
+        self.client.ask("auction", "like", "lamp")
         self.assertEqual(self.shell.wait_for("3 likes").count("2 likes"), 1)
 
     def test_room_of_joined_auction(self) -> None:
@@ -46,7 +46,7 @@ class ShellEvents(ClusterTest):
         for command, done, text in (("join lamp", "has joined", "before"), ("room chat lamp", "ann", "during"),
                                     ("unchat lamp", "you have left", "after")):
             self.enter(command, rf"(?s){command}.*{done}.*{PROMPT}")
-            self.client.ask("--as", "ben", "say", "lamp", text)
+            self.client.ask("--as", "ben", "room", "say", "lamp", text)
             self.shell.wait_for(f"ben: {text}")
         shown = self.shell.text()
         self.assertEqual((shown.count("ben: during"), shown.count("ben: after")), (1, 1))

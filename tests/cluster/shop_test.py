@@ -46,7 +46,7 @@ class Shop(unittest.TestCase):
         """what `make shop` says is all that it takes to sell and to buy, and the shop is there again after a stop"""
         said = self.cluster("shop", "3")
         commands = "\n".join(line for line in said.splitlines() if line.startswith("  "))
-        self.assertIn("gavel seller register", commands)
+        self.assertIn("gavel shop add", commands)
         told = self.typed(commands)
         print(told, flush=True)
         self.assertRegex(told, "purchase 1|payment was declined")
@@ -61,7 +61,7 @@ class Shop(unittest.TestCase):
         self.assertIn("the payment service", self.cluster("down"))
         self.cluster("shop", "--keep")
         again = next(line for line in commands.splitlines() if "env" in line)
-        self.assertIn("A lamp", self.typed(again + "\ngavel buyer purchases --as ann"))
+        self.assertIn("A lamp", self.typed(again + "\ngavel shop purchases --as ann"))
 
     def web_servers(self) -> dict[str, tuple[int, str]]:
         """The pid and the address of each one that is up."""

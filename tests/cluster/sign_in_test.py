@@ -142,9 +142,9 @@ class SignIn(keys_test.KeyedClusterTest):
         self.typed("carl", "login carl", PASSWORD)
         self.typed("office", "sale add winter Winter")
         self.typed("office", "lot add winter/1 --title Lamp --start 10 --seller Susanna")
-        self.typed("office", "sale start winter --for 1h")
-        self.typed("carl", "sale register winter --for علی\u200cرضا")
-        self.typed("carl", "bid winter/1 10 --for علی\u200cرضا")
+        self.typed("office", "sale start winter --duration 1h")
+        self.typed("carl", "sale register winter --bidder علی\u200cرضا")
+        self.typed("carl", "bid winter/1 10 --bidder علی\u200cرضا")
         walk_in = self.data("carl", "person add --name Walker")["id"]
         self.typed("carl", f"person set {walk_in} --email walker@example.org")
         self.assertIn("Ask an admin", self.typed("carl", f"person set {walk_in} --email carl@example.org", code=USAGE))
@@ -153,7 +153,7 @@ class SignIn(keys_test.KeyedClusterTest):
         self.typed("office", "lot end winter/1 --reason sold")
         self.typed("office", "sale bill winter")
         self.assertNotIn("10.00", self.typed("carl", "sale export winter invoices"))
-        for line in ("sale export winter settlements", "sale invoices winter --for Łukasz", "sale bill winter",
+        for line in ("sale export winter settlements", "sale invoices winter --bidder Łukasz", "sale bill winter",
                      "lot withdraw winter/1 --reason x",
                      "account set carl --role house"):
             self.typed("carl", line, code=NOT_AUTHORISED)

@@ -70,14 +70,14 @@ class Slips(ClusterTest):
         self.script(f"login {name}", stdin=PASSWORD)
 
     def test_load(self) -> None:
-        """a load generator prompts at a terminal, under either spelling, and runs as before in a script"""
+        """a load generator prompts at a terminal, and runs as before in a script"""
         self.auction()
-        for line in ("bidders lot-7", "load bids lot-7", "talkers lobby", "load likes lot-7"):
+        for line in ("load bids lot-7", "load chat lobby", "load likes lot-7"):
             self.answer(line, "This is a load generator", "")
         self.assertEqual((self.data("auction history lot-7"), self.data("auction likes lot-7")["total"]), ([], 0))
         self.answer("load bids lot-7 --duration 200ms", "gavel sale bidders", "y")
         self.unprompted("load bids lot-7 --duration 200ms --yes")
-        self.assertIn("bidder-1", self.script("bidders lot-7 --for 2s"))
+        self.assertIn("bidder-1", self.script("load bids lot-7 --duration 2s"))
 
     def test_renumbered(self) -> None:
         """a result is not recorded for a lot that took over its number during the prompt"""
@@ -114,7 +114,7 @@ class Slips(ClusterTest):
         self.assertEqual([lot["state"] for lot in self.data("lot list winter")], ["open"])
         self.answer("bid winter/1 --max 600 --as ann", "buy winter/1 for 500.00 EUR now?", "y")
         self.assertEqual([lot["state"] for lot in self.data("lot list winter")], ["sold"])
-        self.assertEqual(self.data("lot history winter/1"), self.data("history winter/1"))
+        self.assertEqual(self.data("lot history winter/1"), self.data("auction history winter/1"))
 
     def test_shop(self) -> None:
         """a buyer sees the order and its total before a purchase, and a seller confirms a price that lost a digit"""
@@ -124,7 +124,7 @@ class Slips(ClusterTest):
         self.answer("shop price 1 2.50", "from 25.00 EUR to 2.50 EUR?", "n")
         self.log_in("ann")
         self.assertIn("added 2 units of item 1 (Lamp) at 25.00 EUR each", self.script("shop cart add 1 2"))
-        self.answer("buyer purchase 1 2", "1 unit of item 2 (Vase) at 10.00 EUR\r\npay 60.00 EUR as ann?", "n")
+        self.answer("shop buy 1 2", "1 unit of item 2 (Vase) at 10.00 EUR\r\npay 60.00 EUR as ann?", "n")
         self.answer("shop buy", "pay 50.00 EUR as ann?", "yesterday's price")
         self.assertEqual((self.data("shop purchases"), self.data("shop show 1")["units"]), ([], 3))
         agreed = self.terminal("shop buy")
@@ -375,8 +375,9 @@ class Slips(ClusterTest):
         """a command that is given a sale for an auction, or the reverse, names the right command"""
         self.auction()
         self.sale("--duration 10m")
-        for line, right in (("start winter", "sale start winter"), ("view lot-7", "watch lot-7 -f"), ("bid winter 30", "bid winter/LOT"),
+        for line, right in (("auction start winter", "sale start winter"), ("sale view lot-7", "watch lot-7 -f"),
+                            ("bid winter 30", "bid winter/LOT"),
                             ("auction join winter", "sale register winter"), ("sale show lot-7", "auction show lot-7"),
-                            ("start winter/1", "sale start winter"), ("history winter", "lot history winter/LOT")):
+                            ("auction start winter/1", "sale start winter"), ("auction history winter", "lot history winter/LOT")):
             self.assertIn("run: gavel " + right, self.script(line, NOT_FOUND))
-        self.assertIn("no sale 'nothing'", self.script("view nothing", NOT_FOUND))
+        self.assertIn("no sale 'nothing'", self.script("sale view nothing", NOT_FOUND))

@@ -69,7 +69,7 @@ class Starts(ClusterTest):
         node = self.followers(auction)[0]
         self.client.settled_replicas(auction, {each.name for each in self.cluster.nodes})
         node.process.end(5)
-        rows = {row["id"]: row for row in self.client.ask("verify", "--data-dir", node.data)}
+        rows = {row["id"]: row for row in self.client.ask("cluster", "verify", "--data-dir", node.data)}
         self.say(str(rows))
         self.assertTrue(rows)
         for row in rows.values():

@@ -193,7 +193,7 @@ class Status(ClusterTest):
 
         def ring_without(node):
             """Returns None if another node misses the short timeout."""
-            rows = self.client.try_ask("--timeout", "0.5", "ring", auction) or []
+            rows = self.client.try_ask("--timeout", "0.5", "cluster", "ring", auction) or []
             return next((row for row in rows if row["leader"] and row["suspects"] == [node.name] and row["heard"] == 3), None)
         ring = wait_until("only the stopped node is suspected", lambda: ring_without(follower), PATIENCE)
         self.assertEqual((len(ring["ring"]), ring["heard"], ring["majority"]), (4, 3, 3))

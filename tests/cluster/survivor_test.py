@@ -41,7 +41,7 @@ class Survivor(ClusterTest):
         survivor = self.followers(auction)[0]
         lost = [node for node in self.cluster.nodes if node is not survivor]
         wait_until(f"{ended} is archived", (survivor.data / "archive" / f"{ended}.gavel").exists, PATIENCE)
-        refused = self.gavel("history", auction, "--data-dir", survivor.data, code=EXIT_USAGE)
+        refused = self.gavel("auction", "history", auction, "--data-dir", survivor.data, code=EXIT_USAGE)
         self.assertIn(f"process {survivor.process.pid}", refused)
 
         self.kill(*lost)
@@ -50,18 +50,18 @@ class Survivor(ClusterTest):
         self.cluster.stop()
         before = digests(survivor.data)
         self.assertIn("bids that this node never received, they are missing",
-                      self.gavel("history", auction, "--data-dir", survivor.data))
-        history = self.client.ask("history", auction, "--data-dir", survivor.data)
+                      self.gavel("auction", "history", auction, "--data-dir", survivor.data))
+        history = self.client.ask("auction", "history", auction, "--data-dir", survivor.data)
         held = {"node": survivor.name, "applied": 0, "digest": "", "trouble": None, "bids": [bid_of(row) for row in history]}
         comparison = compare(load.answers(), [held], load.open_at_most())
         self.say(f"its data: {comparison}")
         self.assertTrue(comparison.clean, comparison.problems)
-        self.assertEqual({row["verdict"] for row in self.client.ask("verify", "--data-dir", survivor.data)}, {"holds"})
-        self.assertEqual([bid["bidder"] for bid in self.client.ask("history", ended, "--data-dir", survivor.data)], ["ann"])
-        self.gavel("history", "lot-99", "--data-dir", survivor.data, code=EXIT_NOT_FOUND)
-        self.gavel("history", "--data-dir", lost[0].data, code=EXIT_NOT_FOUND)
+        self.assertEqual({row["verdict"] for row in self.client.ask("cluster", "verify", "--data-dir", survivor.data)}, {"holds"})
+        self.assertEqual([bid["bidder"] for bid in self.client.ask("auction", "history", ended, "--data-dir", survivor.data)], ["ann"])
+        self.gavel("auction", "history", "lot-99", "--data-dir", survivor.data, code=EXIT_NOT_FOUND)
+        self.gavel("auction", "history", "--data-dir", lost[0].data, code=EXIT_NOT_FOUND)
         file = self.directory / "house.gavel"
-        self.assertIn("UNSURE", self.gavel("backup", "--data-dir", survivor.data, "--to", file))
+        self.assertIn("UNSURE", self.gavel("cluster", "backup", "--data-dir", survivor.data, "--to", file))
         self.assertEqual(digests(survivor.data), before, "reading has changed nothing")
 
         founded = PatientCluster(self.directory / "founded", tied=True, options=self.OPTIONS)
@@ -69,7 +69,7 @@ class Survivor(ClusterTest):
         founded.start_from(file, 3)
         client = founded.client()
         client.wait_for_leader(auction)
-        self.assertEqual(client.ask("history", auction), history)
+        self.assertEqual(client.ask("auction", "history", auction), history)
         amount = f"{int(float(history[-1]['amount'].split()[0])) + 10}.00"
         code, _, message = client.run("bid", auction, amount, "--as", "eve")
         self.assertEqual(code, 0, message)

@@ -13,14 +13,14 @@ class Talk(ClusterTest):
 
     def setUp(self):
         super().setUp()
-        self.client.ask("say", "lobby", "the lobby is open", "--as", "the-host")
+        self.client.ask("room", "say", "lobby", "the lobby is open", "--as", "the-host")
 
     def free_of_pace(self, room):
         """Talkers are to talk as fast as they are answered."""
         self.client.ask("room", "rules", room, "--burst", 1000, "--pace", "0s", "--keep", 1000, "--as", "the-host")
 
     def talkers(self, room, count=4, seconds=10):
-        load = LoadProcess(self.client, "talkers", room, "--talkers", count, "--pause", "10ms", "--listen", "--timeout", 30,
+        load = LoadProcess(self.client, "chat", room, "--talkers", count, "--pause", "10ms", "--listen", "--timeout", 30,
                            seconds=seconds)
         self.loads.append(load)
         wait_until("they talk", lambda: len(self.said(load)) >= 3 * count, PATIENCE)
@@ -57,7 +57,7 @@ class Talk(ClusterTest):
             self.assertEqual(own, sorted(own), f"{talker}'s texts are reordered")
         self.say(f"{len(said)} texts acknowledged, {len(lines)} lines, the same for everybody; "
                  f"{max(row['sends'] for row in said)} sends at most")
-        code, out, message = self.client.run("verify", "lobby" if room.startswith("lobby") else room)
+        code, out, message = self.client.run("cluster", "verify", "lobby" if room.startswith("lobby") else room)
         self.assertEqual(code, 0, out + message)
         return lines
 
@@ -94,7 +94,7 @@ class Talk(ClusterTest):
         """an auction's room has the bids, both calls and the sale in one order with what people say, its leader killed or not"""
         item = self.client.add_item("a lamp", "10.00", "0.50", "--seller", "the-host")
         auction = self.client.start_auction(item, SET_UP + 10)["id"]
-        self.client.ask("say", auction, "welcome", "--as", "the-host")
+        self.client.ask("room", "say", auction, "welcome", "--as", "the-host")
         self.free_of_pace(auction)
         load = self.talkers(auction, count=3, seconds=SET_UP + 13)
         bids = self.load(auction, count=2)
@@ -108,7 +108,7 @@ class Talk(ClusterTest):
         self.assertEqual(len(sold), 1)
         self.assertGreater(sold[0], max(i for i, (kind, _, _) in enumerate(lines) if kind in ("bid", "going")))
         self.say(f"{calls}, {lines[sold[0]][2]}")
-        history = self.client.ask("history", auction)
+        history = self.client.ask("auction", "history", auction)
         told = [text for kind, _, text in lines if kind == "bid"]
         self.assertEqual(told, [f"{bid['amount']} by {bid['bidder']} (bid {bid['ordinal']})" for bid in history][-len(told):])
 
@@ -120,7 +120,7 @@ class Talk(ClusterTest):
         said = [row["text"] for row in sorted(self.said(load), key=lambda row: row["line"])]
         self.kill(*self.cluster.nodes)
         self.restart(*self.cluster.nodes)
-        code, out, message = self.client.run("-o", "jsonl", "chat", "lobby", "--history", 1000, "--as", "a-reader")
+        code, out, message = self.client.run("-o", "jsonl", "room", "chat", "lobby", "--history", 1000, "--as", "a-reader")
         self.assertEqual(code, 0, message)
         kept = [line["text"] for line in map(json.loads, out.splitlines()) if line.get("kind") == "said"]
         self.assertEqual(kept[-len(said):], said)

@@ -66,12 +66,12 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.gavel(f"sale add {sale} Sale --premium 22.5 --commission 15 --tax 19")
         for lot, seller in enumerate((f"person:{consignor}", "sue", "miller", "miller"), 1):
             self.gavel(f"lot add {sale}/{lot} --title Jug --start 103 --seller {seller}")
-        self.gavel(f"sale start {sale} --for 1h")
+        self.gavel(f"sale start {sale} --duration 1h")
         self.gavel(f"sale register {sale} --accept", "ann")
         self.gavel(f"sale register {sale} --person {duplicate} --paddle 900")
         for lot in (1, 2, 3):
             self.gavel(f"bid {sale}/{lot} 103", "ann")
-        for line in (f"bid {sale}/4 103 --for person:{duplicate}", f"sale end {sale} --reason over",
+        for line in (f"bid {sale}/4 103 --bidder person:{duplicate}", f"sale end {sale} --reason over",
                      f"ledger consignor {sale} {consignor} --commission 10", f"ledger extra add {sale} shipping 12.13 --paddle 900",
                      f"sale bill {sale}", f"ledger credit {sale}-0002 4 --amount 5 --reason chipped",
                      f"sale paid {sale}-0002 50 --by cash"):

@@ -53,7 +53,7 @@ class MixedClusterTest(ClusterTest):
 
     def lead(self, node: Node, *groups: str) -> None:
         for group in groups:
-            self.client.ask("transfer-leader", group, node.name)
+            self.client.ask("cluster", "transfer-leader", group, node.name)
         self.say(f"{node.name} leads {', '.join(groups)}")
 
 

@@ -72,7 +72,7 @@ class WatchAtClose(ClusterTest):
         self.addCleanup(proxy.server_close)
         self.addCleanup(proxy.shutdown)
         auction = self.client.add_item("a lamp")
-        self.client.ask("like", auction, "--as", "ann")
+        self.client.ask("auction", "like", auction, "--as", "ann")
         self.client.start_auction(auction, seconds)
         path = self.directory / f"{auction}.out"
         client = Client(self.client.program, self.cluster.name, [proxy.address], own_ports(1))  # No node sends beacons there.

@@ -54,7 +54,7 @@ class House(unittest.TestCase):
         self.api("account/sign-up", name="office", password=PASSWORD, setup_token=token[1])
         self.house.execute("gavel", "login", "office", typed=PASSWORD)
         self.house.execute("sh", "-ec", """
-            gavel sale add may May; gavel lot add may/1 --title Clock --start 100 --ownership own; gavel sale start may --for 1h
+            gavel sale add may May; gavel lot add may/1 --title Clock --start 100 --ownership own; gavel sale start may --duration 1h
             vips black clock.jpg 800 600; gavel lot photos may/1 clock.jpg""")
         self.bid("ann", 100)
 

@@ -33,7 +33,7 @@ class Files(unittest.TestCase):
         return done.stdout
 
     def test_a_node_takes_each_example(self) -> None:
-        self.output("gavel", "keygen", "cluster.key")
+        self.output("gavel", "cluster", "keygen", "cluster.key")
         for name in ("one-machine", "three-machines", "containers"):
             text = (EXAMPLES / f"{name}.toml").read_text()
             (self.place / "gavel.toml").write_text(re.sub(r'"/\S+/cluster.key"', '"cluster.key"', text))
@@ -76,7 +76,7 @@ class Files(unittest.TestCase):
         self.assertIn(r"\-\-smtp", (self.place / "man/man8/gavel-mail.8").read_text())
         zsh = Terminal([shutil.which("zsh") or "", "-f"], **self.environment)
         zsh.type(f"fpath+={self.place}/zsh/vendor-completions; autoload compinit; compinit -u; PS1=rea''dy\r")
-        for typed, rest in (("gavel buyer purc", "hase"), ("gavel-web --per-a", "ddress")):
+        for typed, rest in (("gavel shop purc", "hases"), ("gavel-web --per-a", "ddress")):
             self.assertIn(rest, self.output("fish", "-c", f"cat fish/vendor_completions.d/* | source; complete -C '{typed}'"))
             zsh.wait_for("ready")
             zsh.type(f"{typed}\t")

@@ -45,16 +45,16 @@ class ReleasedData(unittest.TestCase):
 
     def history(self, auction: str) -> object:
         """Of the house, or of the archive that it names when the log was kept for long enough."""
-        code, output, message = self.client.run("-o", "json", "history", auction)
+        code, output, message = self.client.run("-o", "json", "auction", "history", auction)
         if code == EXIT_NOT_FOUND:
             file = next(self.directory.glob(f"n*/archive/{auction}.gavel"))
-            code, output, message = self.client.run("-o", "json", "history", auction, "--file", file)
+            code, output, message = self.client.run("-o", "json", "auction", "history", auction, "--file", file)
         self.assertEqual(code, 0, message)
         return json.loads(output)
 
     def room(self, name: str) -> list[dict]:
         """What was said there, and bid."""
-        code, output, message = self.client.run("-o", "jsonl", "chat", name, "--as", "newcomer")
+        code, output, message = self.client.run("-o", "jsonl", "room", "chat", name, "--as", "newcomer")
         self.assertEqual(code, 0, message)
         return [row for row in map(json.loads, output.splitlines()) if row.get("kind") in ("said", "bid")]
 
@@ -66,9 +66,9 @@ class ReleasedData(unittest.TestCase):
             self.assertEqual((result["winner"], result["bids"]), ("Zoë Müller", 2))
             items = [{**row, "state": "sold"} if row["id"] == "desk" else row for row in items]
             rooms = [row for row in rooms if row["room"] != "desk"]  # it goes with its auction
-        self.assertEqual(released.lost(items, self.client.ask("items", "list")), [])
-        self.assertEqual(released.lost(released.answer("likes"), self.client.ask("likes")), [])
-        self.assertEqual(released.lost(released.answer("result"), self.client.ask("result", "lamp")), [])
+        self.assertEqual(released.lost(items, self.client.ask("auction", "item", "list")), [])
+        self.assertEqual(released.lost(released.answer("likes"), self.client.ask("auction", "likes")), [])
+        self.assertEqual(released.lost(released.answer("result"), self.client.ask("auction", "result", "lamp")), [])
         for auction in ("lamp", "desk"):
             self.assertEqual(released.lost(released.answer(auction), self.history(auction)), [])
         self.assertEqual(released.lost(rooms, self.room("lobby") + (self.room("desk") if desk_runs() else [])), [])
@@ -78,9 +78,9 @@ class ReleasedData(unittest.TestCase):
             self.assertEqual((bid["verdict"], bid["ordinal"]), ("accepted", 3))
         self.client.start_auction("later", 60)
         self.assertEqual(self.client.ask("bid", "later", "7.00", "--as", "ann")["verdict"], "accepted")
-        self.assertEqual(self.client.ask("like", "desk", "5")["total"], 17)
+        self.assertEqual(self.client.ask("auction", "like", "desk", "5")["total"], 17)
         for group in ("directory", "later", "lobby", "likes"):
-            code, output, message = self.client.run("-o", "json", "verify", group)
+            code, output, message = self.client.run("-o", "json", "cluster", "verify", group)
             self.assertEqual(code, 0, message)
             self.assertEqual([row["verdict"] for row in json.loads(output)], ["agrees"] * 3)
 
@@ -91,7 +91,7 @@ class ReleasedData(unittest.TestCase):
         self.client = self.cluster.client()
         self.client.wait_for_leader("directory")
         self.assertEqual(released.lost(released.answer("desk"), self.history("desk")), [])
-        self.assertEqual(released.lost(released.answer("likes"), self.client.ask("likes")), [])
+        self.assertEqual(released.lost(released.answer("likes"), self.client.ask("auction", "likes")), [])
 
 
 if __name__ == "__main__":

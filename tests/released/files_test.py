@@ -30,17 +30,17 @@ class Files(unittest.TestCase):
     def test_backups_and_archives_hold_what_they_held(self):
         for file in ("house", "lamp.backup", "lamp.archive"):
             with self.subTest(file):
-                self.assertEqual(released.lost(released.answer(file), self.gavel("verify", "--file", f"{file}.gavel")), [])
+                self.assertEqual(released.lost(released.answer(file), self.gavel("cluster", "verify", "--file", f"{file}.gavel")), [])
         for auction, file in (("desk", "house"), ("lamp", "lamp.backup"), ("lamp", "lamp.archive")):
             with self.subTest(file):
-                bids = self.gavel("history", auction, "--file", f"{file}.gavel")
+                bids = self.gavel("auction", "history", auction, "--file", f"{file}.gavel")
                 self.assertEqual(released.lost(released.answer(auction), bids), [])
 
     def test_the_data_of_a_released_node_are_read_as_they_lie(self):
         with tempfile.TemporaryDirectory() as directory:
             released.unpack("data.tar.xz", pathlib.Path(directory))
             for node in ("n1", "n2", "n3"):
-                bids = self.gavel("history", "desk", "--data-dir", f"{directory}/{node}")
+                bids = self.gavel("auction", "history", "desk", "--data-dir", f"{directory}/{node}")
                 self.assertEqual(released.lost(released.answer("desk"), bids), [])
 
     def test_a_configuration_means_what_it_meant(self):

@@ -60,9 +60,9 @@ class Format2(unittest.TestCase):
         answers = json.loads((self.samples / "answers.json").read_text())
         self.assertGreater(len(answers), 5)
         for command, answer in answers.items():
-            self.assertEqual(released.lost(answer, self.answer_to(command)), [], command)
-        self.gavel("audit", "winter/1", "--receipt", self.samples / "receipt.json")
-        self.gavel("receipt", "verify", self.samples / "receipt.json")
+            self.assertEqual(released.lost(answer, self.answer_to(released.current_spelling(command))), [], command)
+        self.gavel("sale", "audit", "winter/1", "--receipt", self.samples / "receipt.json")
+        self.gavel("lot", "receipt", "verify", self.samples / "receipt.json")
 
     def backup(self) -> pathlib.Path:
         return self.samples / "house.gavel"
@@ -79,7 +79,7 @@ class Format2(unittest.TestCase):
         self.start_on_the_data()
         self.assert_holds_what_it_held()
         for group in self.groups:
-            self.gavel("verify", group)
+            self.gavel("cluster", "verify", group)
 
     def test_a_cluster_is_founded_from_the_backup(self) -> None:
         self.make_cluster(self.directory / "again")

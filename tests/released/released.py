@@ -20,6 +20,24 @@ FORMAT_8 = FORMAT_1.with_name("format-8")
 FORMAT_9 = FORMAT_1.with_name("format-9")
 CLUSTER = "local-509e825c"  # of the data directories
 DESK_ENDS = datetime.datetime(2027, 12, 17, 20, 28, 42, tzinfo=datetime.timezone.utc)  # the auction that runs
+# The names that the programs of formats 1 and 2 have for the commands that the tests give to both them and today's.
+OLD_NAMES = {"auction history": "history", "cluster settings": "house", "lot receipt": "receipt", "room show": "who",
+             "sale audit": "audit", "sale mine": "mine", "shop purchases": "buyer purchases", "shop sales": "seller sales",
+             "shop search": "buyer search"}
+
+
+def renamed(line: str, names: dict[str, str]) -> str:
+    return next((names[name] + line[len(name):] for name in names if f"{line} ".startswith(f"{name} ")), line)
+
+
+def old_spelling(line: str) -> str:
+    """A command line of today, for the programs of formats 1 to 3."""
+    return renamed(line, OLD_NAMES).replace(" --bidder ", " --for ")
+
+
+def current_spelling(line: str) -> str:
+    """A key of a frozen answers.json, for today's program."""
+    return renamed(line, {old: name for name, old in OLD_NAMES.items()})
 
 
 def unpack(archive: str, directory: pathlib.Path, samples: pathlib.Path = FORMAT_1) -> pathlib.Path:

@@ -45,7 +45,7 @@ class Chat(unittest.TestCase):
         return run.stdout if code == 0 else run.stderr
 
     def at_terminal(self, name: str) -> Terminal:
-        terminal = Terminal([GAVEL, "chat", "lobby", "--as", name], XDG_STATE_HOME=str(self.place / name))
+        terminal = Terminal([GAVEL, "room", "chat", "lobby", "--as", name], XDG_STATE_HOME=str(self.place / name))
         terminal.wait_for("lobby> ")
         return terminal
 
@@ -70,7 +70,7 @@ class Chat(unittest.TestCase):
         leader = max(self.cluster.nodes, key=lambda node: int(node.uid, 16))
         self.wait_for_leader(leader.name)
         people = {name: self.at_terminal(name) for name in PEOPLE}
-        self.assertEqual(json.loads(self.gavel("who", "lobby", "-o", "json"))["present"], 3)
+        self.assertEqual(json.loads(self.gavel("room", "show", "lobby", "-o", "json"))["present"], 3)
 
         # The room's history can include earlier changes of leader.
         history = {terminal: len(terminal.lines()) - 1 for terminal in people.values()}
@@ -113,58 +113,58 @@ class Chat(unittest.TestCase):
         for terminal in people.values():
             self.assertEqual(terminal.wait_for_end(), 0)
         self.wait_for_leader(leader.name)
-        self.assertEqual(json.loads(self.gavel("who", "lobby", "-o", "json"))["present"], 0)
-        self.assertIn("agree", self.gavel("verify", "lobby"))
+        self.assertEqual(json.loads(self.gavel("room", "show", "lobby", "-o", "json"))["present"], 0)
+        self.assertIn("agree", self.gavel("cluster", "verify", "lobby"))
 
     def wait_for_leader(self, name: str):
         deadline = time.monotonic() + PATIENCE
-        while json.loads(self.gavel("who", "lobby", "-o", "json"))["leader"] != name:
+        while json.loads(self.gavel("room", "show", "lobby", "-o", "json"))["leader"] != name:
             self.assertLess(time.monotonic(), deadline, f"{name} does not lead the lobby")
             time.sleep(0.1)
 
     def test_private_rooms_moderators_likes_and_what_a_watcher_sees(self):
         gavel = self.gavel
-        self.assertIn("not open yet", gavel("who", "lobby", code=4))
-        self.assertEqual(gavel("likes", "-o", "json").strip(), "[]")
+        self.assertIn("not open yet", gavel("room", "show", "lobby", code=4))
+        self.assertEqual(gavel("auction", "likes", "-o", "json").strip(), "[]")
         gavel("room", "open", "@friends", "--as", "ann", state="ann")
-        self.assertIn("not invited", gavel("chat", "@friends", "--as", "eve", state="eve", code=7))
+        self.assertIn("not invited", gavel("room", "chat", "@friends", "--as", "eve", state="eve", code=7))
         self.assertIn("not a valid private room name", gavel("room", "open", "friends", code=2))
 
         ben = Terminal([GAVEL, "shell", "--as", "ben"], XDG_STATE_HOME=str(self.place / "ben"))
         ben.wait_for("gavel> ")
         gavel("room", "invite", "@friends", "ben", "--as", "ann", state="ann")
         ben.wait_for("ann invites you to @friends: room chat @friends")
-        ben.type("chat @friends\r")
+        ben.type("room chat @friends\r")
         ben.wait_for("@friends: ann, ben are here")
-        ben.type("say @friends hello\r")
+        ben.type("room say @friends hello\r")
         ben.wait_for("[@friends] ")
         ben.wait_for("ben: hello")
-        gavel("room", "mute", "@friends", "ben", "--for", "1m", "--as", "ann", state="ann")
+        gavel("room", "mute", "@friends", "ben", "--duration", "1m", "--as", "ann", state="ann")
         ben.wait_for("— ann mutes ben for 60 s")
-        ben.type("say @friends again\r")
+        ben.type("room say @friends again\r")
         ben.wait_for("muted")
         ben.type("unchat @friends\r")
         ben.wait_for("you have left @friends")
         self.assertNotIn("ben", [m["name"] for m in json.loads(
-            gavel("who", "@friends", "--as", "ann", "-o", "json", state="ann"))["members"]])
+            gavel("room", "show", "@friends", "--as", "ann", "-o", "json", state="ann"))["members"]])
 
-        gavel("items", "add", "A lamp", "--start", "20.00", "--id", "lot-7")
-        self.assertIn("lot-7", gavel("like", "lot-77", code=4))
-        self.assertEqual(json.loads(gavel("like", "lot-7.1", "3", "-o", "json"))["total"], 3)
-        gavel("start", "lot-7", "--for", "60s")
+        gavel("auction", "item", "add", "A lamp", "--start", "20.00", "--id", "lot-7")
+        self.assertIn("lot-7", gavel("auction", "like", "lot-77", code=4))
+        self.assertEqual(json.loads(gavel("auction", "like", "lot-7.1", "3", "-o", "json"))["total"], 3)
+        gavel("auction", "start", "lot-7", "--duration", "60s")
         ben.type("watch lot-7\r")
         ben.wait_for("lot-7: 3 likes")
-        gavel("say", "lot-7", "is it brass?", "--as", "ann", state="ann")
+        gavel("room", "say", "lot-7", "is it brass?", "--as", "ann", state="ann")
         ben.wait_for("ann: is it brass?")
-        gavel("like", "lot-7", "2000000")
+        gavel("auction", "like", "lot-7", "2000000")
         ben.wait_for("lot-7: 2000003 likes")
-        ben.type("chat lot-7\r")
+        ben.type("room chat lot-7\r")
         ben.wait_for("lot-7: ben is here")
-        ben.type("say lot-7 it is\r")
+        ben.type("room say lot-7 it is\r")
         ben.wait_for("ben: it is")
         ben.type("unchat lot-7\r")
         ben.wait_for("you have left lot-7")
-        gavel("say", "lot-7", "good", "--as", "ann", state="ann")
+        gavel("room", "say", "lot-7", "good", "--as", "ann", state="ann")
         ben.wait_for("ann: good")
         ben.type("exit\r")
         self.assertEqual(ben.wait_for_end(), 0)
@@ -173,13 +173,13 @@ class Chat(unittest.TestCase):
     def test_a_pipe_says_its_lines_in_order_and_what_many_do_at_once_adds_up(self):
         texts = [f"text {number}" for number in range(8)]
         told = [json.loads(line) for line in
-                self.gavel("chat", "lobby", "--as", "ann", "-o", "jsonl", said="\n".join(texts)).splitlines()]
+                self.gavel("room", "chat", "lobby", "--as", "ann", "-o", "jsonl", said="\n".join(texts)).splitlines()]
         self.assertEqual([t["text"] for t in told if t["event"] == "chat" and t["kind"] == "said"], texts)
-        late = self.gavel("chat", "lobby", "--as", "ben", "--history", "3", said="/who\n", state="ben")
+        late = self.gavel("room", "chat", "lobby", "--as", "ben", "--history", "3", said="/who\n", state="ben")
         self.assertEqual(re.findall(r"ann: (.*)", late), texts[-3:])
 
         self.gavel("room", "rules", "lobby", "--pace", "0s", "--as", "ann")
-        lines = [json.loads(line) for line in self.gavel("talkers", "lobby", "--talkers", "3", "--for", "1s", "--listen",
+        lines = [json.loads(line) for line in self.gavel("load", "chat", "lobby", "--talkers", "3", "--duration", "1s", "--listen",
                                                          "-o", "jsonl").splitlines()]
         said = {t["line"]: t["text"] for t in lines if t["event"] == "said"}
         self.assertTrue(all(t["verdict"] == "done" for t in lines if t["event"] == "said"))
@@ -191,17 +191,17 @@ class Chat(unittest.TestCase):
             own = [text for _, text in heard if text.startswith(f"talker-{talker} ")]
             self.assertEqual(own, [f"talker-{talker} {n}" for n in range(1, len(own) + 1)])
 
-        self.gavel("items", "add", "A lamp", "--start", "20.00", "--id", "lot-7")
+        self.gavel("auction", "item", "add", "A lamp", "--start", "20.00", "--id", "lot-7")
         for option in ([], ["--rate", "300"]):
-            before = json.loads(self.gavel("likes", "lot-7", "-o", "json"))["total"]
-            answers = [json.loads(line) for line in self.gavel("likers", "lot-7", "--for", "1s", "-o", "jsonl",
+            before = json.loads(self.gavel("auction", "likes", "lot-7", "-o", "json"))["total"]
+            answers = [json.loads(line) for line in self.gavel("load", "likes", "lot-7", "--duration", "1s", "-o", "jsonl",
                                                                *option).splitlines()]
             self.assertTrue(all(a["counted"] for a in answers))
-            after = json.loads(self.gavel("likes", "lot-7", "-o", "json"))["total"]
+            after = json.loads(self.gavel("auction", "likes", "lot-7", "-o", "json"))["total"]
             self.assertEqual(after - before, sum(a["count"] for a in answers))
-        self.gavel("backup", "--to", str(self.place / "house.gavel"))
+        self.gavel("cluster", "backup", "--to", str(self.place / "house.gavel"))
         groups = {g["group"]: g for g in json.loads(
-            self.gavel("verify", "--file", str(self.place / "house.gavel"), "-o", "json"))}
+            self.gavel("cluster", "verify", "--file", str(self.place / "house.gavel"), "-o", "json"))}
         self.assertEqual({name: g["verdict"] for name, g in groups.items()},
                          {"directory": "holds", "lobby": "holds", "likes": "holds"})
         self.assertEqual(groups["likes"]["what"], f"1 thing, {after} likes")

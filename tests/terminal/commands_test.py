@@ -50,7 +50,7 @@ class Commands(unittest.TestCase):
     def settled_ring(cls):
         """Waits until the metadata group has three voters and a leader, and suspects no node."""
         def settled():
-            ring = cls.data("ring", "directory", "--timeout", "20")[0]
+            ring = cls.data("cluster", "ring", "directory", "--timeout", "20")[0]
             settled.problem = ring
             return len(ring["ring"]) == 3 and ring["leader"] in ring["ring"] and not ring["suspects"] and ring
         return wait_until("the ring is complete", settled, 60, interval=0.1)
@@ -71,39 +71,39 @@ class Commands(unittest.TestCase):
         return json.loads(run.stdout)[section] if run.returncode == 0 else []
 
     def start(self, lot: str, length: str = "60s"):
-        self.gavel("items", "add", "A lamp", "--start", "20.00", "--id", lot, "--seller", "sue")
-        self.gavel("start", lot, "--for", length)
+        self.gavel("auction", "item", "add", "A lamp", "--start", "20.00", "--id", lot, "--seller", "sue")
+        self.gavel("auction", "start", lot, "--duration", length)
 
     def test_an_item_is_added_started_bid_for_and_sold(self):
         self.start("sold", "8s")  # The calls come after 6 and 7 seconds.
         bid = self.data("bid", "sold", "25.00", "--as", "ann")
         self.assertEqual((bid["verdict"], bid["ordinal"]), ("accepted", 1))
-        found = self.data("history", "sold", "--session", str(bid["session"]), "--number", str(bid["number"]))
+        found = self.data("auction", "history", "sold", "--session", str(bid["session"]), "--number", str(bid["number"]))
         self.assertEqual([(b["bidder"], b["amount"]) for b in found], [("ann", "25.00 EUR")])
         told = [json.loads(line) for line in self.gavel("watch", "sold", "-f", "-o", "jsonl").splitlines()]
         self.assertEqual([t["event"] for t in told if t["event"] != "chat"], ["bid", "closed"])
         self.assertEqual([t["text"] for t in told if t["event"] == "chat"],
                          ["going once at 25.00 EUR", "going twice at 25.00 EUR"])
-        self.assertEqual(self.data("result", "sold")["winner"], "ann")
-        self.assertIn("ann won for 25.00 EUR", self.gavel("result", "sold"))
+        self.assertEqual(self.data("auction", "result", "sold")["winner"], "ann")
+        self.assertIn("ann won for 25.00 EUR", self.gavel("auction", "result", "sold"))
 
     def test_of_an_item_that_is_auctioned_again_each_result_can_be_asked_for(self):
         self.start("cup", "1s")
         deadline = time.monotonic() + 20
-        while self.data("items", "show", "cup")["state"] != "unsold":
+        while self.data("auction", "item", "show", "cup")["state"] != "unsold":
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.1)
-        self.gavel("start", "cup", "--for", "60s")
-        told = self.gavel("result", "cup", code=4)
+        self.gavel("auction", "start", "cup", "--duration", "60s")
+        told = self.gavel("auction", "result", "cup", code=4)
         self.assertIn("cup.2 has no result yet", told)
         self.assertIn("gavel auction result cup.1", told)
-        self.assertEqual(self.data("result", "cup.1")["auction"], "cup")
+        self.assertEqual(self.data("auction", "result", "cup.1")["auction"], "cup")
         # Whatever is asked, the item's id means the newest.
         for typed, meant in (("cup", "cup.2"), ("cup.1", "cup"), ("cup.2", "cup.2")):
-            self.assertEqual(self.data("show", typed)["auction"], meant)
-            self.assertEqual(self.data("ring", typed)[0]["group"], meant)
-            self.assertEqual({row["group"] for row in self.data("members", typed)}, {meant})
-            self.assertEqual(self.data("who", typed)["room"], meant)
+            self.assertEqual(self.data("auction", "show", typed)["auction"], meant)
+            self.assertEqual(self.data("cluster", "ring", typed)[0]["group"], meant)
+            self.assertEqual({row["group"] for row in self.data("cluster", "members", typed)}, {meant})
+            self.assertEqual(self.data("room", "show", typed)["room"], meant)
 
     def test_what_is_refused_says_why_and_what_would_be_enough(self):
         self.start("refused")
@@ -111,8 +111,8 @@ class Commands(unittest.TestCase):
         self.assertIn("26.00 EUR", self.gavel("bid", "refused", "25", "--as", "bob", code=3))
         self.assertIn("EUR", self.gavel("bid", "refused", "30 USD", "--as", "bob", code=3))
         self.assertIn("own item", self.gavel("bid", "refused", "30", "--as", "sue", code=3))
-        self.assertIn("already", self.gavel("items", "add", "Another", "--start", "1", "--id", "refused", code=3))
-        self.assertIn("is already running", self.gavel("start", "refused", code=3))
+        self.assertIn("already", self.gavel("auction", "item", "add", "Another", "--start", "1", "--id", "refused", code=3))
+        self.assertIn("is already running", self.gavel("auction", "start", "refused", code=3))
 
     def test_who_leads_and_bids_again_is_asked_at_a_terminal_and_told_elsewhere(self):
         self.start("twice")
@@ -124,7 +124,7 @@ class Commands(unittest.TestCase):
             t.wait_for("you are already the high bidder in twice, at 26.00 EUR; bid 30.00 EUR anyway? [y/N] ")
             t.type(answer + "\n")
             self.assertEqual(t.wait_for_end(), code)
-            self.assertEqual(self.data("show", "twice")["price"], price)
+            self.assertEqual(self.data("auction", "show", "twice")["price"], price)
 
     def test_a_bid_that_was_taken_does_not_look_refused_because_nobody_reads(self):
         self.start("unread")
@@ -133,7 +133,7 @@ class Commands(unittest.TestCase):
                                  stderr=subprocess.PIPE, text=True, timeout=60)
         self.assertEqual(run.returncode, 0)
         self.assertIn("the command succeeded", run.stderr)
-        self.assertEqual(self.data("show", "unread")["leader"], "ann")
+        self.assertEqual(self.data("auction", "show", "unread")["leader"], "ann")
 
     def test_watch_tells_how_an_auction_stands(self):
         self.start("stands")
@@ -144,22 +144,22 @@ class Commands(unittest.TestCase):
 
     def test_what_is_unknown_is_not_found(self):
         self.assertIn("'nowhere'", self.gavel("bid", "nowhere", "5", code=4))
-        self.assertIn("'nothing'", self.gavel("start", "nothing", code=4))
-        self.assertIn("'nowhere'", self.gavel("show", "nowhere", code=4))
+        self.assertIn("'nothing'", self.gavel("auction", "start", "nothing", code=4))
+        self.assertIn("'nowhere'", self.gavel("auction", "show", "nowhere", code=4))
 
     def test_participants_come_and_go(self):
         self.start("presence")
-        self.gavel("join", "presence", "--as", "ann")
-        self.assertEqual(self.data("show", "presence")["present"], ["ann"])
-        self.gavel("leave", "presence", "--as", "ann")
-        self.assertEqual(self.data("show", "presence")["present"], [])
+        self.gavel("auction", "join", "presence", "--as", "ann")
+        self.assertEqual(self.data("auction", "show", "presence")["present"], ["ann"])
+        self.gavel("auction", "leave", "presence", "--as", "ann")
+        self.assertEqual(self.data("auction", "show", "presence")["present"], [])
 
     def test_many_bidders_and_every_replica_agree(self):
         self.start("busy")
-        lines = self.gavel("bidders", "busy", "--bidders", "3", "--for", "2s", "-o", "jsonl").splitlines()
+        lines = self.gavel("load", "bids", "busy", "--bidders", "3", "--duration", "2s", "-o", "jsonl").splitlines()
         accepted = {(b["session"], b["number"]) for b in map(json.loads, lines) if b["accepted"]}
         self.assertGreater(len(accepted), 0)
-        replicas = self.data("replicas", "busy")
+        replicas = self.data("cluster", "replicas", "busy")
         self.assertEqual(len(replicas), 3)
         for replica in replicas:
             self.assertEqual({(b["session"], b["number"]) for b in replica["bids"]}, accepted)
@@ -172,12 +172,12 @@ class Commands(unittest.TestCase):
         self.assertEqual(sum(g["role"] == "leader" for g in groups), 1)
         self.assertTrue(all(g["lag"] is not None for g in groups))
         self.assertIn("3 nodes up", self.gavel("status").splitlines()[0])
-        drawn = self.gavel("ring", "directory")
+        drawn = self.gavel("cluster", "ring", "directory")
         for word in ("┌─", "[node-", "◀─", "last election token"):
             self.assertIn(word, drawn)
         self.assertEqual((sorted(ring["ring"]), ring["suspects"]), (["node-1", "node-2", "node-3"], []))
         self.assertIn(ring["leader"], ring["ring"])
-        self.assertIn("directory", self.gavel("ring", "nowhere", code=4))
+        self.assertIn("directory", self.gavel("cluster", "ring", "nowhere", code=4))
 
     def test_health_is_a_line_or_an_object_and_an_exit_code(self):
         self.assertEqual(self.data("health", "--wait", "20s")["health"], "healthy")
@@ -187,11 +187,11 @@ class Commands(unittest.TestCase):
         self.assertIn("has 3 nodes of the 4 expected", run.stdout)
 
     def test_a_log_level_is_set_on_one_node_or_on_all(self):
-        self.assertEqual(self.data("log-level", "node-2", "debug")[0]["level"], "debug")
-        self.assertEqual([row["node"] for row in self.data("log-level", "all", "info")], ["node-1", "node-2", "node-3"])
-        self.assertIn("trace, debug, info, warn", self.gavel("log-level", "node-2", code=2))
-        self.assertIn("'loud'", self.gavel("log-level", "all", "loud", code=2))
-        self.assertIn("node-1, node-2, node-3", self.gavel("log-level", "node-9", "info", code=4))
+        self.assertEqual(self.data("cluster", "log-level", "node-2", "debug")[0]["level"], "debug")
+        self.assertEqual([row["node"] for row in self.data("cluster", "log-level", "all", "info")], ["node-1", "node-2", "node-3"])
+        self.assertIn("trace, debug, info, warn", self.gavel("cluster", "log-level", "node-2", code=2))
+        self.assertIn("'loud'", self.gavel("cluster", "log-level", "all", "loud", code=2))
+        self.assertIn("node-1, node-2, node-3", self.gavel("cluster", "log-level", "node-9", "info", code=4))
 
     def test_status_follows_in_place_at_a_terminal_until_it_is_interrupted(self):
         t = Terminal([GAVEL, "status", "--follow", "--interval", "200ms"], **self.environment)
@@ -214,16 +214,16 @@ class Commands(unittest.TestCase):
         print("report -o jsonl", file=shell.stdin, flush=True)
         report = json.loads(next(line for line in shell.stdout if line.startswith("{")))
         self.assertEqual(report["name"], "ann")
-        servers = {s["node"]: s for s in self.data("servers")}
+        servers = {s["node"]: s for s in self.data("cluster", "nodes")}
         self.assertEqual(servers[report["gateway"]]["uid"], report["gateway_uid"])
         self.assertEqual(sum(s["manager"] for s in servers.values()), 1)
-        mine = [c for c in self.data("clients") if c["id"] == report["client"]]
+        mine = [c for c in self.data("cluster", "clients") if c["id"] == report["client"]]
         self.assertEqual([(c["name"], c["node"], c["stays"], c["watches"]) for c in mine],
                          [("ann", report["gateway"], True, ["directory"])])
-        self.assertEqual([c["id"] for c in self.data("clients", report["gateway"]) if c["name"] == "ann"], [report["client"]])
+        self.assertEqual([c["id"] for c in self.data("cluster", "clients", report["gateway"]) if c["name"] == "ann"], [report["client"]])
         shell.communicate("exit\n", timeout=30)
-        wait_until("the shell has left", lambda: all(c["name"] != "ann" for c in self.data("clients")), 3)
-        self.assertIn("node-1, node-2, node-3", self.gavel("clients", "node-9", code=4))
+        wait_until("the shell has left", lambda: all(c["name"] != "ann" for c in self.data("cluster", "clients")), 3)
+        self.assertIn("node-1, node-2, node-3", self.gavel("cluster", "clients", "node-9", code=4))
 
     def test_clients_that_stay_are_shared_out(self):
         # One after the other: nodes learn of each other's clients by beats, so what comes at one moment goes to one node.
@@ -234,7 +234,7 @@ class Commands(unittest.TestCase):
                                            stdin=subprocess.PIPE, stdout=subprocess.DEVNULL))
             while len(served) <= n:
                 self.assertLess(time.monotonic(), deadline, served)
-                served = [c["node"] for c in self.data("clients") if c["stays"]]
+                served = [c["node"] for c in self.data("cluster", "clients") if c["stays"]]
         for shell in shells:
             shell.communicate("exit\n", timeout=30)
         counts = [served.count(node) for node in ("node-1", "node-2", "node-3")]
@@ -242,50 +242,50 @@ class Commands(unittest.TestCase):
 
     def test_a_node_that_nobody_can_replace_keeps_its_seat_when_it_is_drained(self):
         self.start("drained")
-        self.assertIn("drained", self.gavel("drain", "node-2", code=3))
-        self.assertIn("draining", [s["state"] for s in self.data("servers")])
+        self.assertIn("drained", self.gavel("cluster", "drain", "node-2", code=3))
+        self.assertIn("draining", [s["state"] for s in self.data("cluster", "nodes")])
         self.assertIn("capacity to replace node-2", " ".join(h["what"] for h in self.data("status")["healing"]))
-        self.assertTrue(self.data("undrain", "node-2")["changed"])
-        self.assertEqual({s["state"] for s in self.data("servers")}, {"up"})
-        self.assertIn("is still up", self.gavel("remove", "node-2", code=3))
-        self.assertIn("node-1", self.gavel("drain", "nobody", code=4))
+        self.assertTrue(self.data("cluster", "undrain", "node-2")["changed"])
+        self.assertEqual({s["state"] for s in self.data("cluster", "nodes")}, {"up"})
+        self.assertIn("is still up", self.gavel("cluster", "remove", "node-2", code=3))
+        self.assertIn("node-1", self.gavel("cluster", "drain", "nobody", code=4))
 
     def test_the_lead_is_handed_over_and_bids_only_take_longer(self):
         self.start("handed")
         self.gavel("bid", "handed", "25", "--as", "ann")
         for node in ("node-1", "node-3", "node-2"):
-            self.assertEqual(self.data("transfer-leader", "handed", node)["leader"], node)
-            leaders = [m["node"] for m in self.data("members", "handed") if m["role"] == "leader"]
+            self.assertEqual(self.data("cluster", "transfer-leader", "handed", node)["leader"], node)
+            leaders = [m["node"] for m in self.data("cluster", "members", "handed") if m["role"] == "leader"]
             self.assertEqual(leaders, [node])
-        self.assertIn("already", self.gavel("transfer-leader", "handed", "node-2"))
+        self.assertIn("already", self.gavel("cluster", "transfer-leader", "handed", "node-2"))
         self.assertEqual(self.data("bid", "handed", "30", "--as", "bob")["verdict"], "accepted")
-        self.assertIn("no auction 'nothing'", self.gavel("transfer-leader", "nothing", "node-1", code=4))
+        self.assertIn("no auction 'nothing'", self.gavel("cluster", "transfer-leader", "nothing", "node-1", code=4))
 
     def test_every_replica_has_the_same_state_and_so_has_a_backup(self):
         self.start("verified")
         self.gavel("bid", "verified", "25", "--as", "ann")
         for group in ("verified", "directory"):
-            rows = self.data("verify", group)
+            rows = self.data("cluster", "verify", group)
             self.assertEqual({r["verdict"] for r in rows}, {"agrees"})
             self.assertEqual(len({r["digest"] for r in rows}), 1)
             self.assertEqual(len(rows), 3)
         file = f"{self.place.name}/house.gavel"
-        written = {g["group"]: g for g in self.data("backup", "--to", file)}
+        written = {g["group"]: g for g in self.data("cluster", "backup", "--to", file)}
         self.assertIn("directory", written)
         self.assertEqual(written["verified"]["bids"], 1)
-        self.assertEqual(self.data("verify", "--file", file)[-1]["verdict"], "holds")
-        self.assertEqual([b["bidder"] for b in self.data("history", "verified", "--file", file)], ["ann"])
-        self.assertIn("gavel-node --bootstrap --restore", self.gavel("restore", file))
+        self.assertEqual(self.data("cluster", "verify", "--file", file)[-1]["verdict"], "holds")
+        self.assertEqual([b["bidder"] for b in self.data("auction", "history", "verified", "--file", file)], ["ann"])
+        self.assertIn("gavel-node --bootstrap --restore", self.gavel("cluster", "restore", file))
         backup = pathlib.Path(file)
         whole = backup.read_bytes()
         backup.write_bytes(whole[:200] + bytes([whole[200] ^ 1]) + whole[201:])
-        self.assertIn("corrupt", self.gavel("verify", "--file", file, code=1))
-        self.gavel("restore", file, code=1)
+        self.assertIn("corrupt", self.gavel("cluster", "verify", "--file", file, code=1))
+        self.gavel("cluster", "restore", file, code=1)
 
     def test_find_hears_the_nodes_and_a_stranger_is_told_the_names(self):
-        self.assertEqual(len(self.data("find")), 3)
-        node = self.data("find")[0]["client_endpoint"].removeprefix("tcp://")
-        said = self.gavel("--cluster", "other", "--node", node, "items", "list", code=5)
+        self.assertEqual(len(self.data("cluster", "find")), 3)
+        node = self.data("cluster", "find")[0]["client_endpoint"].removeprefix("tcp://")
+        said = self.gavel("--cluster", "other", "--node", node, "auction", "item", "list", code=5)
         self.assertIn("'other'", said)
         self.assertIn("'house'", said)
 
@@ -310,21 +310,21 @@ class Commands(unittest.TestCase):
 
     def test_the_shell_completes_what_can_be_started_and_how(self):
         self.start("tab-running")
-        self.gavel("items", "add", "A lamp", "--start", "20.00", "--id", "tab-offered")
+        self.gavel("auction", "item", "add", "A lamp", "--start", "20.00", "--id", "tab-offered")
         shell = Terminal([GAVEL, "--as", "ann", "shell"], **self.environment)
         shell.wait_for("gavel> ")
-        shell.type("start tab-\t")
+        shell.type("auction start tab-\t")
         shell.wait_for("offered ")
         shell.type("--order ro\t")
         shell.wait_for("tating ")
-        shell.type("--for 5s\r")
+        shell.type("--duration 5s\r")
         shell.wait_for("tab-offered runs until")
         shell.type("exit\r")
         self.assertEqual(shell.wait_for_end(), 0)
 
     def test_the_shell_at_a_pipe_does_the_same_commands(self):
         self.start("piped")
-        run = subprocess.run([GAVEL, "--as", "ann", "shell"], input="join piped\nbid piped 25\nshow piped\nexit\n",
+        run = subprocess.run([GAVEL, "--as", "ann", "shell"], input="join piped\nbid piped 25\nauction show piped\nexit\n",
                              env=self.environment, capture_output=True, text=True, timeout=60)
         self.assertEqual(run.returncode, 0, run.stderr)
         self.assertIn("ann is the high bidder at 25.00 EUR", run.stdout)

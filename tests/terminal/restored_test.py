@@ -52,30 +52,30 @@ class Restored(unittest.TestCase):
 
     def test_of_an_auction_that_ended_before_the_backup_it_is_said_at_once_that_its_log_is_gone(self):
         former = self.found("former")
-        self.wait_for("items", "list")
-        self.gavel("items", "add", "A vase", "--start", "20.00", "--id", "vase")
-        self.gavel("start", "vase", "--for", "6s")
+        self.wait_for("auction", "item", "list")
+        self.gavel("auction", "item", "add", "A vase", "--start", "20.00", "--id", "vase")
+        self.gavel("auction", "start", "vase", "--duration", "6s")
         self.wait_for("bid", "vase", "25.00", "--as", "ann")
-        self.wait_for("result", "vase")
+        self.wait_for("auction", "result", "vase")
         deadline = time.monotonic() + PATIENCE
-        while "sold" not in self.gavel("items", "show", "vase"):  # the directory has it as well
+        while "sold" not in self.gavel("auction", "item", "show", "vase"):  # the directory has it as well
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.1)
         file = self.place / "house.gavel"
-        self.gavel("backup", "--to", file)
+        self.gavel("cluster", "backup", "--to", file)
         former.kill()
         former.wait()
 
         self.found("anew", "--restore", file)
-        self.wait_for("result", "vase")
-        for command in ("history", "show", "watch", "verify", "replicas", "who"):
+        self.wait_for("auction", "result", "vase")
+        for command in ("auction history", "auction show", "watch", "cluster verify", "cluster replicas", "room show"):
             began = time.monotonic()
-            run = self.run_gavel(command, "vase", "--timeout", "20")
+            run = self.run_gavel(*command.split(), "vase", "--timeout", "20")
             self.assertEqual(run.returncode, 4, f"{command}: {run.stderr}")
             self.assertIn("the nodes that stored its bids have left", run.stderr)
             self.assertIn("gavel auction result vase", run.stderr)
             self.assertLess(time.monotonic() - began, 10, command)
-        self.assertIn("ann", self.gavel("history", "vase", "--data-dir", self.place / "former"))
+        self.assertIn("ann", self.gavel("auction", "history", "vase", "--data-dir", self.place / "former"))
 
 
 if __name__ == "__main__":

@@ -122,7 +122,7 @@ class Shell(unittest.TestCase):
         t.wait_for("gavel> ")
         t.type("unchat lobby\r")
         t.wait_for("you are in no room")
-        t.type("chat @\r")
+        t.type("room chat @\r")
         t.wait_for("not a valid private room name")
         t.type("unc\t")
         t.wait_for("hat ")

@@ -53,19 +53,19 @@ class Usage(unittest.TestCase):
         with tempfile.TemporaryDirectory() as directory:
             def path(name):
                 return os.path.join(directory, name)
-            drawn = json.loads(gavel("keygen", path("house.key"), "-o", "json").stdout)
+            drawn = json.loads(gavel("cluster", "keygen", path("house.key"), "-o", "json").stdout)
             self.assertEqual([row["file"] for row in drawn], [path("house.key"), path("house.pub")])
             self.assertEqual(os.stat(path("house.key")).st_mode & 0o777, 0o600)
-            self.refused("keygen", path("house.key"), code=2, words=["house.key already exists", "another name"])
-            taken = json.loads(gavel("keygen", "--from", path("house.key"), "--operator", path("ops.key"), "--payment",
+            self.refused("cluster", "keygen", path("house.key"), code=2, words=["house.key already exists", "another name"])
+            taken = json.loads(gavel("cluster", "keygen", "--from", path("house.key"), "--operator", path("ops.key"), "--payment",
                                      path("pay.key"), "-o", "json").stdout)
             self.assertEqual({row["fingerprint"] for row in drawn + taken}, {drawn[0]["fingerprint"]})
-            self.refused("keygen", "--from", path("ops.key"), "--operator", path("other.key"), code=2,
+            self.refused("cluster", "keygen", "--from", path("ops.key"), "--operator", path("other.key"), code=2,
                          words=["ops.key is an operator key", "specify the cluster key"])
             pathlib.Path(path("cut.key")).write_text(pathlib.Path(path("house.key")).read_text()[:150])
-            self.refused("keygen", "--from", path("cut.key"), code=2, words=["cut.key", "incomplete", "copy it again"])
-            self.refused("keygen", code=2, words=["gavel cluster keygen cluster.key"])
-            self.refused("keygen", path("none/house.key"), code=1, words=["none/house.key cannot be created", "No such"])
+            self.refused("cluster", "keygen", "--from", path("cut.key"), code=2, words=["cut.key", "incomplete", "copy it again"])
+            self.refused("cluster", "keygen", code=2, words=["gavel cluster keygen cluster.key"])
+            self.refused("cluster", "keygen", path("none/house.key"), code=1, words=["none/house.key cannot be created", "No such"])
 
     def test_an_unknown_command(self):
         self.refused("bidd", "lot-7", "5", code=2, words=["gavel --help"])
@@ -77,7 +77,7 @@ class Usage(unittest.TestCase):
 
     def test_what_is_missing_or_too_much_is_told_as_it_is_typed(self):
         self.refused("bid", code=2, words=["AUCTION and AMOUNT are required", "gavel bid --help"])
-        self.refused("show", "lot-7", "one", "two", "three", code=2, words=["not expected: one two three"])
+        self.refused("auction", "show", "lot-7", "one", "two", "three", code=2, words=["not expected: one two three"])
 
     def test_a_command_of_a_group_that_there_is_not_names_those_that_there_are(self):
         self.refused("room", "create", "@x", code=2, words=["'room create'", "open, add, invite, uninvite", "gavel room --help"])
@@ -87,34 +87,35 @@ class Usage(unittest.TestCase):
 
     def test_a_timeout_that_is_none(self):
         for wrong in ("soon", "0", "2d"):
-            self.refused("--timeout", wrong, "items", code=2, words=["--timeout", f"'{wrong}'", "0.001 to 86400", "500ms"])
+            self.refused("--timeout", wrong, "auction", "item", code=2, words=["--timeout", f"'{wrong}'", "0.001 to 86400", "500ms"])
 
     def test_an_auction_that_is_too_long(self):
-        self.refused("start", "lot-7", "--for", "1000000d", code=3, words=["--duration 1000000d is too long", "at most 365d"])
+        self.refused("auction", "start", "lot-7", "--duration", "1000000d", code=3,
+                     words=["--duration 1000000d is too long", "at most 365d"])
 
     def test_an_unknown_format(self):
-        self.refused("items", "list", "-o", "xml", code=2, words=["xml", "jsonl"])
+        self.refused("auction", "item", "list", "-o", "xml", code=2, words=["xml", "jsonl"])
 
     def test_a_format_by_its_number(self):
-        self.refused("items", "list", "-o", "1", code=2, words=["'1'", "jsonl"])
+        self.refused("auction", "item", "list", "-o", "1", code=2, words=["'1'", "jsonl"])
 
     def test_a_command_of_operators_without_its_node(self):
         for command in ("drain", "undrain", "remove"):
-            self.refused(command, code=2, words=["NODE", f"gavel {command} --help"])
-        self.refused("transfer-leader", "lot-7", code=2, words=["NODE"])
+            self.refused("cluster", command, code=2, words=["NODE", f"gavel cluster {command} --help"])
+        self.refused("cluster", "transfer-leader", "lot-7", code=2, words=["NODE"])
 
     def test_what_operators_look_at(self):
         nobody = ["--beacon-port", str(a_free_port()), "--timeout", "0.3"]
-        for command in ("status", "health", "ring"):
-            self.refused(command, "-o", "xml", code=2, words=["xml", "jsonl"])
+        for command in (["status"], ["health"], ["cluster", "ring"]):
+            self.refused(*command, "-o", "xml", code=2, words=["xml", "jsonl"])
         self.refused("status", "--follow", "--interval", "often", code=2, words=["'often'", "60s"])
         self.refused("status", "--follow", "--interval", "1ms", code=2, words=["100ms"])
         self.refused("health", "--wait", "long", code=2, words=["'long'", "60s"])
         self.refused("health", "--lag", "-1", code=2, words=["--lag"])
-        self.refused("log-level", code=2, words=["NODE", "gavel log-level --help"])
-        self.refused("log-level", "n1", code=2, words=["LEVEL", "trace, debug, info, warn and error"])
-        self.refused("log-level", "n1", "loud", code=2, words=["'loud'", "trace, debug, info, warn and error"])
-        for command in (["status"], ["ring"], ["log-level", "all", "info"]):
+        self.refused("cluster", "log-level", code=2, words=["NODE", "gavel cluster log-level --help"])
+        self.refused("cluster", "log-level", "n1", code=2, words=["LEVEL", "trace, debug, info, warn and error"])
+        self.refused("cluster", "log-level", "n1", "loud", code=2, words=["'loud'", "trace, debug, info, warn and error"])
+        for command in (["status"], ["cluster", "ring"], ["cluster", "log-level", "all", "info"]):
             self.refused(*nobody, *command, code=5, words=["no node was found"])
 
     def test_a_cluster_that_is_not_there_is_not_healthy(self):
@@ -136,42 +137,43 @@ class Usage(unittest.TestCase):
 
     def test_rooms_and_names_that_cannot_be(self):
         for room in ("", "@", "Lobby", "@Friends", "a b", "@" + "x" * 33):
-            for command in (["chat", room], ["say", room, "hello"], ["who", room], ["talkers", room],
+            for command in (["room", "chat", room], ["room", "say", room, "hello"], ["room", "show", room], ["load", "chat", room],
                             ["room", "mute", room, "ben"]):
                 self.refused("--beacon-port", str(a_free_port()), "--timeout", "0.2", *command, code=2,
                              words=["@friends"])
         self.refused("room", "open", "friends", code=2, words=["'friends'", "@friends"])
         self.refused("room", code=2, words=["gavel room --help"])
         self.refused("room", "mute", "lobby", code=2, words=["NAME"])
-        self.refused("room", "mute", "lobby", "eve", "--for", "long", code=2, words=["'long'", "60s"])
-        self.refused("room", "mute", "lobby", "eve", "--for", "0s", code=2, words=["unmute"])
+        self.refused("room", "mute", "lobby", "eve", "--duration", "long", code=2, words=["'long'", "60s"])
+        self.refused("room", "mute", "lobby", "eve", "--duration", "0s", code=2, words=["unmute"])
         self.refused("room", "rules", "lobby", "--pace", "slow", code=2, words=["'slow'", "60s"])
-        self.refused("say", "lobby", code=2, words=["TEXT"])
-        self.refused("say", "lobby", "  ", code=2, words=["TEXT is empty"])
-        self.refused("chat", "lobby", "--history", "1001", code=2, words=["--history", "1000"])
+        self.refused("room", "say", "lobby", code=2, words=["TEXT"])
+        self.refused("room", "say", "lobby", "  ", code=2, words=["TEXT is empty"])
+        self.refused("room", "chat", "lobby", "--history", "1001", code=2, words=["--history", "1000"])
         for name in ("auctioneer", " ann", "x" * 33):
-            for command in (["chat", "lobby"], ["say", "lobby", "hello"], ["room", "open", "@friends"]):
+            for command in (["room", "chat", "lobby"], ["room", "say", "lobby", "hello"], ["room", "open", "@friends"]):
                 self.refused(*command, "--as", name, code=2, words=["not a valid chat name"])
 
     def test_likes_that_cannot_be(self):
         for count in ("0", "-1", "many", "1.5"):
-            self.refused("like", "lot-7", count, code=2, words=["N"])
+            self.refused("auction", "like", "lot-7", count, code=2, words=["N"])
         for thing in ("", "Lot 7", "@x", "x" * 60):
-            self.refused("like", thing, code=2, words=["lot-7.2"])
-        self.refused("like", code=2, words=["THING"])
-        self.refused("likes", "-f", code=2, words=["THING"])
-        self.refused("likers", "lot-7", "--each", "0", code=2, words=["--each"])
-        self.refused("likers", "lot-7", "--rate", "0", code=2, words=["--rate"])
+            self.refused("auction", "like", thing, code=2, words=["lot-7.2"])
+        self.refused("auction", "like", code=2, words=["THING"])
+        self.refused("auction", "likes", "-f", code=2, words=["THING"])
+        self.refused("load", "likes", "lot-7", "--each", "0", code=2, words=["--each"])
+        self.refused("load", "likes", "lot-7", "--rate", "0", code=2, words=["--rate"])
 
     def test_nobody_to_talk_to(self):
         nobody = ["--beacon-port", str(a_free_port()), "--timeout", "0.3"]
-        for command in (["chat", "lobby"], ["say", "lobby", "hello"], ["who", "lobby"], ["rooms"], ["like", "lot-7"],
-                        ["likes"], ["likes", "lot-7", "-f"]):
+        for command in (["room", "chat", "lobby"], ["room", "say", "lobby", "hello"], ["room", "show", "lobby"], ["room", "list"],
+                        ["auction", "like", "lot-7"],
+                        ["auction", "likes"], ["auction", "likes", "lot-7", "-f"]):
             self.refused(*nobody, *command, code=5, words=["no node was found"])
 
     def test_who_one_is_to_the_chat_is_kept_for_oneself(self):
         with tempfile.TemporaryDirectory() as state:
-            command = ["--beacon-port", str(a_free_port()), "--timeout", "0.2", "say", "lobby", "hello", "-v"]
+            command = ["--beacon-port", str(a_free_port()), "--timeout", "0.2", "room", "say", "lobby", "hello", "-v"]
             first = gavel(*command, XDG_STATE_HOME=state)
             kept = pathlib.Path(state) / "gavel/person"
             secret = kept.read_bytes()
@@ -187,34 +189,34 @@ class Usage(unittest.TestCase):
             self.assertIn("16 bytes", damaged.stderr)
 
     def test_what_to_verify_or_to_show(self):
-        self.refused("verify", code=2, words=["GROUP or --file"])
-        self.refused("history", code=2, words=["AUCTION"])
-        self.refused("backup", code=2, words=["--to"])
-        self.refused("restore", code=2, words=["FILE"])
+        self.refused("cluster", "verify", code=2, words=["GROUP or --file"])
+        self.refused("auction", "history", code=2, words=["AUCTION"])
+        self.refused("cluster", "backup", code=2, words=["--to"])
+        self.refused("cluster", "restore", code=2, words=["FILE"])
         for option in (["--to", "n1"], ["--force"]):
-            self.refused("restore", "house.gavel", *option, code=2, words=["gavel cluster restore house.gavel AUCTION"])
+            self.refused("cluster", "restore", "house.gavel", *option, code=2, words=["gavel cluster restore house.gavel AUCTION"])
 
     def test_a_file_that_is_not_there_and_one_that_is_no_backup(self):
-        for command in (["verify", "--file"], ["history", "--file"], ["restore"]):
+        for command in (["cluster", "verify", "--file"], ["auction", "history", "--file"], ["cluster", "restore"]):
             self.refused(*command, "/nowhere/at/all", code=4, words=["/nowhere/at/all"])
             self.refused(*command, __file__, code=1, words=["not a Gavel backup"])
 
     def test_a_name_that_is_far_too_long(self):
-        self.refused("--timeout", "0.3", "--beacon-port", str(a_free_port()), "show", "a" * 100_000, code=2,
+        self.refused("--timeout", "0.3", "--beacon-port", str(a_free_port()), "auction", "show", "a" * 100_000, code=2,
                      words=["the limit is"])
 
     def test_a_duration_that_is_none(self):
-        self.refused("start", "lot-7", "--for", "soon", code=2, words=["'soon'", "60s"])
+        self.refused("auction", "start", "lot-7", "--duration", "soon", code=2, words=["'soon'", "60s"])
 
     def test_a_node_without_a_port(self):
-        self.refused("--node", "127.0.0.1", "items", "list", code=2, words=["port"])
+        self.refused("--node", "127.0.0.1", "auction", "item", "list", code=2, words=["port"])
 
     def test_a_bad_cluster_name(self):
-        self.refused("--cluster", "a b", "items", "list", code=2, words=["a b"])
+        self.refused("--cluster", "a b", "auction", "item", "list", code=2, words=["a b"])
 
     def test_a_node_that_is_not_there(self):
         node = f"127.0.0.1:{a_free_port()}"
-        self.refused("--node", node, "--beacon-port", str(a_free_port()), "--timeout", "0.3", "items", "list",
+        self.refused("--node", node, "--beacon-port", str(a_free_port()), "--timeout", "0.3", "auction", "item", "list",
                      code=5, words=["gavel cluster find"])
 
     def test_no_node_at_all(self):
@@ -222,12 +224,12 @@ class Usage(unittest.TestCase):
                      words=["no node was found", "--node"])
 
     def test_find_hears_nobody(self):
-        run = gavel("--beacon-port", str(a_free_port()), "find", "--for", "300ms", "-o", "json")
+        run = gavel("--beacon-port", str(a_free_port()), "cluster", "find", "--duration", "300ms", "-o", "json")
         self.assertEqual(run.returncode, 5)
         self.assertEqual(run.stdout.strip(), "[]")
 
     def test_find_that_is_interrupted(self):
-        run = subprocess.Popen([GAVEL, "--beacon-port", str(a_free_port()), "find", "--for", "20s"],
+        run = subprocess.Popen([GAVEL, "--beacon-port", str(a_free_port()), "cluster", "find", "--duration", "20s"],
                                stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.addCleanup(run.kill)
         status = pathlib.Path(f"/proc/{run.pid}/status")
@@ -239,12 +241,13 @@ class Usage(unittest.TestCase):
         self.assertEqual(run.returncode, 130)
 
     def test_help_leads_with_examples(self):
-        commands = ("items", "auctions", "start", "show", "result", "history", "bid", "join", "leave", "watch", "status",
-                    "find", "replicas", "bidders", "shell", "completion", "report", "servers", "clients", "drain", "undrain",
-                    "remove", "transfer-leader", "members", "verify", "backup", "restore", "health", "ring", "log-level",
-                    "chat", "say", "who", "rooms", "room", "like", "likes", "likers", "talkers")
-        for command in ([], ["items", "add"], ["items", "list"], *([name] for name in commands),
-                        *(["room", name] for name in ("open", "invite", "uninvite", "mute", "unmute", "moderator", "rules"))):
+        verbs = {"auction": "item list start show result history join leave like likes",
+                 "cluster": "find replicas report nodes clients drain undrain remove transfer-leader members verify backup restore "
+                            "ring log-level",
+                 "room": "chat say show list open invite uninvite mute unmute moderator rules", "load": "bids likes chat"}
+        for command in ([], ["auction", "item", "add"], ["auction", "item", "list"],
+                        *([name] for name in ("bid", "watch", "status", "health", "shell", "completion", *verbs)),
+                        *([noun, verb] for noun in verbs for verb in verbs[noun].split())):
             run = gavel(*command, "--help")
             self.assertEqual(run.returncode, 0)
             self.assertLess(run.stdout.find("Examples:"), run.stdout.find("Options:"))
@@ -252,16 +255,16 @@ class Usage(unittest.TestCase):
 
     def test_environment_names_the_node_and_flags_win(self):
         self.assertIn("--beacon-port", gavel("version", GAVEL_BEACON_PORT="70000").stderr)
-        bad = gavel("items", "list", GAVEL_NODE="127.0.0.1")
+        bad = gavel("auction", "item", "list", GAVEL_NODE="127.0.0.1")
         self.assertEqual(bad.returncode, 2)
         self.assertIn("127.0.0.1", bad.stderr)
-        flag = gavel("--node", "127.0.0.2", "items", "list", GAVEL_NODE="127.0.0.1")
+        flag = gavel("--node", "127.0.0.2", "auction", "item", "list", GAVEL_NODE="127.0.0.1")
         self.assertIn("127.0.0.2", flag.stderr)
 
     def test_completion_knows_the_commands(self):
         run = gavel("completion", "bash")
         self.assertEqual(run.returncode, 0)
-        for word in ("bid", "items", "chat", "lobby", "--cluster", "complete -F"):
+        for word in ("bid", "item", "chat", "lobby", "--cluster", "complete -F"):
             self.assertIn(word, run.stdout)
         self.assertEqual(subprocess.run(["bash", "-n"], input=run.stdout, text=True).returncode, 0)
 
@@ -278,29 +281,31 @@ class Usage(unittest.TestCase):
         return run.stdout.split()
 
     def test_completion_knows_the_words_that_an_option_takes(self):
-        self.assertEqual(self.completed("gavel", "start", "desk", "--order", ""), ["sequencer", "rotating", "raft"])
-        self.assertEqual(self.completed("gavel", "start", "desk", "--order", "=", "ra"), ["raft"])
-        self.assertEqual(self.completed("gavel", "start", "--order", "="), ["sequencer", "rotating", "raft"])
-        self.assertEqual(self.completed("gavel", "items", "-o", "json"), ["json", "jsonl"])
-        self.assertEqual(self.completed("gavel", "--as", "ann", "star"), ["start"])
+        self.assertEqual(self.completed("gavel", "auction", "start", "desk", "--order", ""), ["sequencer", "rotating", "raft"])
+        self.assertEqual(self.completed("gavel", "auction", "start", "desk", "--order", "=", "ra"), ["raft"])
+        self.assertEqual(self.completed("gavel", "auction", "start", "--order", "="), ["sequencer", "rotating", "raft"])
+        self.assertEqual(self.completed("gavel", "auction", "item", "-o", "json"), ["json", "jsonl"])
+        self.assertEqual(self.completed("gavel", "--as", "ann", "auction", "star"), ["start"])
 
     def test_completion_goes_on_within_commands(self):
-        self.assertEqual(self.completed("gavel", "buyer", "car"), ["cart"])
-        self.assertEqual(self.completed("gavel", "--as", "ann", "buyer", "cart", "re"), ["remove"])
-        self.assertEqual(self.completed("gavel", "buyer", "search", "lamps", "--mo"), ["--most"])
-        self.assertEqual(self.completed("gavel", "buyer", "cart", "login"), [])
+        self.assertEqual(self.completed("gavel", "shop", "car"), ["cart"])
+        self.assertEqual(self.completed("gavel", "--as", "ann", "shop", "cart", "re"), ["remove"])
+        self.assertEqual(self.completed("gavel", "shop", "search", "lamps", "--mo"), ["--most"])
+        self.assertEqual(self.completed("gavel", "shop", "cart", "login"), [])
 
     def test_completion_knows_the_groups(self):
         for command in ("members", "verify", "ring", "transfer-leader"):
-            self.assertEqual(self.completed("gavel", command, "shop/"), ["shop/products", "shop/customers"])
-        self.assertEqual(self.completed("gavel", "members", "l"), ["lamp", "lobby", "likes"])
+            self.assertEqual(self.completed("gavel", "cluster", command, "shop/"), ["shop/products", "shop/customers"])
+        self.assertEqual(self.completed("gavel", "cluster", "members", "l"), ["lamp", "lobby", "likes"])
 
     def test_a_group_of_the_marketplace_is_no_auction(self):
-        self.refused("show", "shop/products", code=4, words=["not an auction", "gavel shop search", "gavel cluster members shop/products"])
-        self.refused("show", "shop/customers", code=4, words=["not an auction", "gavel shop cart", "gavel cluster members shop/customers"])
+        self.refused("auction", "show", "shop/products", code=4,
+                     words=["not an auction", "gavel shop search", "gavel cluster members shop/products"])
+        self.refused("auction", "show", "shop/customers", code=4,
+                     words=["not an auction", "gavel shop cart", "gavel cluster members shop/customers"])
 
     def test_completion_offers_for_a_start_what_can_be_started(self):
-        offered = self.completed("gavel", "--as", "ann", "start", "")
+        offered = self.completed("gavel", "--as", "ann", "auction", "start", "")
         self.assertEqual([word for word in offered if not word.startswith("-")], ["desk", "vase"])
 
 

@@ -12,7 +12,7 @@ const newPassword = 'seven green umbrellas';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.sale('winter', 3);
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   const { url } = await house.web();
   const nextMail = await mailboxFor(house, url);
   const rival = await house.client(url, 'ben', 'winter');

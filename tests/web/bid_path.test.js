@@ -11,7 +11,7 @@ const winter = '/api/sales/winter';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.sale('winter', 40);
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   const { url } = await house.web();
   const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];
 

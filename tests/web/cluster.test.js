@@ -7,7 +7,7 @@ import { eur, inHouse, until } from './house.js';
 
 await inHouse({ nodes: 5 }, async (house, claim) => {
   await house.saleWithoutGuests('winter', 1);
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   const recorder = house.start('gavel-sniff', '--key', 'ops.key', '--record', 'bus.gsniff');
   const { url } = await house.web('--house', 'staff', '--allow-faults');
   const bidders = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];

@@ -7,11 +7,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('ledger house --name Moor --charity yes');
   await house.gavel('sale add gala Gala --premium 10 --commission 15');
   await house.gavel('lot add gala/1 --title Jug --start 100 --seller Miller --fair-value 40');
-  await house.gavel('sale start gala --for 1h');
+  await house.gavel('sale start gala --duration 1h');
   const { url } = await house.web();
   await house.client(url, 'ann', 'gala');
   const admin = await house.client(url, 'office');
-  await house.gavel('bid gala/1 100 --for ann');
+  await house.gavel('bid gala/1 100 --bidder ann');
   await house.gavel('sale end gala --reason over');
   assert.deepEqual(await admin.post('/api/sales/gala/bill', {}), { issued: true });
   await house.gavel('sale paid gala-0001 --by cash');

@@ -14,7 +14,7 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
   await house.gavel('lot correct winter/2 --picture', picture);
   await house.gavel('cluster profile --name', 'Lindqvist & Moor Fine Art Auctioneers', '--logo', picture);
   await house.gavel('ledger house --name Moor --address Bristol --bank', 'IBAN GB00 TEST');
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   const { url } = await house.web('--listen', site);
   const nextMail = await mailboxFor(house, url);
   const open = await browserFor(house);

@@ -97,7 +97,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await house.saleWithoutGuests(sale, 2);
     writeFileSync(`${house.directory}/guests.csv`, guestList(sale, addresses));
     await house.gavel(`person import guests.csv --sale ${sale} --yes`);
-    await house.gavel(`sale start ${sale} --for 720h`);
+    await house.gavel(`sale start ${sale} --duration 720h`);
     await until(async () => (await admin.get('/api/person/login-links')).offered);
     await house.gavel(`sale invite ${sale} --yes`);
   }

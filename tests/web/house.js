@@ -65,7 +65,7 @@ export class House {
   /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean, nodeOptions?: string[], paymentOptions?: string[], withAdmin?: boolean}} options */
   async open({ nodes = 3, keyed = true, nodeOptions = [], paymentOptions = [], withAdmin = true } = {}) {
     this.nodePorts = await ownPorts(portsPerNode * mostNodes);
-    if (keyed) await this.gavel('keygen house.key --operator ops.key --web web.key --payment pay.key');
+    if (keyed) await this.gavel('cluster keygen house.key --operator ops.key --web web.key --payment pay.key');
     this.key = (file, option = '--key') => keyed ? [option, file] : [];
     this.payment = this.start('gavel-payment', '--data-dir', 'pay', '--listen', await freeAddress(), '--approve', '100', ...this.key('pay.key'),
       ...paymentOptions);
@@ -89,12 +89,12 @@ export class House {
 
   /** @param {string} group */
   allVoteIn(group) {
-    return until(async () => (await this.gavel(`ring ${group}`))[0].ring.length === Object.keys(this.nodes).length);
+    return until(async () => (await this.gavel(`cluster ring ${group}`))[0].ring.length === Object.keys(this.nodes).length);
   }
 
   /** @param {string} group @returns {Promise<string>} */
   leaderOf(group) {
-    return until(async () => (await this.gavel(`ring ${group}`))[0].leader);
+    return until(async () => (await this.gavel(`cluster ring ${group}`))[0].leader);
   }
 
   /** @param {string} file */

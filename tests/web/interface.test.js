@@ -29,7 +29,7 @@ async function refused(sent, status, words) {
 
 await inHouse({ nodeOptions: slowHeartbeats() }, async (house, claim) => {
   await house.sale('winter', 20);
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   const [one, other] = [await house.web(), await house.web('--proxy', '127.0.0.1', '--origin', 'https://shop.example', '--per-address', '1')];
   const [ann, ben] = [await house.client(one.url, 'ann', 'winter'), await house.client(one.url, 'ben', 'winter')];
   const as = (who, name) => ({ authorization: `Bearer ${who.token}`, ...name && { 'gavel-request': name } });
@@ -95,8 +95,8 @@ await inHouse({ nodeOptions: slowHeartbeats() }, async (house, claim) => {
     house.atEnd.push(() => watch.close());
     await house.gavel('lot correct winter/5 --title Orrery --reason misread');
     await house.gavel('lot add winter/5A --title Stand --start 10');
-    await house.gavel('say winter hello --as cy');
-    await house.gavel('like winter/5a');
+    await house.gavel('room say winter hello --as cy');
+    await house.gavel('auction like winter/5a');
     const { board } = watch;
     await until(() => board.lots[5].title === 'Orrery' && board.order[5] === '5A' && board.likes['5A'] === 1 && Object.values(board.lines)[0].text === 'hello');
   });

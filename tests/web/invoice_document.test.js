@@ -13,7 +13,7 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
   writeFileSync(`${house.directory}/head`, 'Old Rooms Ltd\n12 Quay Street, Bristol\nVAT GB 123');
   await house.sale('winter', 3, '--premium', '25', '--tax', '19', '--letterhead', 'head');
   await house.gavel('lot correct winter/2 --tax-on both --title', 'Compass <img src=x> & "gimbals"');
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   const { url } = await house.web('--listen', site);
   const api = '/api/sales/winter';
   const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];
@@ -70,7 +70,7 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
   const billing = { 1: `--tax-treatment margin-art --premium 20 --resale-right buyer --seller person:${consignor}`, 2: '--tax-on both', 3: '--tax-treatment gross',
     4: '--tax-treatment gross-margin', 5: '--tax-treatment reduced' };
   for (const [lot, options] of Object.entries(billing)) await house.gavel(`lot correct art/${lot} ${options}`);
-  await house.gavel('sale start art --for 1h');
+  await house.gavel('sale start art --duration 1h');
 
   await claim('the page computes the total that an invoice would, under every kind of treatment', async () => {
     const { sale, lots } = await ann.get('/api/sales/art');

@@ -17,13 +17,13 @@ await inHouse({ nodes: 1, nodeOptions: ['--metrics', metrics] }, async (house, c
   const [won, archived] = [past.slice(-7), past.slice(-5)];
 
   await house.sale('winter', 3);
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   await register(ann, 'winter');
   for (const lot of [1, 2]) await bid(ann, 'winter', lot, 100);
   for (const sale of past.toReversed()) {
     await house.gavel(`sale add ${sale} --steps 10`, sale === 'week2' ? 'Décor and "clocks"' : `Weekly sale ${sale.slice(4)}`);
     await house.gavel(`sale import ${sale} lots.csv`);
-    await house.gavel(`sale start ${sale} --for 1h`);
+    await house.gavel(`sale start ${sale} --duration 1h`);
     if (won.includes(sale)) await register(ann, sale).then(() => bid(ann, sale, sale === 'week1' ? 3 : 1, 100));
     await house.gavel(`sale end ${sale} --reason over --yes`);
   }

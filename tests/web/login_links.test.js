@@ -19,7 +19,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await house.saleWithoutGuests(sale, 2);
     writeFileSync(`${house.directory}/guests.csv`, ['Name,Email,Paddle', ...rows].join('\n'));
     await house.gavel(`person import guests.csv --sale ${sale} --yes`);
-    await house.gavel(`sale start ${sale} --for 1h`);
+    await house.gavel(`sale start ${sale} --duration 1h`);
   }
   const invite = async (/** @type {string} */ words) =>
     (await house.gavel(`sale invite ${words} --yes`)).map(one => [one.status, one.notice].filter(Boolean).join(': '));

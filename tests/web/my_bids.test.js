@@ -7,7 +7,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.saleWithoutGuests('winter', 50, '--premium', '25');
   await house.gavel('lot add winter/B --title Clock --category Clocks --start 100 --buy-now 250');
   await house.gavel('lot add winter/X --start 123456.50 --reserve 140000 --estimate 150000-180000 --title', 'Biedermeier writing cabinet in walnut, Vienna');
-  await house.gavel('sale start winter --for 50m');
+  await house.gavel('sale start winter --duration 50m');
   const { url } = await house.web();
   const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];
   /** @param {typeof ann} who @param {number | string} lot @param {number} euros */

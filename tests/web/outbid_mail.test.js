@@ -10,7 +10,7 @@ const email = 'ines@example.org';
 
 await inHouse({}, async (house, claim) => {
   await house.sale('winter', 4);
-  await house.gavel('sale start winter --for 72h');
+  await house.gavel('sale start winter --duration 72h');
   let server = await house.web('--listen', await freeAddress());
   const { url } = server;
   const nextMail = await mailboxFor(house, url);

@@ -11,7 +11,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   for (const lot of ['A', 'B', 'C']) await house.gavel(`lot add gala/${lot} --title Clock --start 100 --buy-now 250`);
   await house.gavel('lot add gala/R --title Globe --start 100 --reserve 900');
   for (const lot of ['L1', 'L2']) await house.gavel(`lot add gala/${lot} --title Cabin --start 400 --buy-now 900 --live yes`);
-  await house.gavel('sale start gala --for 1h');
+  await house.gavel('sale start gala --duration 1h');
   const { url } = await house.web();
   const nextMail = await mailboxFor(house, url);
   const open = await browserFor(house);

@@ -7,7 +7,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.saleWithoutGuests('winter', 60, '--soft-close', '50m', '--premium', '25');
   await house.gavel('sale set winter --title', 'Scientific instruments from two country estates', '--viewing', 'Fridays from ten to six. '.repeat(9));
   await house.gavel('lot correct winter/1 --category Clocks');
-  await house.gavel('sale start winter --for 20m');
+  await house.gavel('sale start winter --duration 20m');
   const { url } = await house.web();
   const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];
   /** @param {typeof ann} who @param {number | string} lot @param {number} euros */
@@ -130,7 +130,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await claim('the account page follows the three sales that close first, and the changes of staff, without a poll', async () => {
     for (const [sale, time] of [['last', '9h'], ['second', '2h'], ['third', '3h']]) {
       await house.saleWithoutGuests(sale, 1);
-      await house.gavel(`sale start ${sale} --for ${time}`);
+      await house.gavel(`sale start ${sale} --duration ${time}`);
       await ann.command(`/api/sales/${sale}/register`, { revision: (await ann.get(`/api/sales/${sale}`)).sale.revision });
       await bid(ann, 1, 100, sale);
     }

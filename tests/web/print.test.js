@@ -80,13 +80,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('a return lists withdrawn lots, also from a backup, and refuses a lot that is on offer', async () => {
-    await house.gavel('sale start winter --for 1h');
+    await house.gavel('sale start winter --duration 1h');
     await house.gavel('lot withdraw winter/2 --reason recalled');
     const receipt = await printed('returns');
     assert.match(receipt, /Rückgabebeleg.*violin/s);
     assert.doesNotMatch(receipt, /clock/);
     for (const file of ['returns.pdf?lots=1', 'results.pdf?lots=1']) assert.equal((await get(file)).status(), 400);
-    await house.gavel('backup winter --to winter.gavel');
+    await house.gavel('cluster backup winter --to winter.gavel');
     assert.deepEqual((await house.gavel('sale export winter returns --file winter.gavel')).map(row => row.lot), ['2']);
   });
 });

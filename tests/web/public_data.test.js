@@ -22,7 +22,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.sale('winter', 2);
   await house.gavel('lot correct winter/1 --fair-value 450 --marks *† --maker', 'John Arnold & Son', '--category', 'Marine instruments',
     '--condition', 'Runs well.\nThe case is scratched.');
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   const { url } = await house.web();
   const api = '/api/sales/winter';
   const [ann, ben, office] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter'), await house.client(url, 'office')];

@@ -9,7 +9,7 @@ await inHouse({}, async (house, claim) => {
   await house.sale('winter', 300, '--soft-close', '10m', '--premium', '25', '--tax', '19', '--limit', '6000');
   await house.gavel('lot add winter/S --title Sealed --start 50 --kind sealed');
   await house.gavel('lot add winter/D --title Biedermeierschreibsekretäraufsatzschrank --estimate 12000000-18000000 --start 900 --kind dutch --floor 890 --fall 5 --every 1s');
-  await house.gavel('sale start winter --for 8m --every 1m');
+  await house.gavel('sale start winter --duration 8m --every 1m');
   let server = await house.web('--listen', await freeAddress());
   const other = await house.web();
   const open = await browserFor(house);

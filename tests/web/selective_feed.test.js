@@ -36,7 +36,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const numbers = Array.from({ length: 60 }, (_, i) => String(i + 1));
   // Every bid extends its lot.
   await house.saleWithoutGuests('winter', numbers.length, '--soft-close', '50m');
-  await house.gavel('sale start winter --for 20m');
+  await house.gavel('sale start winter --duration 20m');
   const { url } = await house.web();
   const [ann, ben, cy] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter'), await house.client(url, 'cy', 'winter')];
   let highest = 100;

@@ -38,7 +38,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.gavel('sale add winter --steps 10 --tax 19 --premium', '25 1000:12.5', 'Winter sale');
   await house.gavel('sale import winter winter.csv');
   await house.gavel('lot correct winter/2 --tax-on both');
-  await house.gavel('sale start winter --for 3h');
+  await house.gavel('sale start winter --duration 3h');
   await house.sale('live', 4);
   await house.gavel(`sale set live --reason test --video ${video} --title`, 'Evening sale');
   await house.gavel('sale start live --live');

@@ -23,7 +23,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   ].join('\n'));
   await house.gavel('sale add winter --steps 10 --premium 25 --tax 19', 'Winter sale');
   await house.gavel('sale import winter winter.csv');
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   await house.saleWithoutGuests('spring', 2, '--draft');
   mkdirSync(house.env.TMPDIR = inDirectory('uploads'));
   const server = await house.web('--base-path', '/bid/', '--proxy', '127.0.0.0/8', '--proxy', '10.0.0.0/9', '--photo-cache', '1');
@@ -299,7 +299,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('bids and the watchlist span sales and logins, and belong to one account', async () => {
-    await house.gavel('sale start spring --for 1h');
+    await house.gavel('sale start spring --duration 1h');
     const phone = await house.client(site, 'ann', 'spring');
     await phone.command(`${spring}/lots/1/bids`, { amount: eur(100) });
     const bids = async who => (await who.get('/api/account/bids')).sales.flatMap(({ sale, lots }) => lots.map(lot => `${sale}/${lot.terms.number} ${lot.fate} ${lot.highest}`));

@@ -32,7 +32,7 @@ async function actAfterChange(page, selector, text, action) {
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.sale('timed', 5);
   await house.gavel('lot add timed/B --title Clock --start 100 --buy-now 250');
-  await house.gavel('sale start timed --for 1h');
+  await house.gavel('sale start timed --duration 1h');
   await house.sale('live', 6);
   await house.gavel('sale start live --live');
   const { url } = await house.web();

@@ -59,7 +59,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   }
   for (const line of ['sale import-results may results.csv --reason Sheets --yes', 'sale bill may', 'sale paid may-0001 --by cheque', 'ledger settle may',
     'ledger payouts create --only may-S0001 --csv',
-    'ledger extra add may fee 15 --paddle 2', 'lot add june/4 --title Cabin --start 400 --live yes', 'sale start june --for 1h', 'sale raise june 500 1 --yes',
+    'ledger extra add may fee 15 --paddle 2', 'lot add june/4 --title Cabin --start 400 --live yes', 'sale start june --duration 1h', 'sale raise june 500 1 --yes',
     'bid june/4 --max 900 --bidder person:2 --yes', 'ledger bank import bank.csv --yes', 'ledger bank dismiss 3 --yes', 'ledger tax use de',
   ]) await house.gavel(line);
   const { url } = await house.web('--house', 'staff');

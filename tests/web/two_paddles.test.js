@@ -8,7 +8,7 @@ const winter = '/api/sales/winter';
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.saleWithoutGuests('winter', 2);
   await house.gavel('lot add winter/3 --title Globe --start 100 --kind sealed');
-  await house.gavel('sale start winter --for 1h');
+  await house.gavel('sale start winter --duration 1h');
   const { url } = await house.web();
   const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];
   await house.gavel('person add --name Ann --sale winter --paddle 50');

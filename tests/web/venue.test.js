@@ -10,7 +10,7 @@ await inHouse({ nodes: 1 }, async house => {
   await house.saleWithoutGuests('gala', 24);
   execFileSync('vips', ['black', `${house.directory}/gift.png`, 40, 40]);
   await house.gavel('lot photos gala/1 gift.png');
-  await house.gavel('sale start gala --for 1h');
+  await house.gavel('sale start gala --duration 1h');
   const { url } = await house.web('--proxy', '127.0.0.1');
   // Passwords take long to hash, so the phones share ten logins. That only makes the limits for each login stricter.
   const guests = [];

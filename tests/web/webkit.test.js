@@ -24,7 +24,7 @@ async function startWebKit(house) {
 
 await inHouse({ nodes: 1, keyed: false }, async house => {
   await house.saleWithoutGuests('winter', 3);
-  await house.gavel('sale start winter --for 20m');
+  await house.gavel('sale start winter --duration 20m');
   const { url } = await house.web();
   const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];
   const send = await startWebKit(house);

@@ -97,25 +97,25 @@ class Account:
             wait_until("the replicas respond", lambda: self._verified(client, sale.auction), 20, 0.2)
             self.checked["digests"] += 1
         except Failure as failure:
-            self.blame("digests", f"gavel verify {sale.auction}: {failure}")
+            self.blame("digests", f"gavel cluster verify {sale.auction}: {failure}")
 
     def _verified(self, client, group):
         """True, or false as long as no majority answers."""
-        code, _, message = client.run("verify", group)
+        code, _, message = client.run("cluster", "verify", group)
         if code not in (0, EXIT_NO_QUORUM, EXIT_UNKNOWN):
             raise Failure(f"exit code {code}: {message.strip()}")
         return code == 0
 
     @staticmethod
     def _ended(client, sale):
-        rows = client.try_ask("auctions") or []
+        rows = client.try_ask("auction", "list") or []
         return next((row for row in rows if row["id"] == sale.auction and row["state"] == "ended"), None)
 
     def check_directory(self, items_added, timeout=20):
         """Of everything in the directory, when no sale runs. `items_added`: ids of which each must be there."""
         client = self.cluster.client()
-        rows = wait_until("the metadata group responds", lambda: client.try_ask("auctions"), timeout, 0.2)
-        items = {row["id"]: row for row in client.ask("items", "list")}
+        rows = wait_until("the metadata group responds", lambda: client.try_ask("auction", "list"), timeout, 0.2)
+        items = {row["id"]: row for row in client.ask("auction", "item", "list")}
         running = [row["id"] for row in rows if row["state"] == "running"]
         if running:
             self.blame("closed", f"still running after the load stopped: {', '.join(running)}")
@@ -134,7 +134,7 @@ class Account:
             wait_until("the replicas respond", lambda: self._verified(client, DIRECTORY), timeout, 0.2)
             self.checked["directory"] += 1
         except Failure as failure:
-            self.blame("directory", f"gavel verify {DIRECTORY}: {failure}")
+            self.blame("directory", f"gavel cluster verify {DIRECTORY}: {failure}")
 
     # -- what is said at the end
 

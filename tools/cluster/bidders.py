@@ -1,4 +1,4 @@
-"""Several bidders at work in one `gavel bidders` process; every answer that they get is kept here as it comes."""
+"""Several bidders at work in one `gavel load bids` process; every answer that they get is kept here as it comes."""
 
 from client import answer_of
 from load_process import LoadProcess
@@ -8,7 +8,7 @@ class Bidders(LoadProcess):
     def __init__(self, client, auction, count=3, seconds=60, seed=1, tied=True, extra=()):
         self.count = count
         self._accepted = 0
-        super().__init__(client, "bidders", auction, "--bidders", count, "--seed", seed, *extra, seconds=seconds, tied=tied)
+        super().__init__(client, "bids", auction, "--bidders", count, "--seed", seed, *extra, seconds=seconds, tied=tied)
 
     def kept(self, row):
         return answer_of(row)

@@ -138,7 +138,7 @@ class Chaos:
         """What was killed for good is taken out of the directory, as an operator would."""
         while self.gone:
             node = self.gone.pop()
-            wait_until(f"{node.name} can be removed", lambda name=node.name: self.operate("remove", name), 20, 0.5)
+            wait_until(f"{node.name} can be removed", lambda name=node.name: self.operate("cluster", "remove", name), 20, 0.5)
             self.cluster.nodes.remove(node)
             self.cluster.save()
 
@@ -334,11 +334,11 @@ class Chaos:
         node = self.victim()
         if node is None:
             return
-        self.operate("drain", node.name, "--no-wait")  # it may be drained even if we were not told so
+        self.operate("cluster", "drain", node.name, "--no-wait")  # it may be drained even if we were not told so
         self.say(f"{node.name} is drained")
 
         def undrain():
-            wait_until(f"{node.name} is back in the pool", lambda: self.operate("undrain", node.name), 30, 0.3)
+            wait_until(f"{node.name} is back in the pool", lambda: self.operate("cluster", "undrain", node.name), 30, 0.3)
         self.impair(node, self.chance.uniform(1, 4), undrain)
 
     def transfer(self):
@@ -346,7 +346,7 @@ class Chaos:
         members = [name for name, row in self.cluster.client().members(group).items() if row["role"] == "follower"]
         if members:
             name = self.chance.choice(members)
-            done = self.operate("transfer-leader", group, name)
+            done = self.operate("cluster", "transfer-leader", group, name)
             self.say(f"transfer of {group} to {name}: {'started' if done else 'refused'}")
 
     def join(self):

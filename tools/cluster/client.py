@@ -60,14 +60,14 @@ class Client:
 
     def add_item(self, title, start="10.00", increment="0.50", *more):
         """Its id."""
-        return self.ask("items", "add", title, "--start", start, "--increment", increment, *more)["id"]
+        return self.ask("auction", "item", "add", title, "--start", start, "--increment", increment, *more)["id"]
 
     def start_auction(self, item, seconds, *more):
         """Its row in the directory."""
-        return self.ask("start", item, "--for", f"{seconds}s", *more)
+        return self.ask("auction", "start", item, "--duration", f"{seconds}s", *more)
 
     def auctions(self):
-        return self.ask("auctions")
+        return self.ask("auction", "list")
 
     def running_auction(self, preferred=None):
         """The id of an auction that runs, or None."""
@@ -76,7 +76,7 @@ class Client:
 
     def result(self, auction):
         """{"winner", "price", "bids", ...}, or None before the close."""
-        row = self.try_ask("result", auction)
+        row = self.try_ask("auction", "result", auction)
         return row if row and row.get("closed_at") else None
 
     # -- how the nodes themselves see their groups: "directory", or an auction's id
@@ -144,7 +144,7 @@ class Client:
 
     def replicas(self, auction):
         """[{"node" (name), "applied", "digest", "bids"}] of every node that serves the auction and answers."""
-        code, output, errors = self.run("-o", "json", "replicas", auction)
+        code, output, errors = self.run("-o", "json", "cluster", "replicas", auction)
         if not output.strip():
             raise ClientError(code, errors)
         return [replica_of(row) for row in json.loads(output)]

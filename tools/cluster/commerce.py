@@ -74,7 +74,7 @@ class Commerce:
         self._insist("sale", "add", sale, "A sale", "--steps", "1", "--premium", "25")
         for lot in range(1, LOTS + 1):
             self._insist("lot", "add", f"{sale}/{lot}", "--title", "A thing", "--start", "1", "--ownership", "own")
-        self._insist("sale", "start", sale, "--for", "1h")
+        self._insist("sale", "start", sale, "--duration", "1h")
         item = seller.command("shop", "items", name="A thing", category=sale, price=PRICE, units=UNITS)["item"]["id"]
         for bidder in bidders:
             bidder.command(scope, "register", revision=bidder.get(scope)["sale"]["revision"])

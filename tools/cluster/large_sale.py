@@ -58,7 +58,7 @@ def measure(client: Client, name: str, *arguments: object) -> None:
 
 def measure_all(client: Client, directory: pathlib.Path, formats: list[str]) -> None:
     print(f"{'':14}{'SECONDS':>9}{'CPU s':>9}{'PEAK MB':>9}{'LOG ENTRIES':>13}")
-    measure(client, "audit", "audit", sale_id(client))
+    measure(client, "audit", "sale", "audit", sale_id(client))
     for name in formats:
         target = ["-o", name] if name in LISTS else [str(directory / f"bids.{name}")]
         measure(client, f"export {name}", "sale", "export", sale_id(client), "bids", *target)

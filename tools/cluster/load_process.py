@@ -1,4 +1,4 @@
-"""One process of `gavel bidders`, `talkers` or `likers` at work; every row that it prints is kept here as it comes."""
+"""One process of `gavel load bids`, `chat` or `likes` at work; every row that it prints is kept here as it comes."""
 
 import json
 import tempfile
@@ -15,7 +15,7 @@ class LoadProcess:
         self._lock = threading.Lock()
         self._messages = tempfile.TemporaryFile("w+")
         self.process = Process.start_piped(
-            client.command("-o", "jsonl", command, *arguments, "--for", f"{seconds}s"), tied, self._messages)
+            client.command("-o", "jsonl", "load", command, *arguments, "--duration", f"{seconds}s"), tied, self._messages)
         self._reader = threading.Thread(target=self._read, daemon=True)
         self._reader.start()
 
@@ -42,7 +42,7 @@ class LoadProcess:
     def rows(self):
         """All so far, in the order in which they came."""
         if self._odd:
-            raise Failure(f"the {self.command} printed unexpected output: {self._odd[0]}")
+            raise Failure(f"gavel load {self.command} printed unexpected output: {self._odd[0]}")
         with self._lock:
             return list(self._rows)
 
@@ -57,7 +57,7 @@ class LoadProcess:
     def wait(self, timeout):
         """For their end and the last of their rows."""
         if not self.process.wait_gone(timeout):
-            raise Failure(f"the {self.command} are still running after {timeout:g} s")
+            raise Failure(f"gavel load {self.command} is still running after {timeout:g} s")
         self._reader.join(timeout)
 
     def end(self):

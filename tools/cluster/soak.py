@@ -277,7 +277,7 @@ class Soak:
         added = self.cluster.add_node()
         self.cluster.wait_serving([added])
         self.caught_up(added)
-        wait_until(f"{dead.name} can be removed", lambda: self.turn() or self.operate("remove", dead.name), 30, 0.5)
+        wait_until(f"{dead.name} can be removed", lambda: self.turn() or self.operate("cluster", "remove", dead.name), 30, 0.5)
         self.cluster.nodes.remove(dead)
         self.cluster.save()
         self.say(f"       {dead.name} was killed permanently, {added.name} joined")
@@ -292,12 +292,12 @@ class Soak:
 
     def drain(self):
         node = self.chance.choice(self.cluster.live())
-        wait_until(f"{node.name} is drained", lambda: self.operate("drain", node.name, "--no-wait"), 20, 0.5)
+        wait_until(f"{node.name} is drained", lambda: self.operate("cluster", "drain", node.name, "--no-wait"), 20, 0.5)
         end = time.monotonic() + 4
         while time.monotonic() < end:
             self.turn()
             time.sleep(0.1)
-        wait_until(f"{node.name} is back", lambda: self.operate("undrain", node.name), 20, 0.5)
+        wait_until(f"{node.name} is back", lambda: self.operate("cluster", "undrain", node.name), 20, 0.5)
         self.say(f"       {node.name} was drained for a while")
 
     def restart_well(self):

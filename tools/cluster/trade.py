@@ -130,14 +130,14 @@ class Trade:
 
     def _put_on_offer(self, sale):
         """An item of that id may have been added although we were not told: asking again changes nothing then."""
-        return self._insist("items", "add", f"Thing {sale.item}", "--id", sale.item, "--start", "10.00", "--increment", "0.50")
+        return self._insist("auction", "item", "add", f"Thing {sale.item}", "--id", sale.item, "--start", "10.00", "--increment", "0.50")
 
     def _start(self, sale, seconds):
-        if not self._insist("start", sale.item, "--for", f"{int(seconds * 1000)}ms"):
+        if not self._insist("auction", "start", sale.item, "--duration", f"{int(seconds * 1000)}ms"):
             return False
         # No end to patience here: the auction runs, and is ours to follow.
         while True:
-            row = self._ask("auctions")
+            row = self._ask("auction", "list")
             found = next((r for r in row or [] if r["id"] == sale.item), None)
             if found:
                 sale.auction, sale.group = found["id"], str(found["group"])
