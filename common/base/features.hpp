@@ -82,6 +82,7 @@ enum class Feature : Level {
   honest_sign_ups = 10,    ///< A sign-up with a verified account's address mails a link to the login.
   listed_pauses = 10,      ///< A list of sales shows which ones are paused.
   card_receipts = 10,      ///< A buyer who pays online by card gets a receipt by e-mail.
+  mail_languages = 10,     ///< The mailer reads the language of the auction house.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
