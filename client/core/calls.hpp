@@ -44,6 +44,7 @@ struct Call {
   std::uint32_t slow_gateways = 0;  ///< How many gateways the client has left as too slow while this request waited.
 
   bool was_busy = false;             ///< the last word of a gateway
+  bool is_delayed = false;           ///< `last_message` says why the request is still pending.
   TimePoint unknown_since = kNever;  ///< a gateway said first that it knows no such group
   std::string last_message;
 

@@ -9,7 +9,6 @@
 #include "common/wire/limits.hpp"
 #include "common/wire/msgpack.hpp"
 #include "common/wire/recovery.hpp"
-#include "common/wire/services/released_refusals.hpp"
 #include "common/wire/unavailable.hpp"
 
 namespace gavel::client {
@@ -252,7 +251,7 @@ void Client::leave(TimePoint now, NoteKind why, const std::string& text) {
 void Client::note(NoteKind kind, std::string text) { effects_.emplace_back(Note{kind, std::move(text)}); }
 
 void Client::send_credential() {
-  if (level() >= wire::Credential::kSince && !credential_.secret.empty()) send(credential_);
+  if (welcomed() && !credential_.secret.empty()) send(credential_);
 }
 
 void Client::end_link() {
@@ -390,8 +389,6 @@ void Client::ping_if_due(TimePoint now) {
 
 // ---- calls ----------------------------------------------------------------------------------------------------------
 
-static constexpr const char* kTimedOutWithCause = "the request timed out: ";
-
 void Client::expire_calls(TimePoint now) {
   std::vector<CallId> due;
   for (const auto& [id, call] : calls_)
@@ -402,9 +399,8 @@ void Client::expire_calls(TimePoint now) {
     const Call& last_word = call.sends == 0 && opening != nullptr ? *opening : call;
     if (call.once() && call.uncertain > 0)
       fail_with(call, OutcomeKind::unknown,
-                last_word.last_message.starts_with(kTimedOutWithCause)
-                    ? last_word.last_message + "; it may or may not have been executed"
-                    : "the request was sent but timed out, so it may or may not have been executed");
+                last_word.is_delayed ? last_word.last_message + "; it may or may not have been executed"
+                                     : "the request was sent but timed out, so it may or may not have been executed");
     else if (!welcomed() && !all_full_.empty())
       fail_with(call, OutcomeKind::busy, all_full_);
     else if (!last_word.was_busy && !last_word.last_message.empty())  // A gateway has named the cause.
@@ -496,7 +492,6 @@ void Client::gather(wire::Call&& call) {
 }
 
 void Client::gather_visit(wire::VisitorCall&& visit) {
-  if (!has(level(), Feature::visitor_batches)) return send(visit);
   visit_bytes_ += wire::gathered_bytes(visit);
   visits_.calls.push_back(std::move(visit));
   if (visit_bytes_ >= wire::kGatheredBytes || visits_.calls.size() == wire::kMostGathered) send_visits();
@@ -618,13 +613,16 @@ void Client::set_gateways(TimePoint now, const std::vector<std::string>& endpoin
 }
 
 void Client::on(TimePoint now, const wire::Welcome& welcome) {
-  if (options_.only_cluster && welcome.cluster != options_.only_cluster) {
-    // This is not a final refusal, because the cluster may be discovered at another address.
-    last_failure_ = address_of(endpoint_) + (welcome.cluster ? ": belongs to another cluster of the same name"
-                                                             : ": has not joined the cluster");
+  // These are no final refusals, because the cluster or an upgraded node may be discovered at another address.
+  const auto try_another = [&](const std::string& why) {
+    last_failure_ = address_of(endpoint_) + ": " + why;
     gateways_.failed(endpoint_, now);
-    return leave(now, NoteKind::refused, last_failure_);
-  }
+    leave(now, NoteKind::refused, last_failure_);
+  };
+  if (welcome.level < kOldestServedLevel)
+    return try_another("runs a release before 1.7.0; upgrade the node, or use the programs of its release");
+  if (options_.only_cluster && welcome.cluster != options_.only_cluster)
+    return try_another(welcome.cluster ? "belongs to another cluster of the same name" : "has not joined the cluster");
   if (former_clusters_.contains(welcome.cluster))
     return on_refusal(now, welcome.name + " belongs to the old cluster, which was replaced by a restore from a backup");
   learn_cluster(welcome.cluster);
@@ -701,11 +699,6 @@ void Client::on_refusal(TimePoint now, const std::string& reason) {
   for (const CallId id : certain) fail_with(*calls_.find(id), OutcomeKind::refused, *all);
 }
 
-/// A gateway of level 2 has no status for it and ends its message with fixed words instead.
-static bool needs_log_in(const wire::Answer& answer, Level gateway) {
-  return gateway < 3 ? answer.message.ends_with(wire::kLacksLogIn) : answer.status == wire::AnswerStatus::needs_log_in;
-}
-
 void Client::on(TimePoint now, wire::Answer& answer) {
   Call* call = calls_.find_wire(answer.id);
   if (call == nullptr) return;
@@ -721,6 +714,7 @@ void Client::on(TimePoint now, wire::Answer& answer) {
   const bool busy = answer.status == wire::AnswerStatus::busy;
   const bool unavailable = wire::is_unavailable(answer);
   call->was_busy = busy && !unavailable;
+  call->is_delayed = false;
   call->last_message = busy ? answer.message : std::string();
   const auto again_after = [&](Duration pause) {
     call->not_before = now + std::clamp(pause, Duration(1ms), Duration(1s));
@@ -764,8 +758,8 @@ void Client::on(TimePoint now, wire::Answer& answer) {
     case wire::AnswerStatus::needs_log_in:
       --call->uncertain;
       if (call->once() && call->uncertain > 0) return fail_with(*call, OutcomeKind::unknown, answer.message);
-      return fail_with(*call, OutcomeKind::forbidden, answer.message, needs_log_in(answer, level()),
-                       wire::code_or_released(answer.code, answer.message));
+      return fail_with(*call, OutcomeKind::forbidden, answer.message, answer.status == wire::AnswerStatus::needs_log_in,
+                       answer.code);
     case wire::AnswerStatus::lost:
       return again_after(options_.retry_pause);
   }
@@ -893,7 +887,8 @@ static void note_delay(Calls& calls, TimePoint now, GroupId group, const std::st
     if (for_visitors) wait_for_slow_disks(call, now);
     stay_with_gateway(call, moves, for_visitors);
     call.was_busy = false;
-    call.last_message = kTimedOutWithCause + cause;
+    call.is_delayed = true;
+    call.last_message = "the request timed out: " + cause;
   }
 }
 
@@ -902,7 +897,7 @@ void Client::on_operated(const Message& message) {
   const Call* call = calls_.find_wire(message.id);
   if constexpr (std::same_as<Message, wire::Operated>)
     if (call != nullptr && !call->operation) {
-      if (call->kind != wire::CallKind::local && !call->last_message.starts_with(kTimedOutWithCause))
+      if (call->kind != wire::CallKind::local && !call->is_delayed)
         note(NoteKind::gateway_slow,
              std::string(call->once() ? kWaitsForDisks : kRepeatableWaitsForDisks) + ": " + message.message);
       return note_delay(calls_, now_, call->group, message.message, options_.for_visitors);

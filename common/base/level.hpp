@@ -16,5 +16,8 @@ inline constexpr Level kFirstLevel = 1;
 /// 3: more lot fields and currencies, disclosure, frozen invoices and their series, reasons for declined payments.
 /// 4 to 10: see features.hpp.
 inline constexpr Level kLevel = 10;
+/// Older data still replays, and its level rises once all nodes run this release. Until then, gateways make commands
+/// wait and leaders run no jobs, so only state machines and reads can meet a lower level.
+inline constexpr Level kOldestServedLevel = 9;
 
 }  // namespace gavel

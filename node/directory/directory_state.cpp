@@ -121,7 +121,7 @@ bool is_sound(const DirectoryState& state, const directory::Sale& one) {
                          sale_of(state, one.group) == &one && !auction_of(state, one.group) &&
                          !standing_of(state, one.group);
   return own_group && is_item_id(one.id) && !state.items.contains(one.id) && has_sound_seats(one) &&
-         (one.archived || sale::read_terms(one.terms, RecordLevelScope::level()));
+         (one.archived || sale::read_terms(one.terms));
 }
 
 /// The lists are in order, and name only nodes and sales that exist.
@@ -178,10 +178,6 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 }  // namespace
 
 void DirectoryState::append_to(Bytes& snapshot) const {
-  // A backup for a client of release 1.0.0 does without the token, because that client could not read it.
-  const Bytes token = RecordLevelScope::level() < 3 ? Bytes() : setup_token;
-  const auto machines = has(RecordLevelScope::level(), Feature::deployments) ? deployment : directory::Deployment{};
-  const bool with_archives = has(RecordLevelScope::level(), Feature::stored_archives);
   append_record(snapshot, wire::encode(StateHeader{nodes.size(),
                                                    items.size(),
                                                    auctions.size(),
@@ -199,16 +195,16 @@ void DirectoryState::append_to(Bytes& snapshot) const {
                                                    file_store,
                                                    profile,
                                                    std::vector(drafts.begin(), drafts.end()),
-                                                   token,
-                                                   machines,
-                                                   with_archives ? archives.size() : 0,
-                                                   with_archives ? archive_after : Duration()}));
+                                                   setup_token,
+                                                   deployment,
+                                                   archives.size(),
+                                                   archive_after}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
   append_all(snapshot, standing);
   append_all(snapshot, sales);
-  if (with_archives) append_all(snapshot, archives);
+  append_all(snapshot, archives);
 }
 
 Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {

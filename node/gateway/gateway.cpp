@@ -37,6 +37,9 @@ constexpr Level kDelayReportSince = level_of(Feature::refusal_codes);
 
 constexpr const char* kWebServerOnly = "only a web server may send requests on behalf of visitors";
 constexpr const char* kNoStateYet = "this node has not received the group's state yet";
+constexpr const char* kStillUpgrading =
+    "the cluster is still upgrading its data; start every node with the new release, or run `gavel node remove` for "
+    "one that is gone";
 
 /// What is wrong with a call as such, whatever its group says of it; empty if nothing is.
 std::string objection_to(const wire::Call& call) {
@@ -47,6 +50,16 @@ std::string objection_to(const wire::Call& call) {
   if (call.kind == wire::CallKind::command && !named)
     return "a command needs a session and a request number, both at least 1";
   return {};
+}
+
+/// Reads and new sessions never wait. Neither does the removal of a node, because a missing node delays the upgrade.
+bool waits_for_upgrade(const host::Replicas& replicas, const wire::Call& call) {
+  const auto is_too_old = [&replicas](GroupId group) {
+    const auto* hosted = replicas.find(group);
+    return hosted != nullptr && hosted->replica->level() < kOldestServedLevel && hosted->serves();
+  };
+  return call.kind == wire::CallKind::command && (is_too_old(kDirectoryGroup) || is_too_old(call.group)) &&
+         wire::claimed_kind(call.body) != directory::RemoveNode::kKind;
 }
 
 std::string too_many_in_frame() {
@@ -261,6 +274,11 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   ++counters_.calls;
   if (auto objection = objection_to(call); !objection.empty())
     return answer(routing_id, declined(call, wire::AnswerStatus::malformed, std::move(objection)));
+  if (waits_for_upgrade(replicas_, call)) {
+    auto response = declined(call, wire::AnswerStatus::busy, kStillUpgrading, kUnavailablePause);
+    if (client.level >= wire::kUnavailableSince) response.body = wire::kUnavailable;
+    return decline(now, routing_id, client, call.group, std::move(response));
+  }
   const bool passed_here = node_named(routing_id).has_value();
   // A sale's invoices may be in the ledger, which this node need not have.
   if (call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == sale::AskInvoices::kKind)
@@ -455,8 +473,7 @@ std::optional<wire::Answer> Gateway::objection_to_session(TimePoint at, const Cl
 void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& call, desk::Request* request,
                      bool elsewhere, host::NodeEffects& effects) {
   const auto* replica = elsewhere ? nullptr : replicas_.find(call.group)->replica.get();
-  if (call.kind == wire::CallKind::open)
-    call.body = replica && replica->level() < wire::Credential::kSince ? Bytes() : client.owner;
+  if (call.kind == wire::CallKind::open) call.body = client.owner;
   // This also declines the repeat of a pending command, whose client counts the earlier attempt as uncertain.
   // An older client would stay with this gateway if it were declined, even on the minority side of a partition.
   if (client.level >= wire::kUnavailableSince && call.kind != wire::CallKind::local &&
@@ -547,7 +564,7 @@ void Gateway::on(Now now, const wire::Member& from, wire::PassedCalls& passed, h
 
 void Gateway::on(Now now, const wire::Member& from, wire::PassedAnswers& passed, host::NodeEffects& effects) {
   if (passed.life != setup_.self.incarnation) return;
-  using Internal = std::variant<customers::Credentials, customers::Password, people::LinkOwner>;
+  using Internal = std::variant<customers::Credentials, people::LinkOwner>;
   for (auto& answer : passed.answers) {
     // A login's reads and its command share one ID. A late response to a read must not reach the client.
     if (wire::claims_to_be<Internal>(answer.body) && !passwords_.asks(order::SubmitId{answer.id})) continue;
@@ -732,12 +749,8 @@ void Gateway::answer(BytesView routing_id, wire::Answer&& answer) {
 }
 
 void Gateway::answer_at(Level level, BytesView routing_id, wire::Answer&& answer) {
-  // A node that passes calls on does not announce its level, but it has at least that of the cluster.
-  if (node_named(routing_id)) {
-    const auto* metadata = replicas_.find(kDirectoryGroup);
-    level = metadata && metadata->serves() ? metadata->replica->level() : kFirstLevel;
-  }
-  if (!has(level, Feature::refusal_codes)) {
+  // A node that passes calls on does not announce its level.
+  if (!has(level, Feature::refusal_codes) && !node_named(routing_id)) {
     answer.code.clear();
     wire::fit_refusal_to_level(answer.body, level);
   }

@@ -17,11 +17,11 @@ bool is_known_at(Level level, const std::string& group_name) {
   return service != nullptr && service->since <= level;
 }
 
-}  // namespace
-
 bool has_groups_above(const DirectoryState& directory, Level level) {
   return std::ranges::any_of(directory.standing, [level](const auto& one) { return !is_known_at(level, one.first); });
 }
+
+}  // namespace
 
 std::optional<wire::Answer> standing_for(const DirectoryState& directory, Slot applied, Level level,
                                          const wire::Call& call) {

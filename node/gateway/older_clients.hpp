@@ -9,8 +9,6 @@
 
 namespace gavel::gateway {
 
-bool has_groups_above(const DirectoryState& directory, Level level);
-
 /// Answers AskStanding with the groups that a client of this level knows. Returns nothing for any other call, and if
 /// the metadata group's own answer will do.
 std::optional<wire::Answer> standing_for(const DirectoryState& directory, Slot applied, Level level,

@@ -4,15 +4,10 @@
 
 #include "common/base/plain_text.hpp"
 #include "common/base/print.hpp"
-#include "common/wire/family.hpp"
-#include "common/wire/ledger/bank.hpp"
-#include "common/wire/ledger/office.hpp"
 #include "common/wire/log_levels.hpp"
 #include "node/directory/directory_service.hpp"
-#include "node/gateway/older_clients.hpp"
 #include "node/host/node_names.hpp"
 #include "node/host/node_setup.hpp"
-#include "node/services/records.hpp"
 
 namespace gavel::gateway {
 namespace {
@@ -27,48 +22,6 @@ std::string with_names(const DirectoryService* directory, const std::string& tex
   return host::with_node_names(text, [directory](Uid uid) {
     return directory && directory->nodes().contains(uid) ? directory->nodes().at(uid).name : std::string();
   });
-}
-
-/// Level 7's tables share the checksum of the older ones, so their rows look like corruption to an older client.
-bool has_ledger_rows_above(Level level, const order::StateMachine& machine) {
-  if (machine.kind() != static_cast<std::uint16_t>(ServiceKind::ledger) || has(level, Feature::closed_periods))
-    return false;
-  const Bytes closing = machine.query(wire::encode_as<ledger::OfficeQuestion>(ledger::AskClosingDate{}));
-  const Bytes layouts = machine.query(wire::encode_as<ledger::BankQuestion>(ledger::AskBankLayouts{}));
-  return closing != wire::encode_as<ledger::OfficeAnswer>(ledger::ClosingDate{}) ||
-         layouts != wire::encode_as<ledger::BankAnswer>(ledger::StoredBankLayouts{});
-}
-
-/// An older client would apply these entries by its own rules, and skip the commands that it does not know.
-bool has_entries_with_newer_rules(const host::Hosted& hosted) {
-  using enum ServiceKind;
-  const auto kind = static_cast<ServiceKind>(hosted.machine().kind());
-  const Level level = hosted.replica->level();
-  // Levels 8 and 9 changed only these four services. Any later level may change every service.
-  const bool is_changed_service = kind == sale || kind == ledger || kind == people || kind == customers;
-  const bool has_newer_rules =
-      level > level_of(Feature::kept_debits) || (is_changed_service && has(level, Feature::level_checksums));
-  return has_newer_rules && std::ranges::any_of(hosted.replica->tail(), [](const wire::FullEntry& one) {
-           return !one.entry.batches.empty() || one.entry.outage > Duration{};
-         });
-}
-
-/// An older client calls a snapshot corrupt if it contains a field that was added since. A state that uses no newer
-/// feature has no such field, so release 1.0.0 can still back it up.
-bool is_readable_at(Level level, const host::Hosted& hosted, const host::Catalogue& services, bool replays_log) {
-  if (level >= hosted.replica->level()) return true;
-  if (level == kFirstLevel || (replays_log && has_entries_with_newer_rules(hosted))) return false;
-  const auto& machine = hosted.machine();
-  if (const auto* metadata = host::service_in<DirectoryService>(machine);
-      metadata && has_groups_above(metadata->state(), level))
-    return false;
-  if (machine.keeps_file()) return !has_ledger_rows_above(level, machine);
-  // A sale omits some fields for an older client, but the entries that follow the snapshot may depend on them.
-  const bool needs_all_fields = replays_log && machine.kind() == static_cast<std::uint16_t>(ServiceKind::sale);
-  const Rope whole = needs_all_fields ? machine.snapshot() : Rope();
-  const RecordLevelScope scope(level);
-  const Rope snapshot = needs_all_fields ? whole : machine.snapshot();
-  return services.blank(machine.kind(), {})->restore(*snapshot.joined()).has_value();
 }
 
 }  // namespace
@@ -109,10 +62,8 @@ wire::Operated Operations::on(Now /*now*/, BytesView /*asker*/, const wire::SetF
 
 wire::BackupPiece Operations::backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query) {
   const auto* hosted = query.offset == 0 ? replicas_.find(query.group) : nullptr;
-  if (!hosted || !hosted->serves() || is_readable_at(level, *hosted, setup_.services, query.tail)) {
-    const RecordLevelScope scope(level);
-    return backup_export_.piece(now, asker, query);
-  }
+  // A client verifies a backup with its own state machines, so it must know everything that the group can store.
+  if (!hosted || !hosted->serves() || level >= hosted->replica->level()) return backup_export_.piece(now, asker, query);
   wire::BackupPiece refusal;
   refusal.id = query.id;
   refusal.group = query.group;

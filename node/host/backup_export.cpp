@@ -7,7 +7,6 @@
 #include "common/base/print.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/replica_log.hpp"
-#include "node/services/records.hpp"
 
 namespace gavel::host {
 
@@ -67,8 +66,7 @@ std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQue
     return "this node is busy with " + std::to_string(kMost) + " other backups; try again later";
   const bool copies = query.database && hosted->machine().keeps_file();
   const auto made = std::find_if(fresh_.begin(), fresh_.end(), [&](const auto& one) {
-    return one.group == group && copies == (one.copy != nullptr) && one.tail == query.tail &&
-           one.level == RecordLevelScope::level();
+    return one.group == group && copies == (one.copy != nullptr) && one.tail == query.tail;
   });
   if (made != fresh_.end()) {
     exports_.emplace(Bytes(client), *made).first->second.asked = now.at;
@@ -82,8 +80,7 @@ std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQue
   auto state = query.tail ? wire::encode_shared(wire::ReplicaLog{std::move(snapshot), replica.tail()})
                           : wire::encode_shared(snapshot);
   const Digest digest = digest_of_rope(state);
-  fresh_.push_back(
-      {group, slot, digest, std::move(state), std::move(copy), now.at, now.at, query.tail, RecordLevelScope::level()});
+  fresh_.push_back({group, slot, digest, std::move(state), std::move(copy), now.at, now.at, query.tail});
   if (fresh_.size() > kMost) fresh_.pop_front();
   exports_.emplace(Bytes(client), fresh_.back());
   return {};

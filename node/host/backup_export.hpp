@@ -30,8 +30,7 @@ class BackupExport {
     std::shared_ptr<const order::StateCopy> copy;  ///< of its database, if that was asked for
     TimePoint made;
     TimePoint asked;
-    bool tail = false;     ///< `state` is a wire::ReplicaLog.
-    Level level = kLevel;  ///< Of the client for which it was made.
+    bool tail = false;  ///< `state` is a wire::ReplicaLog.
   };
   static constexpr std::size_t kMost = 4;
   static constexpr Duration kKept = 10s;

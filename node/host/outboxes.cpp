@@ -12,7 +12,8 @@ namespace gavel::host {
 namespace {
 
 bool delivers_jobs(const Hosted& hosted) {
-  return !hosted.observer && leads_surely(*hosted.replica) && hosted.serves();
+  return !hosted.observer && leads_surely(*hosted.replica) && hosted.serves() &&
+         hosted.replica->level() >= kOldestServedLevel;
 }
 
 }  // namespace
@@ -141,8 +142,6 @@ void Outboxes::take_turn(Now now, GroupId group, const Led& led, NodeEffects& ef
 
 void Outboxes::send_elsewhere(Now now, const DirectoryService& directory, outbox::Turn::Proposal proposal,
                               NodeEffects& effects) {
-  // Nodes below this level would count the frame as malformed.
-  if (replicas_.find(kDirectoryGroup)->replica->level() < wire::ForwardedJob::kSince) return;
   if (!proposal.group) {
     const auto service = std::ranges::find(kStandingServices, proposal.to, &StandingService::kind);
     if (service == kStandingServices.end()) return;

@@ -464,14 +464,6 @@ const Note& Lot::add(Note note) {
 // ---- snapshots --------------------------------------------------------------------------------------------------
 
 void Lot::append_to(RopeBuilder& snapshot) const {
-  if (!has(RecordLevelScope::level(), Feature::site_outages)) {
-    // An older client's backup omits these fields. After a restore, staff cannot bring a postponed lot forward.
-    LotRecord readable = record_;
-    readable.delay = {};
-    readable.awaits_invoice = false;
-    append_record(snapshot.text(), wire::encode(readable));
-    return history_.append_to(snapshot);
-  }
   if (!piece_) {
     RopeBuilder piece;
     append_record(piece.text(), wire::encode(record_));

@@ -184,14 +184,7 @@ void SaleBook::set_bidder(Paddle paddle, Bidder bidder) {
 // ---- snapshots --------------------------------------------------------------------------------------------------
 
 void SaleBook::append_to(RopeBuilder& snapshot) const {
-  if (has(RecordLevelScope::level(), Feature::site_outages)) {
-    append_record(snapshot.text(), wire::encode(record_));
-  } else {
-    // Any restart sets this field, which would keep an older client from backing up the sale.
-    SaleRecord readable = record_;
-    readable.downtime = {};
-    append_record(snapshot.text(), wire::encode(readable));
-  }
+  append_record(snapshot.text(), wire::encode(record_));
   if (!bidders_piece_) {
     Bytes piece;
     append_record(piece, wire::encode(BiddersRecord{bidders_}));

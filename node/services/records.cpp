@@ -1,19 +1,13 @@
 #include "node/services/records.hpp"
 
 #include <limits>
-#include <utility>
 
 #include "common/base/check.hpp"
 
 namespace gavel {
 namespace {
 constexpr std::size_t kLengthBytes = 4;
-thread_local Level record_level = kLevel;
 }  // namespace
-
-RecordLevelScope::RecordLevelScope(Level level) : outer_(std::exchange(record_level, level)) {}
-RecordLevelScope::~RecordLevelScope() { record_level = outer_; }
-Level RecordLevelScope::level() { return record_level; }
 
 Bytes record_header(std::size_t length) {
   GAVEL_CHECK(length <= std::numeric_limits<std::uint32_t>::max(), "a snapshot's record fits its length");

@@ -22,22 +22,6 @@ void append_record(Bytes& out, BytesView record);
 /// What append_record() writes before a record of this length.
 Bytes record_header(std::size_t length);
 
-/// Until the scope ends, this thread reads snapshots as a program of that feature level would: it refuses fields that
-/// were added later.
-class RecordLevelScope {
- public:
-  explicit RecordLevelScope(Level level);
-  RecordLevelScope(const RecordLevelScope&) = delete;
-  RecordLevelScope& operator=(const RecordLevelScope&) = delete;
-  ~RecordLevelScope();
-
-  /// kLevel outside any scope.
-  static Level level();
-
- private:
-  Level outer_;
-};
-
 /// Takes a snapshot apart, one record after the other.
 class RecordReader {
  public:
@@ -49,7 +33,7 @@ class RecordReader {
   Result<T> next_as() {
     const auto record = next();
     if (!record) return tl::unexpected<Error>(record.error());
-    return wire::decode_at<T>(*record, RecordLevelScope::level());
+    return wire::decode<T>(*record);
   }
   bool done() const { return rest_.empty(); }
 

@@ -321,14 +321,14 @@ TEST_CASE("client: a web server's pending reads leave room for a bid and for fin
   CHECK(s.outcomes.count(sales) + s.outcomes.count(bid) == 0);
 }
 
-TEST_CASE("client: visitors' calls share a frame only if the gateway supports it") {
+TEST_CASE("client: visitors' calls share a frame") {
   Script s({kA, kB}, [](Options& options) { options.for_visitors = true; });
   const auto bid = [&s](std::uint64_t session, Bytes body = "bid") {
     s.client.call_for(s.now, {{}, {0, kGroup, wire::CallKind::command, {session}, {1}, std::move(body)}}, 5s);
   };
   bid(1);
   bid(2);
-  s.say(wire::Welcome{Uid{1}, "one", {}, wire::VisitorCalls::kSince});
+  s.say(wire::Welcome{Uid{1}, "one", {}, kLevel});
   CHECK(s.expect<wire::VisitorCalls>().calls.size() == 2);
 
   SECTION("large calls are split over several frames") {
@@ -336,14 +336,12 @@ TEST_CASE("client: visitors' calls share a frame only if the gateway supports it
     CHECK(s.expect<wire::VisitorCalls>().calls.size() == 2);
     CHECK(s.expect<wire::VisitorCall>().call.session == SessionId{5});
   }
-  SECTION("after a failover to an older gateway, each call is sent once and alone") {
+  SECTION("after a failover, each call is sent once") {
     bid(3);
     bid(4);
     s.lose();
-    s.say(wire::Welcome{Uid{2}, "two", {}, wire::VisitorCalls::kSince - 1});
-    CHECK_FALSE(s.sent_any<wire::VisitorCalls>());
-    for (std::uint64_t session = 1; session <= 4; ++session)
-      CHECK(s.expect<wire::VisitorCall>().call.session == SessionId{session});
+    s.say(wire::Welcome{Uid{2}, "two", {}, kLevel});
+    CHECK(s.expect<wire::VisitorCalls>().calls.size() == 4);
     CHECK_FALSE(s.sent_any<wire::VisitorCall>());
   }
 }

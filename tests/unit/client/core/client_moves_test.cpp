@@ -25,7 +25,7 @@ TEST_CASE("client: who stays says so, goes where it is sent, and tells how often
   s.say(to({kC}));
   CHECK(s.connects == std::vector<std::string>{kA, kB, kC});
   CHECK(s.expect<wire::Hello>().redirected == 2);
-  s.say(wire::Welcome{Uid{3}, "three", {}});
+  s.say(wire::Welcome{Uid{3}, "three", {}, kLevel});
   s.answer(s.expect<wire::Call>(), wire::AnswerStatus::ok, "state");
   CHECK(s.outcome(ask).body == "state");
   s.lose();
@@ -38,7 +38,7 @@ TEST_CASE(
   Script s({kA, kB});
   const auto welcome = [&](std::uint64_t node, std::uint64_t cluster) {
     s.expect<wire::Hello>();
-    s.say(wire::Welcome{Uid{node}, "one", {}, 2, ClusterId{cluster}});
+    s.say(wire::Welcome{Uid{node}, "one", {}, kLevel, ClusterId{cluster}});
   };
   s.client.watch(s.now, kGroup, Slot{5}, kWholeSlot);
   s.take();
@@ -49,7 +49,7 @@ TEST_CASE(
   s.pass(60ms);
   welcome(2, 0);  // a node that has only just joined
   CHECK(s.resyncs.empty());
-  s.say(wire::Welcome{Uid{2}, "two", {}, 2, ClusterId{8}});
+  s.say(wire::Welcome{Uid{2}, "two", {}, kLevel, ClusterId{8}});
   REQUIRE(s.resyncs.size() == 1);
   CHECK((s.resyncs[0].restored && s.resyncs[0].group == kGroup));
   s.pass(10ms);
@@ -80,7 +80,7 @@ TEST_CASE("client: a gap that no absence explains tells of a restoration, if no 
   REQUIRE(s.resyncs.size() == 2);
   CHECK_FALSE(s.resyncs[0].restored);
   CHECK(s.resyncs[1].restored);
-  s.say(wire::Welcome{Uid{1}, "one", {}, 2, ClusterId{8}});
+  s.say(wire::Welcome{Uid{1}, "one", {}, kLevel, ClusterId{8}});
   CHECK(s.resyncs.size() == 2);
 }
 
@@ -94,13 +94,27 @@ TEST_CASE("client: only the chosen cluster receives the login and the requests")
   for (const ClusterId id : {ClusterId{8}, ClusterId{}, ClusterId{7}}) {
     s.pass(150ms);
     s.expect<wire::Hello>();
-    s.say(wire::Welcome{Uid{1}, "one", {kB}, 2, id});
+    s.say(wire::Welcome{Uid{1}, "one", {kB}, kLevel, id});
     const bool chosen = id == ClusterId{7};
     CHECK(s.sent_any<wire::Credential>() == chosen);
     CHECK(s.sent_any<wire::Call>() == chosen);
     CHECK(s.connects.back() == kA);
   }
   CHECK(s.probes > 0);
+}
+
+TEST_CASE("client: a node of a release before 1.7.0 gets no request, and the error says to upgrade it") {
+  Script s({kA});
+  const CallId ask = s.client.query(s.now, kGroup, "show", 100ms);
+  s.client.query(s.now, kGroup, "list", 5s);
+  s.expect<wire::Hello>();
+  s.say(wire::Welcome{Uid{1}, "one", {}, kOldestServedLevel - 1});
+  CHECK_FALSE(s.sent_any<wire::Call>());
+  s.pass(150ms);
+  CHECK(s.outcome(ask).message.find("upgrade the node") != std::string::npos);
+  s.expect<wire::Hello>();
+  s.say(wire::Welcome{Uid{1}, "one", {}, kOldestServedLevel});
+  CHECK(s.expect<wire::Call>().body == "list");
 }
 
 TEST_CASE("client: being sent on is not held against the gateway that did it") {

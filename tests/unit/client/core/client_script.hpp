@@ -31,7 +31,7 @@ class Script {
   }
   void welcome(std::vector<std::string> gateways = {}) {
     expect<wire::Hello>();
-    say(wire::Welcome{Uid{1}, "one", std::move(gateways)});
+    say(wire::Welcome{Uid{1}, "one", std::move(gateways), kLevel});
   }
   void lose() {
     client.on_gateway_lost(now);

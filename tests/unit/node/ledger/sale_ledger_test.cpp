@@ -59,7 +59,6 @@ TEST_CASE("a sale does not use the ledger below level 3, or before its first bil
   room.done(Archive{true});
   room.run_jobs();
   CHECK(room.delivered.empty());
-  const RecordLevelScope released(2);
   CHECK(SaleService::read(*room.sale.snapshot().joined()));
 }
 

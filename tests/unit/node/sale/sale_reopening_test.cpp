@@ -86,7 +86,7 @@ TEST_CASE_METHOD(ClosedSale, "a lot that was invoiced after a restored backup is
   CHECK(reopen(all_lots()) == Numbers{"4"});
 }
 
-TEST_CASE_METHOD(ClosedSale, "a client of level 6 can back up a sale with unbilled lots and an outage") {
+TEST_CASE_METHOD(ClosedSale, "a snapshot keeps a sale's unbilled lots and its outage") {
   done(PutLot{lot_from("5", 100), {}});
   done(Schedule{now, now + 1min, 1min});
   pass(1s);
@@ -94,14 +94,9 @@ TEST_CASE_METHOD(ClosedSale, "a client of level 6 can back up a sale with unbill
   Events pushed;
   sale.on_outage({++slot, now, {}, {}, level}, 2min, pushed);
   REQUIRE(sale.book().lot(4).record().delay != OutageDelay{});
-  Bytes backup;
-  {
-    const RecordLevelScope released(6);
-    backup = *sale.snapshot().joined();
-    CHECK(SaleService::read(backup));
-  }
-  // The replica's own snapshots still have every field.
-  REQUIRE(sale.restore(*sale.snapshot().joined()));
+  const Bytes backup = *sale.snapshot().joined();
+  REQUIRE(sale.restore(backup));
+  CHECK(sale.book().lot(4).record().delay != OutageDelay{});
   CHECK(preview().lots.size() == 4);
   restore_sale(backup, 7);
   CHECK(view("2").state == State::sold);
