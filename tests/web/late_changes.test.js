@@ -207,16 +207,6 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.deepEqual((await house.gavel('ledger list')).map(row => row.open_minor), [-10000]);
   });
 
-  await claim('a page sends no condition to a cluster that is not upgraded yet', async () => {
-    await page.route('**/settings/nodes*', route => route.fulfill({ json: { nodes: 1, up: 1, level: 4 } }));
-    await load('settings');
-    await press(page, 'Edit branding');
-    const [request] = await Promise.all([
-      page.waitForRequest(one => one.method() === 'POST' && one.url().endsWith('profile')), submit(page, { Name: 'Old' })]);
-    assert.equal(request.postDataJSON().seen, undefined);
-    assert.equal((await colleague.get('/api/settings/profile')).profile.name, 'Old');
-  });
-
   await claim('the clerk’s desk renews a login that has ended', async () => {
     await page.goto(`${url}/sales/winter/desk`);
     await shows(page, '#me', 'office');

@@ -154,7 +154,7 @@ await inHouse({ nodes: 1, nodeOptions: ['--metrics', metrics] }, async (house, c
     for (const lot of [2, 1]) await shows(page, `.card[data-lot="${lot}"]`, /outbid/i);
   });
 
-  await claim('the page reads all lots if an older node refuses to read one', async () => {
+  await claim('the page reads all lots if it cannot read one', async () => {
     await page.route(/\/mine\?lots=/, route => route.fulfill({ status: 404, json: { verdict: 'not_found', message: 'invalid sale query' } }));
     await Promise.all([page.waitForResponse(/\/mine\??$/), bid(ben, 'winter', 3, 110)]);
     await shows(page, '.card[data-lot="3"]', /outbid/i);

@@ -4,17 +4,18 @@ import { browserFor, goToLot, logIn, look, press, read, shows } from './browser.
 import { eur, inHouse } from './house.js';
 
 /** What the page receives in place of the node's data, so that each case is exact. */
-const restores = [{ series: 'R7K2', time: 1, invoices: 0 }];
 const declined = { time: 1, amount: 1, method: 'service', state: 'declined', reference: '', reason: 'the card has expired' };
 let credited = 0;
 
 function rewrite(path, body) {
-  if (body.sale?.terms) body.sale.restores = restores;
   for (const view of Object.values(body.views ?? {})) if (view.offered_to) view.price.minor = 0;
   for (const line of Object.values(body.lines ?? {})) line.who = line.text === 'Welcome' ? 'Guest 1A2B' : 'Paddle 2';
   const history = path.endsWith('/lots/1/history') ? body : body.history?.[1];
   if (history?.rows.length) history.rows.at(-1).amount = 0;
-  for (const invoice of body.invoices ?? []) Object.assign(invoice, { credited, payments: [declined] });
+  for (const own of body.documents ?? []) {
+    own.balance -= credited;
+    Object.assign(own.statement, { credited, payments: [declined] });
+  }
   return JSON.stringify(body);
 }
 
@@ -31,13 +32,11 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await ann.command(`${api}/lots/${lot}/bids`, { amount: eur(150) });
   }
   const page = await (await browserFor(house))('about:blank');
-  await page.route(`**${api}{,/**}`, async route => {
+  await page.route(/\/api\/(sales\/winter|ledger\/documents)/, async route => {
     if (route.request().method() !== 'GET') return route.continue();
     const response = await route.fetch();
     return route.fulfill({ status: response.status(), contentType: 'application/json', body: rewrite(new URL(response.url()).pathname, await response.json()) });
   });
-  // A cluster below feature level 3 has no ledger, and the page then reads the sale's own invoices.
-  await page.route('**/api/ledger/**', route => route.fulfill({ status: 409, json: { verdict: 'needs_upgrade', message: '' } }));
   await page.routeWebSocket(/winter/, socket => socket.connectToServer().onMessage(text => socket.send(rewrite('', JSON.parse(text)))));
   house.atEnd.push(() => page.unrouteAll({ behavior: 'ignoreErrors' }));
   await page.goto(`${url}/sales/winter#lot-1`);
@@ -72,17 +71,17 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(page, '#standing', 'Won');
   });
 
-  await claim('an invoice shows its series and why a payment was declined', async () => {
+  await claim('an invoice shows why a payment was declined', async () => {
     await house.gavel('sale bill winter');
     await page.goto(`${url}/sales/winter/results`);
-    for (const text of ['Invoice winter-R7K2-0001', 'Reason: the card has expired']) await shows(page, '.invoice', text);
+    for (const text of ['Invoice winter-0001', 'Reason: the card has expired']) await shows(page, '.invoice', text);
     await look(page, 'declined');
   });
 
   await claim('an invoice whose balance has changed since it was shown is not paid', async () => {
     credited = 5000;
     await press(page, 'Pay €150.00');
-    await press(page, 'Pay now');
+    await press(page, 'Simulate payment');
     await shows(page, '#notice', 'The amount due has changed');
     assert.deepEqual((await ann.get(`${api}/invoices`)).invoices[0].payments, []);
   });

@@ -11,7 +11,7 @@ export class Refusal extends Error {
     super(body.message);
     this.status = status;
     this.verdict = body.verdict;
-    /** The stable reason, such as `payment_exceeds_balance`. An older server sends only the verdict. @type {string} */
+    /** The stable reason, such as `payment_exceeds_balance`. @type {string} */
     this.code = body.code || body.verdict;
     this.body = body;
   }

@@ -32,7 +32,7 @@ export class Watch {
   #read;
   /** It is undefined for the whole feed. @type {import('./selection.js').Wanted | undefined} */
   #wanted;
-  /** It exists once the server has confirmed the selective feed. An older server never does. @type {Selection | undefined} */
+  /** It exists once the server has confirmed the selective feed. @type {Selection | undefined} */
   #selection;
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #delayTimer;

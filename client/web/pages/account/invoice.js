@@ -11,7 +11,6 @@
  * @property {string} title
  * @property {number} position in the sale, which commands use
  * @property {string} path of the printable document
- * @property {boolean} isPdf
  * @property {string} currency
  * @property {number} issued
  * @property {number} due
@@ -24,21 +23,9 @@
  * @property {{state: string, reason: string}[]} payments
  */
 
-const sum = (/** @type {number[]} */ amounts) => amounts.reduce((a, b) => a + b, 0);
 export const isUnderWay = (/** @type {Summary} */ { payments }) =>
   payments.some(({ state }) => ['pending', 'cancelling'].includes(state));
 export const isPayable = (/** @type {Summary} */ { kind, balance }) => kind === 'invoice' && balance > 0;
-
-/**
- * Returns `winter-0001`, or `winter-R7K2-0001` for an invoice issued after a restore. Each restore starts a new series.
- * @param {Api['SaleView']} sale @param {number} number the invoice's position in the sale, which commands use
- */
-export function nameOf({ terms, restores }, number) {
-  const restore = restores?.findLast(({ invoices }) => number > invoices);
-  return [terms.sale, restore?.series, String(number - (restore?.invoices ?? 0)).padStart(4, '0')]
-    .filter(Boolean)
-    .join('-');
-}
 
 /** @param {Api['OwnDocument']} own @returns {Summary} */
 export function summaryOfDocument({ total, paid, balance, statement: { document, credited, payments } }) {
@@ -61,38 +48,5 @@ export function summaryOfDocument({ total, paid, balance, statement: { document,
     title: document.sale_title,
     lots: document.lines.map(line => line.lot),
     path: `/api/ledger/documents/${encodeURIComponent(number)}/pdf`,
-    isPdf: true,
-  };
-}
-
-/**
- * For a cluster without a ledger, whose sales keep their own invoices.
- * @param {Api['SaleView']} view
- * @param {Api['Invoice']} invoice
- * @returns {Summary}
- */
-export function summaryOfInvoice(view, { number, corrects, time, lines, credited, payments }) {
-  const { sale, title, limit } = view.terms;
-  const total = sum(lines.flatMap(line => Object.values(line.charges)));
-  const paid = sum(payments.filter(({ state }) => state === 'made').map(one => one.amount));
-  return {
-    kind: corrects ? 'credit_note' : 'invoice',
-    number: nameOf(view, number),
-    corrects: corrects ? nameOf(view, corrects) : '',
-    sale,
-    title,
-    position: number,
-    currency: limit.currency,
-    issued: time,
-    due: 0,
-    zone: '',
-    total,
-    paid,
-    credited,
-    balance: corrects ? 0 : total - credited - paid,
-    payments,
-    lots: lines.map(line => line.lot),
-    path: `/api/sales/${sale}/invoices/${number}/document`,
-    isPdf: false,
   };
 }

@@ -5,15 +5,13 @@ import { $, button, el, fill, link } from '../all/dom.js';
 import { goToCheckout, hadNoCheckout, isBackFromCheckout, showProvider, testNotice } from '../all/payment.js';
 import { ifThere } from '../all/person.js';
 import { account, complain, confirmed, gavel, notice, whole } from '../all/site.js';
-import { dayIn, fromServer, language, money, t } from '../all/words.js';
-import { isPayable, isUnderWay, summaryOfDocument, summaryOfInvoice } from './invoice.js';
+import { dayIn, fromServer, money, t } from '../all/words.js';
+import { isPayable, isUnderWay, summaryOfDocument } from './invoice.js';
 
 /** @import { Api } from '../all/words.js' @import { Summary } from './invoice.js' */
 
 /** @type {Summary[]} */
 let documents = [];
-/** The sales to ask if the cluster has no ledger. @type {Api['SaleView'][]} */
-let knownSales = [];
 /** The open checkouts' addresses, by invoice number. @type {Map<string, string>} */
 let checkouts = new Map();
 /** @type {Api['ProviderInfo'] | undefined} */
@@ -40,21 +38,12 @@ export const invoices = {
 async function readDocuments() {
   /** @type {Api['OwnDocuments'] | null} */
   const own = await ifThere(whole('/api/ledger/documents', 'documents', 'after'));
-  if (own) return own.documents.map(summaryOfDocument);
-  const inSale = async (/** @type {Api['SaleView']} */ sale) =>
-    /** @type {Api['Invoices']} */ (
-      await whole(`/api/sales/${sale.terms.sale}/invoices`, 'invoices', 'from')
-    ).invoices.map(invoice => summaryOfInvoice(sale, invoice));
-  return (await Promise.all(knownSales.map(inSale))).flat();
+  return own?.documents.map(summaryOfDocument) ?? [];
 }
 
-/**
- * Keeps reading while a payment is in progress.
- * @param {Api['SaleView'][]} [sales] those in which the visitor has a paddle
- */
-export async function readInvoices(sales = knownSales) {
+/** Keeps reading while a payment is in progress. */
+export async function readInvoices() {
   const reading = ++readings;
-  knownSales = sales;
   clearTimeout(nextRead);
   try {
     const read = await readDocuments();
@@ -170,7 +159,6 @@ function actionFor(one, isFirstDue) {
 function articleOf(one, isFirstDue) {
   const { corrects, credited, paid } = one;
   const last = one.payments.at(-1);
-  const address = url(one.isPdf ? one.path : `${one.path}?language=${language === 'de' ? 'de' : 'en'}`);
   const facts = [
     `${one.sale ? one.title : t('Shop')}.`,
     !corrects && credited > 0 && t('Credited: {0}.', amountIn(one, credited)),
@@ -180,7 +168,7 @@ function articleOf(one, isFirstDue) {
     isPayable(one) ? 'article.invoice.stack.due' : 'article.invoice.stack',
     el(
       'div',
-      el('p.spread.small', link('a.tap', one.isPdf ? `${titleOf(one)} (PDF)` : titleOf(one), address), statusOf(one)),
+      el('p.spread.small', link('a.tap', `${titleOf(one)} (PDF)`, url(one.path)), statusOf(one)),
       el('p.price.fig', amountIn(one, one.total)),
       el('p.small.quiet', facts.filter(Boolean).join(' ')),
     ),

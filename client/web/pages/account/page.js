@@ -210,10 +210,6 @@ function draw() {
     );
 }
 
-/** Returns the parts of a sale's view that its invoices need. @param {Sale} sale */
-const viewOf = ({ sale, title, currency, restores }) =>
-  /** @type {Api['SaleView']} */ ({ terms: { sale, title, limit: { minor: 0, currency } }, restores });
-
 /** Invoices are read once, and then only while one is expected or unpaid. @param {boolean} all */
 async function read(all, readList = readBids) {
   const reading = ++readings;
@@ -223,8 +219,7 @@ async function read(all, readList = readBids) {
   if (reading !== readings) return;
   readAt = Date.now();
   followSales();
-  if (all || awaitsInvoice() || hasBalance())
-    await readInvoices(bids.sales.filter(sale => sale.available).map(viewOf)).catch(complain);
+  if (all || awaitsInvoice() || hasBalance()) await readInvoices().catch(complain);
   clearOutageNotice(began);
   draw();
   $('own').hidden = !account.me;

@@ -1,16 +1,7 @@
 // A change from elsewhere can arrive between a page's read and its write. The cluster then refuses a write that names
 // what was read.
-import { verdictOf } from './site.js';
 
 const MAX_ATTEMPTS = 5;
-
-/**
- * Sends a command with its condition. Visitors cannot read the cluster's feature level, so this repeats the command
- * without the condition if a cluster that is not upgraded cannot decode it.
- * @template T, Seen @param {Seen} seen @param {(seen?: Seen) => Promise<T>} send
- */
-export const sendIfUnchanged = (seen, send) =>
-  send(seen).catch(error => (verdictOf(error) === 'malformed' ? send() : Promise.reject(error)));
 
 /**
  * Starts again after a conflict, so that an unrelated change does not stop the user.

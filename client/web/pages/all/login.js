@@ -50,7 +50,7 @@ export function newPasswordField(label, name) {
     (hint.textContent = t('At least {0} characters. A few unrelated words make a good password.', length));
   gavel.get('/api/account/policy').then(
     policy => tell(policy.minimum_length),
-    error => tell(verdictOf(error) === 'needs_upgrade' ? 8 : 15),
+    () => tell(15),
   );
   whole.append(hint);
   return whole;
@@ -94,15 +94,6 @@ export function device() {
     .filter(Boolean)
     .join(', ');
 }
-
-/**
- * Uses the older request if the cluster is not upgraded.
- * @template T, Older
- * @param {Promise<T>} request
- * @param {() => Promise<Older>} older
- */
-const orOlder = (request, older) =>
-  request.catch(error => (verdictOf(error) === 'needs_upgrade' ? older() : Promise.reject(error)));
 
 /**
  * Asks for the password, and replaces this browser's login with a new one. The page keeps what the visitor has typed.
@@ -216,7 +207,7 @@ export function askForLogin(note, name = '') {
           remember: Boolean(remember),
           device: device(),
         });
-        await become(await orOlder(request, () => gavel.logIn(name.trim(), password)));
+        await become(await request);
       } catch (error) {
         showCodeIfNeeded(secondFactor, error);
         if (verdictOf(error) !== 'wrong_password' || !name.includes('@')) throw error;
@@ -269,12 +260,12 @@ export async function logInByLink(token) {
             ),
             { cause: error },
           );
-        if (!['link_invalid', 'needs_upgrade'].includes(verdictOf(error))) throw error;
+        if (verdictOf(error) !== 'link_invalid') throw error;
         refusal = error;
       }
     },
   );
-  return refusal ? orOlder(Promise.reject(refusal), logIn) : isDone;
+  return refusal ? Promise.reject(refusal) : isDone;
 }
 
 /** @param {(label: string, step: Step) => HTMLElement} goTo */
@@ -310,23 +301,15 @@ function askForAccount(goTo) {
     async values => {
       const [name, email, { password }] = [values.name.trim(), values.email.trim(), values];
       if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.'));
-      const older = async () => {
-        if (!name) throw new Refusal(400, { verdict: 'name_needed', message: '' });
-        await gavel.post('/api/account/create', { name, password });
-        return gavel.logIn(name, password);
-      };
       // If the address is refused, the next attempt must not create a second account.
       if (!isCreated)
         await become(
-          await orOlder(
-            withProgress(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() })),
-            older,
-          ),
+          await withProgress(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() })),
         );
       isCreated = true;
       if (!email) return;
-      if (await orOlder(gavel.command('/api/person', { details: { email, language } }), async () => false))
-        tellLinkSent(email);
+      await gavel.command('/api/person', { details: { email, language } });
+      tellLinkSent(email);
       await account.onchange();
     },
   );

@@ -18,13 +18,8 @@ import { t } from './words.js';
 
 const returnKey = `returned from login ${config.base}`;
 
-/** False in a house that sends no e-mail, or whose cluster is not upgraded. */
-export const hasLoginLinks = () =>
-  ifThere(gavel.get('/api/person/login-links')).then(
-    links => Boolean(links?.offered),
-    // During an upgrade, an older node may get the query.
-    error => (verdictOf(error) === 'malformed' ? false : Promise.reject(error)),
-  );
+/** False in a house that sends no e-mail. */
+export const hasLoginLinks = () => ifThere(gavel.get('/api/person/login-links')).then(links => Boolean(links?.offered));
 
 /** Whether the account that is logged in has verified this address. @param {string} email */
 export async function ownsAddress(email) {

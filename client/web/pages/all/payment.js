@@ -23,8 +23,7 @@ export const testNotice = provider =>
       );
 
 /**
- * Reads the payment provider, and shows its notice in the element `#test-mode`. A cluster that has not been upgraded
- * cannot name it.
+ * Reads the payment provider, and shows its notice in the element `#test-mode`.
  * @param {'/api/ledger/provider' | '/api/shop/provider'} path @returns {Promise<Api['ProviderInfo'] | undefined>}
  */
 export async function showProvider(path) {

@@ -9,13 +9,11 @@ import { t } from './words.js';
 /** @import { Api } from './words.js' */
 
 /**
- * Resolves to null if the group that has the data does not exist yet, or if the cluster is not upgraded.
+ * Resolves to null if the group that has the data does not exist yet.
  * @template T @param {Promise<T>} request
  */
 export const ifThere = request =>
-  request.catch(error =>
-    ['not_open', 'needs_upgrade', 'not_found'].includes(verdictOf(error)) ? null : Promise.reject(error),
-  );
+  request.catch(error => (['not_open', 'not_found'].includes(verdictOf(error)) ? null : Promise.reject(error)));
 
 /** Returns nothing if the account has no details yet. @param {Query<'/api/person'>} [query] */
 export async function readPerson(query = {}) {

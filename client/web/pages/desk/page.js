@@ -193,12 +193,11 @@ function askAnother(view) {
  * @param {Api['LotView']} view @param {Parameters<typeof ask>} question
  */
 async function knockDownAndAsk(view, ...[title, content, action, submit]) {
-  // An older cluster cannot stop the bidding. It refuses the hammer if another bid arrives.
   const knocked = tell(
     `${api}/lots/${view.number}/knock-down`,
     { bids: view.bids, amount: view.price.minor },
     isKnockedDown,
-  ).catch(error => verdictOf(error) === 'needs_upgrade' || Promise.reject(error));
+  );
   const answer = ask(title, content, action, values => knocked.then(() => submit(values)));
   try {
     await knocked;

@@ -351,8 +351,6 @@ export default {
     'Ist eine Auszahlung, ein Vorschuss oder eine Erstattung darunter, lassen Sie sie offen und erledigen Sie zuerst diesen Umsatz.',
   'In payout run {0}': 'Im Zahllauf {0}',
   'Issued: {0}.': 'Ausgestellt: {0}.',
-  'It fits nothing in the books, and is not kept until the upgrade is complete.':
-    'Der Ausgang passt zu nichts in den Büchern und wird erst nach Abschluss des Upgrades gespeichert.',
   'It fits nothing in the books, so it stops all payout runs.':
     'Der Ausgang passt zu keiner Buchung und sperrt deshalb alle Zahlläufe.',
   'It fits nothing in the books. To see its name and text, import its file again.':
@@ -364,8 +362,6 @@ export default {
   'Dismiss the line': 'Umsatz verwerfen',
   'Dismiss this line?': 'Diesen Umsatz verwerfen?',
   'Keep the open lines': 'Offene Umsätze speichern',
-  'No lines are kept until the upgrade is complete. Record the debits before the next payout run.':
-    'Bis das Upgrade abgeschlossen ist, werden keine Umsätze gespeichert. Erfassen Sie die Ausgänge vor dem nächsten Zahllauf.',
   'This is a preview. When you confirm it, Gavel keeps the unfinished lines for later.':
     'Dies ist eine Vorschau. Wenn Sie bestätigen, speichert Gavel die unerledigten Umsätze für später.',
   'Finish the open lines ({0})': 'Offene Umsätze bearbeiten ({0})',
@@ -1424,7 +1420,6 @@ export default {
   'Or find by name': 'Oder nach Namen suchen',
   'No bidder in this sale has that name.': 'In dieser Auktion hat kein Bieter diesen Namen.',
   'Type more of the name to see the others.': 'Geben Sie mehr vom Namen ein, um weitere zu sehen.',
-  'Offsets work once every node is upgraded.': 'Verrechnen ist möglich, sobald alle Knoten aktualisiert sind.',
   'Offset balances': 'Salden verrechnet',
   'Reversed a payment': 'Zahlung zurückgebucht',
   'Deduct {0} now, and pay out {1}': '{0} jetzt abziehen und {1} auszahlen',

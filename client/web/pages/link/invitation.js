@@ -45,8 +45,8 @@ async function acceptTerms(api, revision) {
  * @typedef {'new' | 'password' | 'signed_up' | 'owner' | 'chosen'} Way
  */
 
-/** An older cluster cannot answer this. @param {string} token */
-const hasOwner = async token => (await gavel.get('/api/person/invitation/owner', { token }).catch(() => null))?.exists;
+/** @param {string} token */
+const hasOwner = async token => (await gavel.get('/api/person/invitation/owner', { token })).exists;
 
 /** @param {string} token @returns {Promise<Way>} */
 export async function findWay(token) {
@@ -73,16 +73,15 @@ export async function useOtherAccount(guest) {
  * @param {string} token @param {string} password @returns {Promise<boolean>} false if a new account is needed
  */
 async function enterSignedUpAccount(token, password) {
-  // A needless login would count against the limit on passwords, which a whole venue shares. An older cluster cannot
-  // answer this.
-  const { exists } = await gavel.get('/api/person/invitation/account', { token }).catch(() => ({ exists: true }));
+  // A needless login would count against the limit on passwords, which a whole venue shares.
+  const { exists } = await gavel.get('/api/person/invitation/account', { token });
   if (!exists) return false;
   try {
     await become(await gavel.signInByLink({ token, password, remember: true, device: device() }));
     return true;
   } catch (error) {
     const verdict = verdictOf(error);
-    if (['link_invalid', 'needs_upgrade'].includes(verdict)) return false;
+    if (verdict === 'link_invalid') return false;
     if (verdict === 'code_needed' && (await logInByLink(token))) return true;
     if (!['wrong_password', 'wait'].includes(verdict)) throw error;
     const question = t(

@@ -2,7 +2,6 @@
 import { $, fill } from '../all/dom.js';
 import { gavel, notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { needsUpgrade } from './balances.js';
 import { showBooked } from './booking.js';
 import { balanceCheck, readDocuments } from './data.js';
 import { amount, calendarDay, choice, doubleCheck, editMoney, required, text } from './forms.js';
@@ -176,9 +175,6 @@ export const paymentMethods = () => [
 
 export const methodName = (/** @type {string} */ method) => paymentMethods().find(([key]) => key === method)?.[1];
 
-/** The reference of a reversal in a cluster that has not been upgraded, which books it as a refund. */
-const reversalOf = (/** @type {{id: number}} */ payment) => `reversal-${payment.id}`;
-
 /** @param {Issued} one */
 const classifiedPayments = ({ payments, payment_kinds }) => payments.map((one, i) => ({ ...one, ...payment_kinds[i] }));
 
@@ -218,20 +214,7 @@ export function reversible(issued) {
 async function bookReversal({ number: document, payments }, entry, date, book) {
   const payment = payments.find(({ id }) => String(id) === entry);
   if (!payment) return book('/api/ledger/write-offs', { document, undo: true, date, reason: t('Recorded by mistake') });
-  try {
-    return await book('/api/ledger/reversals', { document, payment: payment.id, date });
-  } catch (error) {
-    if (!needsUpgrade(error)) throw error;
-  }
-  return book('/api/ledger/payments', {
-    date,
-    document,
-    amount: Math.abs(payment.amount),
-    refund: payment.amount > 0,
-    allow_excess: payment.amount < 0,
-    method: payment.method,
-    reference: reversalOf(payment),
-  });
+  return book('/api/ledger/reversals', { document, payment: payment.id, date });
 }
 
 /** @param {Issued} one */

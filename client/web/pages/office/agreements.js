@@ -3,7 +3,7 @@ import { changeWarning } from '../all/changes.js';
 import { gavel, whole } from '../all/site.js';
 import { checkAmount } from '../all/slips.js';
 import { rate, t } from '../all/words.js';
-import { retryOnConflict } from './conflicts.js';
+import { retryOnConflict } from '../all/conflicts.js';
 import { nameOf, personFinder, readPeople, sum } from './data.js';
 import { amount, choice, count, doubleCheck, edit, editMoney, editRecord, required, tick, tiers } from './forms.js';
 import { readLedgerSettings, termsVersion, treatmentOptions } from './tax.js';
@@ -186,9 +186,7 @@ async function distinctConsignors(sale, parties) {
 /** @param {Sale} sale */
 export async function consignorsSection(sale) {
   const [{ parties }, agreements] = await Promise.all([
-    whole(`${sale.api}/parties`, 'parties', 'from').catch(error =>
-      error.verdict === 'needs_upgrade' ? { parties: [] } : Promise.reject(error),
-    ),
+    whole(`${sale.api}/parties`, 'parties', 'from'),
     readAgreements(sale),
   ]);
   const rows = (await distinctConsignors(sale, parties)).map(seller => ({

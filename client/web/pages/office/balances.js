@@ -4,7 +4,6 @@ import { confirmed, gavel, verdictOf, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { showBooked } from './booking.js';
 import { refundCheck } from './card_refunds.js';
-import { hasDatedOffsets } from './conflicts.js';
 import { doubleCheck, editMoney, tick } from './forms.js';
 import { payoutNotes } from './payout_warnings.js';
 import { figures } from './view.js';
@@ -13,17 +12,11 @@ import { figures } from './view.js';
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued @typedef {Api['OpenDocument'] & {run?: number}} Open */
 
-/** Whether the cluster has not been upgraded far enough for the request. @param {unknown} error */
-export const needsUpgrade = error =>
-  verdictOf(error) === 'needs_upgrade' || /** @type {{code?: string}} */ (error).code === 'request_unknown';
-
 /** @param {Pick<Query<'/api/ledger/balance'>, 'document' | 'person'>} customer @returns {Promise<Open[]>} */
 export const readBalance = customer =>
   whole('/api/ledger/balance', 'documents', 'after', customer).then(
     all => all.documents,
-    // A node of version 1.2.0 calls a query that it does not know malformed.
-    error =>
-      needsUpgrade(error) || verdictOf(error) === 'not_open' || error.code === 'malformed' ? [] : Promise.reject(error),
+    error => (verdictOf(error) === 'not_open' ? [] : Promise.reject(error)),
   );
 
 /** @param {string} number @returns {Promise<Api['DocumentStatus']>} */
@@ -95,10 +88,7 @@ export function offsetParts(one, others) {
 /** @param {Issued} one @param {Open[]} others @param {import('./booking.js').Book} book */
 export async function bookOffset(one, others, book, date = 0) {
   const against = offsetParts(one, others);
-  const dated = date && (await hasDatedOffsets()) ? { date } : {};
-  await book('/api/ledger/offsets', { document: one.number, against, ...dated }).catch(error =>
-    Promise.reject(needsUpgrade(error) ? new Error(t('Offsets work once every node is upgraded.')) : error),
-  );
+  await book('/api/ledger/offsets', { document: one.number, against, date });
   showBooked(
     `${t('Offset')}: ${one.number}`,
     ...against.map(part => `${part.document}: ${money({ ...one.balance, minor: part.amount }, true)}`),

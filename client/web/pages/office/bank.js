@@ -2,7 +2,7 @@
 import { notice } from '../all/site.js';
 import { day, money, t, wordsFor } from '../all/words.js';
 import { dismissUnmatched, markAdvance, reopen } from './bank_debits.js';
-import { DATE_ORDERS, decimalMarks, fieldNames, saveInBrowser, savedInBrowser, storedLayout } from './bank_layout.js';
+import { DATE_ORDERS, decimalMarks, fieldNames, savedInBrowser, storedLayout } from './bank_layout.js';
 import { choice, edit, editMoney, required, text } from './forms.js';
 import { earlyNote, movedNote, readClosedPeriod } from './closing.js';
 import { encodingChoice } from './encodings.js';
@@ -85,8 +85,7 @@ function reasonOf(line) {
   if (line.status === 'debit' && line.is_duplicate)
     return t('It repeats bank line {0}. If it is a further transfer, import a statement that has both.', line.id);
   if (isFinished(line)) return line.state === 'dismissed' ? reasonText('dismissed') : t('It is already recorded.');
-  if (line.is_unmatched_debit && line.state) return t('It fits nothing in the books, so it stops all payout runs.');
-  if (line.is_unmatched_debit) return t('It fits nothing in the books, and is not kept until the upgrade is complete.');
+  if (line.is_unmatched_debit) return t('It fits nothing in the books, so it stops all payout runs.');
   if (line.status === 'debit' && line.state) return openDebitText(line);
   return line.group === UNKNOWN_WORD ? unknownWordsOf(line) : reasonText(line.group || line.reason);
 }
@@ -190,9 +189,7 @@ async function bookAgain({ amount, date, invoices }) {
 }
 
 /** @param {Api['BankPreview']} preview */
-function keptNote({ keeps_lines, new_lines, lines }) {
-  if (!keeps_lines)
-    return t('No lines are kept until the upgrade is complete. Record the debits before the next payout run.');
+function keptNote({ new_lines, lines }) {
   if (new_lines) return t('This is a preview. When you confirm it, Gavel keeps the unfinished lines for later.');
   const open = lines.filter(line => line.state === 'open').length;
   return open > 0 && h('a', { href: '#/books/bank/lines' }, t('Finish the open lines ({0})', open));
@@ -319,8 +316,7 @@ class BankImport {
         ),
       );
       this.layoutProblem = layout_problem;
-      if (!layout) saveInBrowser(preview, this.options);
-      else if (!layout_problem) this.options.booked_words = [];
+      if (layout && !layout_problem) this.options.booked_words = [];
     } catch (error) {
       report(error);
     }

@@ -1,4 +1,4 @@
-// The answers about a bank's files: those that the ledger stores, and those that this browser has saved.
+// The answers about a bank's files: those that the ledger stores, and those that older releases saved in this browser.
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
@@ -34,12 +34,6 @@ const storageKey = preview => `gavel-bank:${preview.columns.map(column => column
 
 /** @param {Answers} answers */
 const hasAny = ({ columns, date_order, decimal_mark }) => Boolean(columns.length || date_order || decimal_mark);
-
-/** Below feature level 7, the ledger stores no layouts. @param {Api['BankPreview']} preview @param {Answers} answers */
-export function saveInBrowser(preview, { columns, date_order, decimal_mark }) {
-  const answers = { columns, date_order, decimal_mark };
-  if (hasAny(answers)) localStorage.setItem(storageKey(preview), JSON.stringify(answers));
-}
 
 /** Whether two mappings set the same column, or a field that only one column can have. @param {string[]} pair */
 function conflict(...pair) {

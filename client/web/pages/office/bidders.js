@@ -5,7 +5,6 @@ import { gavel, isStaff, notice } from '../all/site.js';
 import { checkBid } from '../all/slips.js';
 import { existingRecord } from '../all/walk_ins.js';
 import { t } from '../all/words.js';
-import { condition } from './conflicts.js';
 import { isSameLot } from './data.js';
 import { amount, count, edit, editRecord, onlyChanged, rare, required } from './forms.js';
 import { doubts, identify, personChoice, reviewParties } from './parties.js';
@@ -85,7 +84,7 @@ const editPaddle = (sale, bidder, person) =>
     }),
     async (values, bidder) => {
       const { paddle, name, limit } = bidder;
-      const change = { ...onlyChanged(bidder, values), seen: await condition({ paddle, name, limit }) };
+      const change = { ...onlyChanged(bidder, values), seen: { paddle, name, limit } };
       return person && bidder.person
         ? register(sale, { person: person.id, ...change })
         : gavel.command(`${sale.api}/bidders`, { bidder: name, ...change });

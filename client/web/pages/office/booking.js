@@ -2,7 +2,6 @@
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { explain, notice, untypedGavel, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
-import { condition } from './conflicts.js';
 
 /** @import { Body, BookingPath, Exact, PostReply } from '../all/api.js' */
 
@@ -27,8 +26,6 @@ export class Booking {
   position = 0;
   /** Whether the next command was sent before, and may have been booked. */
   isUncertain = false;
-  /** A cluster that is not upgraded has no idempotency keys. */
-  canRepeat = true;
   wasUsed = false;
   isClosed = false;
 
@@ -49,8 +46,8 @@ export class Booking {
    */
   async withKey(path, fields) {
     this.wasUsed = true;
-    const key = await condition(`${this.key}-${this.position}`);
-    return this.send(() => untypedGavel.command(path, { ...fields, idempotency_key: key }), Boolean(key));
+    const key = `${this.key}-${this.position}`;
+    return this.send(() => untypedGavel.command(path, { ...fields, idempotency_key: key }));
   }
 
   /**
@@ -67,14 +64,13 @@ export class Booking {
       const result = await findResult().catch(cause => Promise.reject(new Error(explain(cause), { cause })));
       return result ?? Promise.reject(refusal);
     };
-    return this.send(() => request().catch(recover), true);
+    return this.send(() => request().catch(recover));
   }
 
-  /** @template T @param {() => Promise<T>} request @param {boolean} canRepeat @returns {Promise<T>} */
-  async send(request, canRepeat) {
+  /** @template T @param {() => Promise<T>} request @returns {Promise<T>} */
+  async send(request) {
     if (this.position < this.booked.length) return /** @type {T} */ (this.booked[this.position++]);
-    if (this.isClosed || (this.isUncertain && !this.canRepeat)) throw new Error(t('Nothing was sent.'));
-    this.canRepeat = canRepeat;
+    if (this.isClosed) throw new Error(t('Nothing was sent.'));
     try {
       const reply = await request();
       this.position = this.booked.push(reply);
@@ -93,8 +89,7 @@ export class Booking {
   /** Says what is booked after a failure, and what to do next. */
   outcome() {
     if (!this.isFixed) return t('Nothing was booked.');
-    if (this.isClosed || (this.isUncertain && !this.canRepeat))
-      return t('This may have been booked. Check the balance before you enter it again.');
+    if (this.isClosed) return t('This may have been booked. Check the balance before you enter it again.');
     return this.isUncertain ? retryText() : t('Only a part was booked. Submit it again to book the rest.');
   }
 

@@ -177,7 +177,7 @@ class CashiersDesk {
   }
 
   /** @param {Buyer} buyer */
-  async pay({ name, balance, invoices, has_transfers }) {
+  async pay({ name, balance, invoices }) {
     const fields = {
       received: amount(t('Amount received'), balance, this.sale.currency),
       method: choice(t('Method'), [
@@ -198,8 +198,7 @@ class CashiersDesk {
         const imported = invoices.flatMap(one => (one.balance > 0 ? one.imported : []));
         await checkNotImported(imported, { minor: received, currency: this.sale.currency }, method);
         const parts = this.spread(received, invoices);
-        if (has_transfers) await book('/api/ledger/transfers', { ...how, parts });
-        else for (const part of parts) await book('/api/ledger/payments', { ...how, ...part });
+        await book('/api/ledger/transfers', { ...how, parts });
         const paid = sum(parts, part => part.amount);
         const booked = [this.money(paid), methodName(method), name];
         if (paid === received) showBooked(...booked);

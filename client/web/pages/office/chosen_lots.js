@@ -3,7 +3,6 @@ import { same } from '../all/changes.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, notice } from '../all/site.js';
 import { t } from '../all/words.js';
-import { condition } from './conflicts.js';
 import { Sale, isSameLot, listSales } from './data.js';
 import { choice, edit, editRecord, required, text, tick } from './forms.js';
 import { action, h, runTask, screen } from './view.js';
@@ -80,7 +79,7 @@ async function assign(sale, seen) {
     },
     async ({ to, keep_numbers }) => {
       const { lots } = await locate(sale, seen);
-      const lot_ids = sale.isDraft ? await condition(/** @type {string[]} */ (lots.map(lot => lot.id))) : undefined;
+      const lot_ids = sale.isDraft ? /** @type {string[]} */ (lots.map(lot => lot.id)) : undefined;
       const { moves } = await runTask(`${sale.api}/moves`, { to, lots: numbersOf(lots), lot_ids, keep_numbers });
       notice('lead', t('Moved to {0}', to), moves.map(move => `${move.lot} → ${move.to.number}`).join(', '));
     },

@@ -47,8 +47,7 @@ async function isTimedLot(sale, lot) {
   if (terms.live) return false;
   if (terms.kind !== 'english') return true;
   const { timed } = await gavel.get(`${sale.api}/catalogue`, { lot: terms.number, alone: true });
-  // A node that is not upgraded sends no list.
-  return timed ? timed.length > 0 : sale.view.last_end > 0 || sale.lots.some(one => one.terms.live);
+  return Boolean(timed?.length);
 }
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */

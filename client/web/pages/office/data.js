@@ -4,7 +4,7 @@ import { readPeople } from '../all/person.js';
 import { gavel, isStaff, whole } from '../all/site.js';
 import { isGenerated, nameOf } from '../all/user_names.js';
 import { money, t } from '../all/words.js';
-import { condition, retryOnConflict } from './conflicts.js';
+import { retryOnConflict } from '../all/conflicts.js';
 
 export { nameOf, readPeople };
 
@@ -14,9 +14,8 @@ export { nameOf, readPeople };
 /** @param {Api['Catalogue']} page @returns {Lot[]} */
 const lotsOf = ({ lots, ids }) => lots.map((lot, i) => ({ ...lot, id: ids[i] }));
 
-/** A node that is not upgraded sends no IDs. @param {Lot} a @param {Lot} b */
-export const isSameLot = (a, b) =>
-  a.id && b.id ? a.id === b.id : a.terms.number === b.terms.number && a.terms.title === b.terms.title;
+/** @param {Lot} a @param {Lot} b */
+export const isSameLot = (a, b) => a.id === b.id;
 
 /** A sale as staff see it. */
 export class Sale {
@@ -84,7 +83,7 @@ export class Sale {
   changeLot(seen, write) {
     return retryOnConflict(async () => {
       const current = await this.current(seen);
-      return write(current, this.isDraft ? await condition(current.id) : undefined);
+      return write(current, this.isDraft ? current.id : undefined);
     }, ['edit_conflict', 'unknown_lot']);
   }
 

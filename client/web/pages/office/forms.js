@@ -5,7 +5,7 @@ import { ask, explain, gavel, notice, verdictOf } from '../all/site.js';
 import { checkAmount, doubleCheck } from '../all/slips.js';
 import { bareAmount, day, readAmount, t } from '../all/words.js';
 import { Booking } from './booking.js';
-import { retryOnConflict } from './conflicts.js';
+import { retryOnConflict } from '../all/conflicts.js';
 import { hasWords } from './view.js';
 
 export { doubleCheck };

@@ -8,7 +8,7 @@ import { action, facts, h, runTask, section } from './view.js';
 
 const read = async () => (await gavel.get('/api/ledger/house-account')).house;
 
-/** A cluster that is not upgraded yet has none. @returns {Promise<Api['HouseAccount'] | null>} */
+/** @returns {Promise<Api['HouseAccount'] | null>} */
 export const readHouseAccount = () => read().catch(() => null);
 
 export const usesSepa = (/** @type {Api['HouseAccount']} */ house) => Boolean(house.iban) || !isUsHouse();

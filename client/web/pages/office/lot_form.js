@@ -176,7 +176,7 @@ const termsIn = (
   wasLive = false,
 ) => ({
   ...rest,
-  // Null keeps the stored value, and is all that a cluster accepts before its upgrade.
+  // Null keeps the stored value.
   live: rest.live || wasLive ? rest.live : null,
   start_price: { minor: start, currency },
   billing: { premium, commission, tax_treatment, ownership, resale_right },

@@ -4,7 +4,6 @@ import { el } from '../all/dom.js';
 import { hasEnded } from '../all/lots.js';
 import { confirmed, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
-import { condition } from './conflicts.js';
 import { Sale } from './data.js';
 import {
   choice,
@@ -71,8 +70,7 @@ const editPresentation = ({ api, view: { presentation } }) =>
       description: text(t('Summary for the home page'), presentation.description),
       video: text(t('Address of a video stream'), presentation.video, { type: 'url' }),
     }),
-    async (values, current) =>
-      gavel.command(`${api}/presentation`, { ...onlyChanged(current, values), seen: await condition(current) }),
+    async (values, current) => gavel.command(`${api}/presentation`, { ...onlyChanged(current, values), seen: current }),
   );
 
 /** @param {Sale} sale */
@@ -85,8 +83,7 @@ const editVisiting = ({ api, view: { presentation } }) =>
       viewing: lines(t('Viewing'), presentation.viewing),
       collection: lines(t('Collection and shipping'), presentation.collection),
     }),
-    async (values, current) =>
-      gavel.command(`${api}/presentation`, { ...onlyChanged(current, values), seen: await condition(current) }),
+    async (values, current) => gavel.command(`${api}/presentation`, { ...onlyChanged(current, values), seen: current }),
   );
 
 /** @param {Api['SaleView']} view */

@@ -4,7 +4,6 @@ import { el } from '../all/dom.js';
 import { confirmed, gavel, isStaff, whole } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
 import { t } from '../all/words.js';
-import { needsUpgrade } from './balances.js';
 import {
   currentPerson,
   existing,
@@ -145,15 +144,14 @@ export async function doubts(sale, { sellers, findings }) {
     );
 }
 
-/** A cluster that is not upgraded yet has no bank accounts. @param {Api['Person'][]} pair the duplicate first */
+/** @param {Api['Person'][]} pair the duplicate first */
 async function twoAccountsNote(pair) {
   /** @type {string[]} */
   const [lost, kept] = await Promise.all(
     pair.map(({ id }) =>
-      gavel.get('/api/people/bank-account', { person: id }).then(
-        ({ bank_account: { number, bank } }) => `${number.replace(/[ -]/g, '').toUpperCase()} ${bank}`.trim(),
-        error => (needsUpgrade(error) ? '' : Promise.reject(error)),
-      ),
+      gavel
+        .get('/api/people/bank-account', { person: id })
+        .then(({ bank_account: { number, bank } }) => `${number.replace(/[ -]/g, '').toUpperCase()} ${bank}`.trim()),
     ),
   );
   if (!lost || !kept || lost === kept) return undefined;

@@ -54,7 +54,7 @@ export async function payoutNotes(number) {
   return notes.map(note => el('p.wrong', note));
 }
 
-/** The same for a refund. A cluster that is not upgraded yet cannot tell. @param {string} invoice @returns {Promise<HTMLElement[]>} */
+/** The same for a refund. @param {string} invoice @returns {Promise<HTMLElement[]>} */
 export async function refundNotes(invoice) {
   /** @type {Api['DisputedInvoices']} */
   const { invoices } = await gavel.get('/api/ledger/disputed-invoices', { invoice }).catch(() => ({ invoices: [] }));

@@ -35,7 +35,7 @@ export const wasRestored = async () => (await gavel.command('/api/ledger/restore
 const restoreText = () =>
   t('The books were restored, so payouts and refunds may already have left. Check your bank statement first.');
 
-/** For a single payout or refund. A cluster that is not upgraded yet refuses the question, and gets no note. */
+/** For a single payout or refund. */
 export const restoreNote = () =>
   wasRestored().then(
     restored => restored && el('p.wrong', restoreText()),

@@ -3,7 +3,6 @@ import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { fromServer, t } from '../all/words.js';
-import { condition } from './conflicts.js';
 import { currentPerson, listAccounts, nameOf, readPeople } from './data.js';
 import { edit, editRecord, requireUnchanged, text } from './forms.js';
 import { merge, personChoice } from './parties.js';
@@ -32,7 +31,7 @@ const linkAccount = ({ id, account }) =>
     account,
     async () => (await currentPerson({ id })).account,
     account => ({ name: text(t('User name (empty: no account)'), account) }),
-    async ({ name }, current) => gavel.command('/api/people/link', { id, name, seen: await condition(current) }),
+    async ({ name }, current) => gavel.command('/api/people/link', { id, name, seen: current }),
     { about: t('The account gets this person’s bids and documents, so first make sure that it is theirs.') },
   );
 

@@ -4,7 +4,6 @@ import { photoAt } from '../all/photos.js';
 import { foldedName } from '../all/search_words.js';
 import { explain, gavel, inform, notice } from '../all/site.js';
 import { t } from '../all/words.js';
-import { condition } from './conflicts.js';
 import { edit, merged, text } from './forms.js';
 import { act, h, rethrowLost } from './view.js';
 
@@ -163,7 +162,7 @@ export function arrangePhotos(sale, lot) {
           kept.length > 0 && now.photos.length > mostInCommand
             ? { append: true, order: hashesOf(kept) }
             : { photos: kept };
-        const seen = await condition(hashesOf(now.photos));
+        const seen = hashesOf(now.photos);
         await gavel.command(`${sale.lotApi(now.terms.number)}/photo-order`, { ...change, reason, lot_id, seen });
       });
       if (files.length) await upload(sale, [[number, files]]);

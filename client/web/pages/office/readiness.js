@@ -19,7 +19,7 @@ const explanations = () => ({
   file_store_local: t('Photographs and documents are kept on only one machine.'),
 });
 
-/** A cluster that is not upgraded cannot report them. @returns {Promise<{ gaps: Gap[], problems?: Gap[] }>} */
+/** @returns {Promise<{ gaps: Gap[], problems?: Gap[] }>} */
 export const readFindings = () => gavel.get('/api/settings/readiness').catch(() => ({ gaps: [] }));
 
 /** The messages are for the operator, and are in English. @param {Gap[]} problems */

@@ -3,10 +3,8 @@ import { el, fill, set } from '../all/dom.js';
 import { confirmed, explain, gavel } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
 import { t } from '../all/words.js';
-import { condition, hasClusterRules } from './conflicts.js';
 import { Sale, currentAccount, readShownName } from './data.js';
 import { amount, choice, editRecord, onlyChanged } from './forms.js';
-import { runTask } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {{sale: string, bidder: Api['BidderEntry']}} Registration */
@@ -17,20 +15,8 @@ const leadingLots = ({ sale, bidder }) =>
     .filter(({ view }) => view.leader === bidder.paddle && ['open', 'paused'].includes(view.state))
     .map(({ view }) => `${sale.id}/${view.number}`);
 
-/** A cluster that is not upgraded yet refuses this, and must still block. @param {Sale} sale @param {number} paddle */
-async function invitedPerson(sale, paddle) {
-  /** @type {Api['ListedGuests'] | undefined} */
-  const found = await runTask(`${sale.api}/invitations`, { paddles: [paddle], dry_run: true }).catch(() => undefined);
-  return found?.guests.find(one => one.status === 'pending')?.person;
-}
-
 /** @param {{sale: Sale, bidder: Api['BidderEntry']}} registration @param {boolean} blocked */
-async function blockPaddle({ sale, bidder: { paddle, person } }, blocked) {
-  const invited = blocked && person > 0 && !(await hasClusterRules()) && (await invitedPerson(sale, paddle));
-  await gavel.command(`${sale.api}/block`, { paddle, blocked });
-  // An older cluster does not cancel the invitation, whose link would approve the guest.
-  if (invited) await gavel.command('/api/people/approve', { person: { id: invited }, approved: false });
-}
+const blockPaddle = ({ sale, bidder: { paddle } }, blocked) => gavel.command(`${sale.api}/block`, { paddle, blocked });
 
 /** @param {{sale: Sale, bidder: Api['BidderEntry']}} registration */
 const paddleName = ({ sale, bidder }) => `${sale.view.terms.title}, ${t('Paddle {0}', bidder.paddle)}`;
@@ -140,7 +126,7 @@ export async function editRights(account) {
         name,
         ...(role === 'clerk' ? { role: 'bidder', clerk: true } : { role }),
         limit: minor === undefined ? null : { minor, currency },
-        seen: await condition(current.profile),
+        seen: current.profile,
       });
     },
   );

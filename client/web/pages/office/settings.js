@@ -2,7 +2,6 @@
 import { config } from '../all/config.js';
 import { account, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
-import { condition, readVersion } from './conflicts.js';
 import { currentAccount, listAccounts, readPersonFinder, shownName } from './data.js';
 import {
   amount,
@@ -35,7 +34,7 @@ import { action, facts, h, heading, orEmpty, rowAction, section, status, table }
 const readProfile = async () => (await gavel.get('/api/settings/profile')).profile;
 /** @returns {Promise<Api['HouseRules']>} */
 const readRules = async () => (await gavel.get('/api/settings')).rules;
-const settingsVersion = () => readVersion('/api/settings/version');
+const settingsVersion = async () => (await gavel.get('/api/settings/version')).version;
 
 /** @param {Api['SettingsHouseProfile']} profile */
 const editProfile = profile =>
@@ -137,7 +136,7 @@ const editStaff = (member, title) =>
     member,
     () => currentAccount(member),
     member => ({ role: roleChoice(member, [...roles(), ['', t('No longer staff')]], roleOf(member)) }),
-    async ({ role }, { profile }) => setRole(member.name, role, await condition(profile)),
+    async ({ role }, { profile }) => setRole(member.name, role, profile),
   );
 
 /** @param {Api['Account'][]} accounts */
@@ -200,10 +199,7 @@ async function editPolicy() {
       staff_totp: tick(t('Staff need two-step login. Turn on your own first'), policy.staff_totp),
     }),
     async (values, current) =>
-      gavel.command('/api/accounts/policy', {
-        ...onlyChanged(current, values),
-        seen: await condition(current.minimum_length),
-      }),
+      gavel.command('/api/accounts/policy', { ...onlyChanged(current, values), seen: current.minimum_length }),
   );
 }
 

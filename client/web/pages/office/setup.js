@@ -14,7 +14,7 @@ import { action, h, heading, orEmpty, runTask } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
-/** A cluster that is not upgraded has no setup token. @returns {Promise<boolean>} */
+/** @returns {Promise<boolean>} */
 export const needsFirstAdmin = () =>
   orEmpty(gavel.get('/api/account/setup'), { needed: true }).then(
     ({ needed }) => needed,

@@ -2,7 +2,6 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { rate, t } from '../all/words.js';
-import { readVersion } from './conflicts.js';
 import { documentLanguageChoice } from './countries.js';
 import { existing } from './data.js';
 import {
@@ -38,7 +37,7 @@ export async function readLedgerSettings() {
 /** The version of a sale's agreements, or else of the default and standing terms. @param {string} [sale] */
 export async function termsVersion(sale) {
   await readLedgerSettings(); // This creates the ledger if necessary.
-  return readVersion('/api/ledger/terms-version', { sale });
+  return (await gavel.get('/api/ledger/terms-version', { sale })).version;
 }
 
 /**

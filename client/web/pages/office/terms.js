@@ -1,7 +1,6 @@
 // The terms of a sale, the house's defaults for them, and a consignor's standing terms and bank account.
-import { gavel, verdictOf } from '../all/site.js';
+import { gavel } from '../all/site.js';
 import { date, duration, money, rate, t } from '../all/words.js';
-import { condition } from './conflicts.js';
 import { Sale, currentPerson, listSales, personFinder } from './data.js';
 import { amount, choice, count, editRecord, lines, rare, taxRate, text, tick, tiers } from './forms.js';
 import { termsVersion, treatmentOptions } from './tax.js';
@@ -181,7 +180,7 @@ const editBankAccount = ({ id, details }, account) =>
       bank: text(t('BIC or bank code'), account.bank),
     }),
     async (bank_account, current) =>
-      gavel.command('/api/people/bank-account', { person: id, bank_account, seen: await condition(current) }),
+      gavel.command('/api/people/bank-account', { person: id, bank_account, seen: current }),
     {
       together: true,
       about: details.email
@@ -192,18 +191,12 @@ const editBankAccount = ({ id, details }, account) =>
 
 /** For admins only. @param {Api['Person']} person @returns {Promise<Draw>} */
 export async function consignorSections(person) {
-  /** @type {[Api['StandingTermsList'], Api['BankAccountNow']] | null} */
-  const read = await Promise.all([
+  /** @type {[Api['StandingTermsList'], Api['BankAccountNow']]} */
+  const [{ terms }, { bank_account: account, changed }] = await Promise.all([
     orEmpty(gavel.get('/api/ledger/standing-terms', { person: person.id }), { terms: [] }),
     gavel.get('/api/people/bank-account', { person: person.id }),
-  ]).catch(error => (verdictOf(error) === 'needs_upgrade' ? null : Promise.reject(error)));
-  if (!read) return () => null;
-  const [
-    {
-      terms: [standing],
-    },
-    { bank_account: account, changed },
-  ] = read;
+  ]);
+  const [standing] = terms;
   return () =>
     h(
       'div.columns',

@@ -50,7 +50,7 @@ function draw() {
 mine.onchange = invoices.onchange = draw;
 startPage(() => {
   invoices.forget();
-  return Promise.all([readMine(), account.me && readInvoices([board.sale])]).catch(complain);
+  return Promise.all([readMine(), account.me && readInvoices()]).catch(complain);
 }, '/#past');
 follow(changes => {
   noticeChanges(changes ?? {});
@@ -62,4 +62,4 @@ $('further').onclick = () => {
   draw();
 };
 // No event announces an invoice.
-setInterval(() => !document.hidden && awaitsInvoice() && readInvoices([board.sale]).catch(complain), 10000);
+setInterval(() => !document.hidden && awaitsInvoice() && readInvoices().catch(complain), 10000);

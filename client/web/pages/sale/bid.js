@@ -188,7 +188,7 @@ async function send(what, fields) {
     /** @type {Partial<Api['BidReply']>} */
     const { verdict, lot: view } = await gavel.command(`${api}/lots/${at}/${what}`, /** @type {{}} */ (fields));
     if (fields.amount && view) recordBid(view, fields.amount.minor, verdict);
-    const purchase = view?.state === 'sold' && isOwnPaddle(view.leader, at) && view;
+    const purchase = view?.state === 'sold' && isOwnPaddle(view.leader) && view;
     await refresh(at);
     const higher = await higherSealedBid(at, fields.amount?.minor ?? 0);
     if (at === lot) reset();

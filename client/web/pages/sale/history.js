@@ -59,7 +59,7 @@ function amountOf(row) {
 
 /** @param {Row} row */
 function rowOf(row) {
-  const isOwn = isOwnPaddle(row.paddle, shown.lot);
+  const isOwn = isOwnPaddle(row.paddle);
   return el(
     'tr',
     amountOf(row),

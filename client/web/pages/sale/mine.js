@@ -50,7 +50,7 @@ async function readAndApply(reading, lots, onerror) {
     : { paddle: 0, other_paddles: [], limit: 0, committed: 0, lots: [] };
   // The caller relies on current data, so it waits for the read that has replaced this one.
   if (reading < wholeAsked) return wholeDone;
-  // A node of version 1.1.0 cannot read single lots.
+  // The next read of single lots would not return the ones that this read has missed.
   if (!read) return lots && readMine(undefined, onerror);
   const isNew = (/** @type {string} */ key) => reading >= (readAt.get(key) ?? 0) && readAt.set(key, reading);
   const fresh = read.lots.filter(lot => isNew(lot.view.number));
@@ -69,28 +69,19 @@ async function readAndApply(reading, lots, onerror) {
  */
 export function recordBid(view, minor, verdict) {
   // Staff may have merged the visitor's records since the last read.
-  if (verdict === 'accepted' && view.leader && !isListed(view.leader)) mine.other_paddles.push(view.leader);
+  if (verdict === 'accepted' && view.leader && !isOwnPaddle(view.leader)) mine.other_paddles.push(view.leader);
   const terms = board.lots[view.number];
   const highest = isSealed(terms) ? minor : Math.max(minor, mine.lots.get(view.number)?.highest ?? 0);
   readAt.set(view.number, ++readings);
   mine.lots.set(view.number, { title: terms.title, taxed: terms.taxed, view, fate: fateIn(view), highest });
 }
 
-const isListed = (/** @type {number} */ paddle) => paddle === mine.paddle || mine.other_paddles.includes(paddle);
-
-/**
- * A node of version 1.4.0 lists no other paddles, so the visitor's standing on the lot counts too.
- * @param {number} paddle @param {string} lot
- */
-export function isOwnPaddle(paddle, lot) {
-  const own = mine.lots.get(lot);
-  const holder = own && ['leads', 'won', 'offered'].includes(own.fate) && (own.view.offered_to || own.view.leader);
-  return paddle > 0 && (isListed(paddle) || paddle === holder);
-}
+export const isOwnPaddle = (/** @type {number} */ paddle) =>
+  paddle > 0 && (paddle === mine.paddle || mine.other_paddles.includes(paddle));
 
 /** The visitor has bid on this lot. @param {Api['LotView']} view @returns {Api['MyLot']['fate']} */
 function fateIn(view) {
-  const leads = isOwnPaddle(view.leader, view.number);
+  const leads = isOwnPaddle(view.leader);
   if (hasEnded(view)) return leads && view.state === 'sold' ? 'won' : 'lost';
   return view.state === 'planned' || isSealed(board.lots[view.number]) ? 'waits' : leads ? 'leads' : 'outbid';
 }
@@ -98,8 +89,8 @@ function fateIn(view) {
 /** @param {Api['LotView']} view @returns {Api['MyLot']['fate'] | undefined} */
 function fateOnBoard(view) {
   if (!mine.paddle) return undefined;
-  if (isOwnPaddle(view.offered_to, view.number)) return 'offered';
-  if (!isListed(view.leader) && !mine.lots.has(view.number)) return undefined;
+  if (isOwnPaddle(view.offered_to)) return 'offered';
+  if (!isOwnPaddle(view.leader) && !mine.lots.has(view.number)) return undefined;
   // Until the page follows the lot, the board may lack its latest bids.
   return hasEnded(view) || watch.follows(view.number) ? fateIn(view) : mine.lots.get(view.number)?.fate;
 }

@@ -1,7 +1,7 @@
 // The steps between a visitor's login and their paddle: name and address, anything that the auction house requires, and
 // the terms. Each is a dialog, so the lot and the typed amount stay on the page.
 import { addressFields, addressIn, optional } from '../all/address.js';
-import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
+import { retryOnConflict } from '../all/conflicts.js';
 import { el, fill, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
 import { missingFor, readPerson } from '../all/person.js';
@@ -70,8 +70,7 @@ async function replaceDetails(values) {
     ...('email' in values && { email: text('email') }),
     ...('full_name' in values && { name: text('full_name'), billing: addressIn('billing', text) }),
   };
-  if (!(await sendIfUnchanged(stored, seen => commandWithRecentLogin('/api/person', { details, seen }))))
-    throw new Error(t('Not saved'));
+  if (!(await commandWithRecentLogin('/api/person', { details, seen: stored }))) throw new Error(t('Not saved'));
 }
 
 /** @param {Record<string, string>} values */

@@ -2,7 +2,7 @@
 import { addressFields, addressIn, addressParts, optional, select } from '../all/address.js';
 import { fieldMerger, same, wordsIn } from '../all/changes.js';
 import { config } from '../all/config.js';
-import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
+import { retryOnConflict } from '../all/conflicts.js';
 import { button, checkbox, el, fill, labelled, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
 import { hasLoginLinks } from '../all/login_link.js';
@@ -129,9 +129,7 @@ export function detailsForm(person, onsaved, isSaved = false) {
       wordsIn(stored.querySelector(`label:has([name=${name}])`) ?? stored),
     );
     const details = detailsIn({ ...values, email: values.email ?? savedEmail });
-    const send = (/** @type {Body<'/api/person'>['seen']} */ before) =>
-      commandWithRecentLogin('/api/person', { details, seen: before });
-    return (await sendIfUnchanged(current?.details ?? {}, send)) ? values : null;
+    return (await commandWithRecentLogin('/api/person', { details, seen: current?.details ?? {} })) ? values : null;
   };
   form.oninput = () => {
     fill(outcome);

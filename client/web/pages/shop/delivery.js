@@ -1,7 +1,7 @@
 // The delivery address of a purchase, and its shipments.
 import { addressFields, addressIn } from '../all/address.js';
 import { checkbox, el, field, set } from '../all/dom.js';
-import { readPerson } from '../all/person.js';
+import { ifThere, readPerson } from '../all/person.js';
 import { gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
 
@@ -44,15 +44,14 @@ export async function recipientForm() {
   };
 }
 
-/** By purchase number. A cluster that is not upgraded has none. @param {Api['Purchase'][]} purchases */
+/** By purchase number. @param {Api['Purchase'][]} purchases */
 export async function deliveriesOf(purchases) {
   /** @type {Map<number, Api['Delivery']>} */
   const all = new Map();
   for (let first = 0; first < purchases.length; first += 50) {
     const numbers = purchases.slice(first, first + 50).map(({ number }) => number);
-    /** @type {Partial<Api['Deliveries']>} */
-    const { deliveries = [] } = await gavel.get('/api/shop/deliveries', { purchases: numbers }).catch(() => ({}));
-    for (const delivery of deliveries) all.set(delivery.purchase, delivery);
+    const found = await ifThere(gavel.get('/api/shop/deliveries', { purchases: numbers }));
+    for (const delivery of found?.deliveries ?? []) all.set(delivery.purchase, delivery);
   }
   return all;
 }

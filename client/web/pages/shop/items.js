@@ -49,31 +49,21 @@ export const rowOf = (item, action) =>
     { 'data-item': item.id },
   );
 
-/**
- * Returns at least the first photograph of each item. An older cluster returns all or none.
- * @param {Api['ShopItem'][]} items
- */
+/** @param {Api['ShopItem'][]} items */
 export async function photosOf(items, firstOnly = true) {
-  const ask = (/** @type {Query<'/api/shop/photos'>} */ options = {}) =>
-    gavel.get('/api/shop/photos', { items: items.map(item => item.id), ...options });
-  /** @type {Partial<Api['ItemPhotos']>} */
-  const found = items.length
-    ? await ask({ first_only: firstOnly })
-        .catch(() => ask())
-        .catch(() => ({}))
-    : {};
-  return new Map(found.items?.map(({ item, photos }) => [item, photos]));
+  const query = { items: items.map(item => item.id), first_only: firstOnly };
+  const found = items.length ? await gavel.get('/api/shop/photos', query).catch(() => null) : null;
+  return new Map(found?.items.map(({ item, photos }) => [item, photos]));
 }
 
-/** By item. A cluster that is not upgraded has none. @param {Api['ShopItem'][]} items */
+/** By item. @param {Api['ShopItem'][]} items */
 export async function listingsOf(items) {
   /** @type {Map<number, Api['Listing']>} */
   const all = new Map();
   for (let first = 0; first < items.length; first += 50) {
-    /** @type {Partial<Api['Listings']>} */
-    const { listings = [] } = await gavel
-      .get('/api/shop/listings', { items: items.slice(first, first + 50).map(item => item.id) })
-      .catch(() => ({}));
+    const { listings } = await gavel.get('/api/shop/listings', {
+      items: items.slice(first, first + 50).map(item => item.id),
+    });
     for (const listing of listings) all.set(listing.item, listing);
   }
   return all;

@@ -31,20 +31,11 @@ let addressForm;
 
 const attempt = (/** @type {() => Promise<unknown>} */ deed) => () => deed().catch(complain);
 
-/** A cluster that is not upgraded searches only the keywords within one category, and takes no addresses. */
-let isUpgraded = true;
-
 /** @param {unknown} next from the previous page @returns {Promise<{items: Api['ShopItem'][], next?: unknown}>} */
 async function findItems(next) {
   const [category, text] = [input('category').value, input('q').value];
   if (!input('category').childElementCount) return { items: [] };
-  return isUpgraded
-    ? gavel.get('/api/shop/find', { category, text, before: /** @type {Api['Items']['next']} */ (next) })
-    : gavel.get('/api/shop/search', {
-        category,
-        keywords: text.split(/[\s,]+/),
-        after: /** @type {Api['Found']['next']} */ (next),
-      });
+  return gavel.get('/api/shop/find', { category, text, before: /** @type {Api['Items']['next']} */ (next) });
 }
 
 /** @param {unknown} [next] @param {HTMLElement[]} [before] the cards of earlier pages */
@@ -88,15 +79,9 @@ async function search(next = null, before = []) {
 async function drawShelves() {
   const chosen = input('category').value;
   const categories = await listed('/api/shop/categories', 'categories', 'after');
-  isUpgraded =
-    !categories.length ||
-    (await gavel.get('/api/shop/find').then(
-      () => true,
-      () => false,
-    ));
   fill(
     $('category'),
-    isUpgraded && categories.length > 0 && set(el('option', t('All categories')), { value: '' }),
+    categories.length > 0 && set(el('option', t('All categories')), { value: '' }),
     ...categories.map(name => set(el('option', name), { selected: name === chosen && '' })),
   );
   $('find').hidden = !categories.length;
@@ -163,7 +148,7 @@ async function drawCart({ lines }) {
 async function checkOut(items, wanted, total) {
   const [provider, address] = await Promise.all([
     showProvider('/api/shop/provider'),
-    isUpgraded && (addressForm ??= recipientForm()),
+    (addressForm ??= recipientForm()),
   ]);
   const rows = wanted.map(({ units, price }, i) =>
     el(
@@ -177,11 +162,11 @@ async function checkOut(items, wanted, total) {
     [
       testNotice(provider),
       el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total)))),
-      address && address.element,
+      address.element,
     ],
     t('Buy and pay'),
   );
-  if (isConfirmed) await buy(wanted, address ? address.read() : null);
+  if (isConfirmed) await buy(wanted, address.read());
 }
 
 /** Puts the items of an unpaid purchase back, once. @param {Api['Purchase']} purchase */
@@ -273,7 +258,7 @@ async function settle({ purchase }) {
 }
 
 /**
- * Why the latest 50 unpaid purchases were declined, by key. A cluster below feature level 3 has no reasons.
+ * Why the latest 50 unpaid purchases were declined, by key.
  * @param {Api['Purchase'][]} purchases
  */
 async function declinesOf(purchases) {

@@ -1,6 +1,6 @@
 // A seller's own items, and the orders for them.
 import { fieldMerger } from '../all/changes.js';
-import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
+import { retryOnConflict } from '../all/conflicts.js';
 import { $, button, checkbox, el, field, fill, labelled, set } from '../all/dom.js';
 import { readPeople } from '../all/person.js';
 import { account, ask, explain, gavel, isStaff, notice } from '../all/site.js';
@@ -107,23 +107,18 @@ const editableIn = ({ name, category, keywords, price }, listing) => ({
   price: price.minor,
 });
 
-/** @param {Api['ShopItem']} item @param {Api['Listing']} [listing] absent in a cluster that is not upgraded */
+/** @param {Api['ShopItem']} item @param {Api['Listing']} listing */
 async function change(item, listing) {
   /** @returns {Promise<Api['Photo'][]>} */
-  const readPhotos = async () =>
-    (listing && (await gavel.get('/api/shop/photos', { items: [item.id] })).items[0]?.photos) || [];
+  const readPhotos = async () => (await gavel.get('/api/shop/photos', { items: [item.id] })).items[0]?.photos ?? [];
   const photos = await readPhotos();
   const chooser = picturesField();
   const merge = fieldMerger(editableIn(item, listing));
   return ask(
     item.name,
     [
-      ...(listing
-        ? [
-            ...textFields(item, listing.description),
-            checkbox(t('Show this item in the shop'), { name: 'listed', checked: listing.listed && '' }),
-          ]
-        : []),
+      ...textFields(item, listing.description),
+      checkbox(t('Show this item in the shop'), { name: 'listed', checked: listing.listed && '' }),
       field(t('Price'), { name: 'price', inputmode: 'decimal', required: false, placeholder: money(item.price) }),
       field(t('Stock change (for example, 5 or -2)'), { name: 'more', type: 'number', required: false }),
       ...photos.map(({ name, hash }, i) => checkbox(t('Remove the picture {0}', name || i + 1), { name: hash })),
@@ -133,27 +128,28 @@ async function change(item, listing) {
     async ({ price, more, listed: isListed, ...texts }) => {
       const wanted = price ? priceIn(price, item.price.currency) : item.price;
       await checkPrice(t('Price'), wanted, item.price.minor);
-      if (listing) {
-        const now = (await listed('/api/shop/managed', 'items', 'from')).find(one => one.id === item.id) ?? item;
-        const stored = editableIn(now, (await listingsOf([item])).get(item.id));
-        /** @type {Record<string, unknown>} */
-        const shown = { ...stored, price: money(now.price) };
-        const values = merge(
-          { ...textsIn(texts), listed: Boolean(isListed), price: wanted.minor },
-          stored,
-          name => String(shown[name]) || '–',
-        );
-        await gavel.command(`/api/shop/items/${item.id}/edit`, { ...values, price: undefined });
-      }
+
+      const now = (await listed('/api/shop/managed', 'items', 'from')).find(one => one.id === item.id) ?? item;
+      const stored = editableIn(now, (await listingsOf([item])).get(item.id));
+      /** @type {Record<string, unknown>} */
+      const shown = { ...stored, price: money(now.price) };
+      const values = merge(
+        { ...textsIn(texts), listed: Boolean(isListed), price: wanted.minor },
+        stored,
+        name => String(shown[name]) || '–',
+      );
+      await gavel.command(`/api/shop/items/${item.id}/edit`, { ...values, price: undefined });
       if (price) await gavel.command(`/api/shop/items/${item.id}/price`, { price: wanted });
       if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
       if (photos.some(({ hash }) => texts[hash]))
         await retryOnConflict(async () => {
           const present = (await readPhotos()).map(({ hash }) => ({ hash }));
           const order = present.filter(({ hash }) => !texts[hash]);
-          await sendIfUnchanged(present, seen =>
-            gavel.command(`/api/shop/items/${item.id}/photo-order`, { append: order.length > 0, order, seen }),
-          );
+          await gavel.command(`/api/shop/items/${item.id}/photo-order`, {
+            append: order.length > 0,
+            order,
+            seen: present,
+          });
         });
       await upload(item.id, chooser);
     },
@@ -222,16 +218,16 @@ export async function drawOwnItems(onchange) {
   // What everybody sees is up to a quarter of a second old.
   const again = () => setTimeout(() => Promise.all([drawOwnItems(onchange), onchange()]), 300);
   $('offer').onclick = () => offer().then(again);
-  const items = await listed('/api/shop/managed', 'items', 'from').catch(() =>
-    listed(`/api/shop/sellers/${encodeURIComponent(seller)}`, 'items', 'from'),
-  ); // For a cluster that is not upgraded.
+  const items = await listed('/api/shop/managed', 'items', 'from');
   const listings = await listingsOf(items);
   fill(
     $('own'),
     ...items.map(item =>
       rowOf(
         listings.get(item.id)?.listed === false ? { ...item, name: t('{0} (delisted)', item.name) } : item,
-        button('button', t('Edit'), () => change(item, listings.get(item.id)).then(again)),
+        button('button', t('Edit'), () =>
+          change(item, /** @type {Api['Listing']} */ (listings.get(item.id))).then(again),
+        ),
       ),
     ),
   );
