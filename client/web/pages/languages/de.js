@@ -118,8 +118,12 @@ export default {
   'makes {0} a moderator': '{0} moderiert jetzt',
   'removes {0} as a moderator': '{0} moderiert nicht mehr',
   'A clerk cannot do this. Ask an admin.': 'Ein Protokollführer darf das nicht. Fragen Sie einen Admin.',
+  'Enter your account’s address. If you have never verified it, you get a verification link instead, which needs your password. Without that, contact the auction house.':
+    'Geben Sie die Adresse Ihres Kontos ein. Wenn Sie sie nie bestätigt haben, erhalten Sie stattdessen einen Bestätigungslink, für den Sie Ihr Passwort brauchen. Wenden Sie sich andernfalls an das Auktionshaus.',
   'Enter a two-letter country code, such as DE or US.':
     'Geben Sie einen Ländercode mit zwei Buchstaben ein, etwa DE oder US.',
+  'Another bidder bought this lot first. You owe nothing for it.':
+    'Ein anderer Bieter hat dieses Los zuerst gekauft. Sie zahlen dafür nichts.',
   'Another bid has just come in. Check the amount and try again.':
     'Soeben ist ein weiteres Gebot eingegangen. Prüfen Sie den Betrag und versuchen Sie es erneut.',
   'This would exceed the bidding limit. The auction house can raise it.':
@@ -187,8 +191,8 @@ export default {
   'These times are not possible. They must be in the future, in order, and within a year.':
     'Diese Zeiten sind nicht möglich. Sie müssen in der Zukunft, in der richtigen Reihenfolge und innerhalb eines Jahres liegen.',
   'Your account is not allowed to do this. Ask an admin.': 'Ihr Konto darf das nicht. Fragen Sie einen Admin.',
-  'The terms of the sale have just changed. Read them and register again.':
-    'Die Auktionsbedingungen haben sich soeben geändert. Lesen Sie sie und registrieren Sie sich erneut.',
+  'The terms of the sale have just changed. Read them, and accept them again.':
+    'Die Bedingungen der Auktion haben sich soeben geändert. Lesen Sie sie, und stimmen Sie erneut zu.',
   'The text is too long. Shorten it.': 'Der Text ist zu lang. Kürzen Sie ihn.',
   'There is no such lot. Check its number.': 'Dieses Los gibt es nicht. Prüfen Sie die Nummer.',
   'This paddle is not registered. Check the number, or register the bidder.':
@@ -368,6 +372,8 @@ export default {
   'Open bank lines: {0}, for {1}': 'Offene Bankumsätze: {0}, über {1}',
   'Payout run {0} is not confirmed: {1}': 'Zahllauf {0} ist nicht bestätigt: {1}',
   'Not invoiced in {0}: {1}': 'Nicht berechnet in {0}: {1}',
+  'If you do not know the password, open the link in a browser in which you are logged in, or contact the auction house.':
+    'Wenn Sie das Passwort nicht kennen, öffnen Sie den Link in einem Browser, in dem Sie angemeldet sind, oder wenden Sie sich an das Auktionshaus.',
   'If you finish this work later, it is booked after the closing date.':
     'Was Sie später erledigen, wird nach dem Abschlussdatum gebucht.',
   'This period has open work': 'In diesem Zeitraum ist noch etwas offen',
@@ -620,8 +626,6 @@ export default {
   'Enter the password of the account that requested this link.':
     'Geben Sie das Passwort des Kontos ein, das diesen Link angefordert hat.',
   'Enter when the first lot closes.': 'Geben Sie an, wann das erste Los endet.',
-  'Enter your account’s address. If it is not verified yet, you get a new verification link instead.':
-    'Geben Sie die Adresse Ihres Kontos ein. Ist sie noch nicht bestätigt, erhalten Sie stattdessen einen neuen Bestätigungslink.',
   'Error': 'Fehler',
   'Estimate': 'Schätzpreis',
   'Estimate range': 'Schätzpreis von–bis',
@@ -662,8 +666,6 @@ export default {
   'E-mail me a link': 'Link per E-Mail senden',
   'No password?': 'Kein Passwort?',
   'No password? Choose one with a link.': 'Kein Passwort? Wählen Sie eines über einen Link.',
-  'With the link, you can log in without a password, or choose one. It logs in only the browser in which you use it.':
-    'Mit dem Link können Sie sich ohne Passwort anmelden oder eines wählen. Er meldet nur den Browser an, in dem Sie ihn nutzen.',
   'Without it, you get no login links. You can then log in only with a password and your user name, {0}. If you have no password, choose one first.':
     'Ohne sie erhalten Sie keine Anmeldelinks. Sie können sich dann nur mit einem Passwort und Ihrem Benutzernamen {0} anmelden. Falls Sie kein Passwort haben, wählen Sie zuerst eines.',
   'Remove your e-mail address?': 'E-Mail-Adresse entfernen?',
@@ -726,8 +728,8 @@ export default {
   'I win a lot': 'Ich erhalte den Zuschlag',
   'If a dismissed debit was a payout, a run can pay that consignor again.':
     'War ein verworfener Ausgang eine Auszahlung, kann ein Lauf diesen Einlieferer noch einmal bezahlen.',
-  'If this address has an account or an invitation, we have sent it a link. Use the link within one hour.':
-    'Falls es zu dieser Adresse ein Konto oder eine Einladung gibt, haben wir einen Link dorthin gesendet. Nutzen Sie ihn innerhalb einer Stunde.',
+  'If this address has an account or an invitation, we will send it a link. Use the link within one hour.':
+    'Wenn es zu dieser Adresse ein Konto oder eine Einladung gibt, senden wir ihr einen Link. Nutzen Sie ihn innerhalb einer Stunde.',
   'If this charge is on a document, bill or settle again to credit it.':
     'Steht dieser Posten schon auf einem Beleg, stellen Sie die Belege erneut aus, um ihn gutzuschreiben.',
   'If you have paid, the confirmation will appear here. Do not pay again.':
@@ -747,11 +749,10 @@ export default {
   'In transit': 'Wird übergeben',
   'In {0} lots': 'In {0} Losen',
   'Include the skipped rows again': 'Übersprungene Zeilen wieder aufnehmen',
+  'Incorrect password.': 'Das Passwort ist falsch.',
   'Incorrect address or password, or the address is not verified yet. To verify it, open the link in our e-mail. For a new link, select “Forgot your password?”.':
     'Adresse oder Passwort ist falsch, oder die Adresse ist noch nicht bestätigt. Öffnen Sie dazu den Link in unserer E-Mail. Einen neuen Link erhalten Sie über „Passwort vergessen?“.',
   'Incorrect name or password.': 'Name oder Passwort ist falsch.',
-  'Incorrect password. If you have forgotten the password of a new account, sign up again with this address.':
-    'Das Passwort ist falsch. Wenn Sie das Passwort eines neuen Kontos vergessen haben, registrieren Sie sich mit dieser Adresse erneut.',
   'Increment': 'Schritt',
   'Invalid IBAN': 'Ungültige IBAN',
   'Invalid tax details: {0}': 'Ungültige Steuerangaben: {0}',
@@ -875,6 +876,8 @@ export default {
   'Status unknown': 'Stand unbekannt',
   'Leading, reserve not met': 'Führend, Mindestpreis nicht erreicht',
   'Leading on {0}, reserve not met on {1}': 'Führend: {0}, Mindestpreis nicht erreicht: {1}',
+  'We send at most five links an hour. If no new one arrives, use an earlier one, or contact the auction house.':
+    'Wir senden höchstens fünf Links pro Stunde. Wenn kein neuer ankommt, nutzen Sie einen früheren, oder wenden Sie sich an das Auktionshaus.',
   'We have not received your last bid on lot {0}.': 'Ihr letztes Gebot auf Los {0} ist nicht eingegangen.',
   'Reason (on the credit note, and public on the page of a cancelled lot)':
     'Grund (steht auf der Gutschrift und öffentlich auf der Seite eines stornierten Loses)',
@@ -1758,6 +1761,8 @@ export default {
   'The amount is the same.': 'Der Betrag stimmt überein.',
   'The artist’s resale royalty is added to the hammer price.':
     'Die Folgerechtsvergütung kommt zum Zuschlagspreis hinzu.',
+  'The auction house needs these details for your invoice.':
+    'Das Auktionshaus braucht diese Angaben für Ihre Rechnung.',
   'The auction house offers you this lot for {0}.': 'Das Auktionshaus bietet Ihnen dieses Los für {0} an.',
   'The balance of a settlement has changed.': 'Der offene Betrag einer Abrechnung hat sich geändert.',
   'The bank paid it anyway': 'Die Bank hat trotzdem gezahlt',
@@ -1921,9 +1926,9 @@ export default {
   'VAT number (optional)': 'USt-IdNr. (optional)',
   'Verified': 'Bestätigt',
   'Verify my address': 'Adresse bestätigen',
+  'Verify your e-mail address with the link in our e-mail to {0}.':
+    'Bestätigen Sie Ihre E-Mail-Adresse mit dem Link in unserer E-Mail an {0}.',
   'Verify your e-mail address': 'E-Mail-Adresse bestätigen',
-  'Verify your e-mail address with the link that we sent to {0}.':
-    'Bestätigen Sie Ihre E-Mail-Adresse mit dem Link, den wir an {0} gesendet haben.',
   'Video': 'Video',
   'View and pay': 'Ansehen und bezahlen',
   'View catalogue': 'Katalog ansehen',
@@ -1935,6 +1940,8 @@ export default {
   'Void bid {0}: {1} by paddle {2} at {3}': 'Gebot {0} streichen: {1} von Bieter {2} um {3}',
   'Wait for the auction house to approve your account.': 'Warten Sie, bis das Auktionshaus Ihr Konto freigibt.',
   'Waiting': 'Wartend',
+  'Waiting for the card provider’s page. Nothing has been charged. If it does not open, come back later or pay by bank transfer.':
+    'Wir warten auf die Seite des Kartenanbieters. Es wurde nichts abgebucht. Wenn sie sich nicht öffnet, kommen Sie später wieder, oder zahlen Sie per Überweisung.',
   'Waiting for approval: {0}': 'Warten auf Freigabe: {0}',
   'Watch': 'Merken',
   'Watch lot {0}': 'Los {0} merken',
@@ -2038,14 +2045,14 @@ export default {
     'Damit löschen Sie {0} mit allen Losen. Das lässt sich nicht rückgängig machen.',
   'Live lot: a clerk sells it, even if the other lots are timed':
     'Live-Los: wird aufgerufen, auch wenn die anderen Lose nach Zeit enden',
+  'We are sending a link to {0}. If it does not arrive, contact the auction house.':
+    'Wir senden einen Link an {0}. Wenn er nicht ankommt, wenden Sie sich an das Auktionshaus.',
   'We are a charity': 'Wir sind gemeinnützig',
   'We bid for you, one increment at a time, up to your maximum. Other bidders cannot see it.':
     'Wir bieten für Sie Schritt für Schritt bis zu Ihrem Maximalgebot. Andere Bieter sehen es nicht.',
   'We erase your details within 24 hours.': 'Wir löschen Ihre Angaben innerhalb von 24 Stunden.',
   'We erase your details, your watchlist and your password. You cannot undo this.':
     'Wir löschen Ihre Angaben, Ihre Merkliste und Ihr Passwort. Das lässt sich nicht rückgängig machen.',
-  'We sent a link to {0}. Open it to verify your address.':
-    'Wir haben einen Link an {0} gesendet. Öffnen Sie ihn, um Ihre Adresse zu bestätigen.',
   'Western European': 'Westeuropäisch',
   'What happens to the lots': 'Was mit den Losen geschieht',
   'What is taxed': 'Was besteuert wird',
@@ -2056,6 +2063,8 @@ export default {
   'Where you are logged in': 'Wo Sie angemeldet sind',
   'Which reading is right?': 'Welche Lesart ist richtig?',
   'Who collected them, or a tracking number': 'Abholer oder Sendungsnummer',
+  'With the link, you can log in without a password, or choose one. It logs in only the browser in which you use it. If you have never verified your address and do not know your password, contact the auction house.':
+    'Mit dem Link können Sie sich ohne Passwort anmelden oder eines wählen. Er meldet nur den Browser an, in dem Sie ihn nutzen. Wenn Sie Ihre Adresse nie bestätigt haben und Ihr Passwort nicht kennen, wenden Sie sich an das Auktionshaus.',
   'With bids': 'Mit Geboten',
   'Withdraw': 'Zurückziehen',
   'Withdraw approval': 'Freigabe zurücknehmen',
