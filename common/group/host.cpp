@@ -139,7 +139,6 @@ class Host::Impl final : private bus::Sink {
     if (replica_) replica_->step(bus::now(), std::move(event), effects_);
   }
   void submit_calls();
-  void compact_log();
   void take_part();
   void carry_out();
   void write();
@@ -156,7 +155,6 @@ class Host::Impl final : private bus::Sink {
   order::Effects effects_;
   std::vector<store::Operation> unwritten_;
   store::Ticket last_ticket_ = 0;
-  std::uint64_t snapshot_bytes_ = 0;  ///< The size of the replica's last snapshot.
   std::unique_ptr<bus::Resolver> resolver_;
   TimePoint resolve_again_at_ = kNever;
   std::string bind_error_;  ///< Why this member could not follow its name, as last logged.
@@ -234,7 +232,6 @@ void Host::Impl::begin(order::Recovered recovered, bool held) {
   setup.self = self_;
   setup.seed = bus::random_seed();
   setup.held = held;
-  if (recovered.snapshot) snapshot_bytes_ = recovered.snapshot->state.size();
   replica_ = std::make_unique<order::Replica>(setup, std::move(recovered), std::move(machine_), bus::now());
 }
 
@@ -401,7 +398,6 @@ bool Host::Impl::advance() {
   guarded([this] {
     calls_.on_time(bus::steady_now());
     submit_calls();
-    compact_log();
     carry_out();
   });
   return deliver() || ran;
@@ -488,11 +484,6 @@ void Host::Impl::submit_calls() {
   if (auto calls = calls_.take(); !calls.empty()) step(order::Submit{std::move(calls)});
 }
 
-void Host::Impl::compact_log() {
-  if (replica_ && snapshot_due(settings_.options, *replica_, self_.uid, snapshot_bytes_))
-    step(order::TakeSnapshot{replica_->commit()});
-}
-
 void Host::Impl::take_part() {
   if (attendance_.next_look() <= bus::steady_now()) {
     attendance_.look_around(replica_.get());
@@ -564,8 +555,7 @@ void Host::Impl::write() {
   for (const auto& persist : effects_.persists) {
     last_ticket_ = persist.ticket.value;
     if (persist.kind == order::PersistKind::snapshot) {
-      snapshot_bytes_ = persist.bytes.size();
-      check_snapshot_size(snapshot_bytes_);
+      check_snapshot_size(persist.bytes.size());
       // A record of the store cannot hold it. The disk keeps the previous snapshot and all later entries instead.
       if (!oversize_.empty() && persist.keep_tail) continue;
     }

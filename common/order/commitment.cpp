@@ -76,7 +76,10 @@ bool Commitment::snapshot_due() const {
   const auto staggered = [&](std::uint64_t bound) {
     return options.stagger_snapshots ? bound - bound / 16 * (place % 8) : bound;
   };
-  if (committed >= staggered(options.compact_entries)) return true;
+  // With a fixed number of entries, a busy group would drop its log before a new member has loaded a large state.
+  constexpr std::uint64_t kLargeState = 8U << 20U;
+  const std::uint64_t state = std::max<std::uint64_t>(log.snapshot().size(), kLargeState);
+  if (committed * kLargeState / state >= staggered(options.compact_entries)) return true;
   return log.bytes_since_snapshot() >= staggered(core_.log_bound()) && 2 * committed >= log.entries_since_snapshot();
 }
 

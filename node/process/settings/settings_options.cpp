@@ -326,8 +326,9 @@ void declare_disk(Declaration& on, Typed& typed) {
               1s, "GAVEL_SCRUB_INTERVAL")
       ->check(duration_range(0s, 366 * 24h, 1s));
   on.option("--snapshot-entries", typed.settings.snapshot_entries,
-            "Take a snapshot of a group, and checkpoint its database, after at most this many log entries", number,
-            "GAVEL_SNAPSHOT_ENTRIES")
+            "Take a snapshot of a group, and checkpoint its database, after this many log entries, or "
+            "proportionally more if the snapshot exceeds 8 MiB",
+            number, "GAVEL_SNAPSHOT_ENTRIES")
       ->check(args::Range(16, 1'000'000))
       ->capture_default_str();
   on.duration("--retain-closed", typed.retain_closed_s,

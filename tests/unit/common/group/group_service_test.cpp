@@ -477,7 +477,7 @@ TEST_CASE("a member with a small reply window still has 64 replies in its snapsh
   CHECK(state.sessions.sessions.at(0).replies.size() == 64);
 }
 
-TEST_CASE("a member with a large state keeps more log entries, unless the program sets their number") {
+TEST_CASE("a member with a large state keeps more log entries, whatever their number is") {
   struct Large : order::ListMachine {
     explicit Large(std::size_t bytes) : ballast(Bytes(bytes, ' ')) {}
     Rope snapshot() const override {
@@ -493,7 +493,10 @@ TEST_CASE("a member with a large state keeps more log entries, unless the progra
                                                                             {0, kDefault, 16'400, true},
                                                                             {17'000 * 512, kDefault, 16'900, false},
                                                                             {17'000 * 512, kDefault, 17'100, true},
-                                                                            {17'000 * 512, 50, 60, true}}));
+                                                                            {17'000 * 512, kDefault - 1, 16'900, false},
+                                                                            {0, 50, 60, true},
+                                                                            {16U << 20U, 50, 90, false},
+                                                                            {16U << 20U, 50, 110, true}}));
   Members members(1, 0);
   members.make_machine = [size = bytes] { return std::make_unique<Large>(size); };
   bool compacted = false;
