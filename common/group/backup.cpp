@@ -1,6 +1,5 @@
 #include "common/group/backup.hpp"
 
-#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -10,6 +9,7 @@
 #include "common/group/replica_options.hpp"
 #include "common/group/restored_directory.hpp"
 #include "common/hosting/records.hpp"
+#include "common/hosting/restore.hpp"
 #include "common/order/applier.hpp"
 #include "common/order/transfer.hpp"
 #include "common/store/file.hpp"
@@ -37,9 +37,8 @@ Result<void> check_loads(const wire::SnapshotRecord& snapshot, order::StateMachi
   if (!state)
     return fail(source + " has a state that this program cannot read (" + state.error().message +
                 "); use the release of Gavel that wrote it");
-  if (state->level > kLevel)
-    return fail(source + " has feature level " + std::to_string(state->level) + ", but this program supports only " +
-                std::to_string(kLevel) + "; build it with a newer release of Gavel");
+  if (const auto known = hosting::check_level(state->level, "build this program with a newer release of Gavel"); !known)
+    return fail(source + " " + known.error().message);
   if (const auto loaded = machine.restore(*state->machine.joined()); !loaded)
     return fail(source + " has a state that the state machine refuses: " + loaded.error().message);
   return {};
@@ -88,26 +87,11 @@ Result<Backup> read_backup(const std::string& path) {
     return unusable("is not the backup of a library's group");
   auto snapshot = wire::snapshot_in(archive->groups.front());
   if (!snapshot) return unusable(snapshot.error().message);
-  // A session's ID has room for 44 bits of a log index, and members ignore terms from 2^48 on.
-  if (snapshot->slot.value >= std::uint64_t{1} << 43U || snapshot->term.round >= std::uint64_t{1} << 47U)
-    return unusable("has a log index or a term that is too large");
+  if (!hosting::can_skip_ahead(*snapshot)) return unusable("has a log index or a term that is too large");
   return Backup{.name = archive->cluster,
                 .group = archive->groups.front().group,
                 .made = archive->made,
                 .snapshot = *std::move(snapshot)};
-}
-
-/// Skips the log indexes and terms that the old group can have used after the backup. The gap grows with the backup's
-/// age, so a second restore of the same file also skips the indexes of the first.
-order::Recovered skipped_ahead(wire::SnapshotRecord snapshot) {
-  constexpr std::uint64_t kRoundsSkipped = std::uint64_t{1} << 20U;
-  constexpr Duration kShortestEntry = 50us;
-  constexpr Duration kOldest = 366 * 24h;
-  const Duration age = std::clamp(bus::wall_now() - snapshot.stamp, Duration{}, kOldest);
-  snapshot.slot.value += wire::kSlotsSkipped + static_cast<std::uint64_t>(age / kShortestEntry);
-  snapshot.last_ordered.clear();  // No old member publishes in the new group.
-  const wire::Term promised{.round = snapshot.term.round + kRoundsSkipped, .uid = snapshot.term.uid};
-  return {.promised = promised, .snapshot = std::move(snapshot), .entries = {}};
 }
 
 /// The store's own messages advise the operator of a node.
@@ -165,7 +149,8 @@ Result<Backup> backup_stopped_member(const Settings& settings, std::unique_ptr<o
   GAVEL_CHECK(machine, "a backup needs a state machine");
   auto stopped = store::read_stopped_node(settings.data);
   if (!stopped) return fail(advice_for(stopped.error(), settings.data));
-  if (stopped->image.size() != 1) return fail(settings.data + " belongs to a gavel-node; use `gavel backup` for it");
+  if (stopped->image.size() != 1)
+    return fail(settings.data + " belongs to a gavel-node; use `gavel cluster backup` for it");
   const GroupId group = stopped->image.begin()->first;
   auto recovered = hosting::recovered_from(std::exchange(stopped->image, {}).at(group));
   if (!recovered) return fail(ErrorCode::corrupt, settings.data + ": " + recovered.error().message);
@@ -194,7 +179,9 @@ Result<void> restore_backup(const std::string& file, const Settings& settings,
                 "', because the old members could disturb the new group; give all members a new name");
   if (auto loads = check_loads(backup->snapshot, *machine, file); !loads) return loads;
   machine.reset();
-  return fill_directory(settings.data, settings.name, skipped_ahead(std::move(backup->snapshot)));
+  backup->snapshot.last_ordered.clear();  // No old member publishes in the new group.
+  return fill_directory(settings.data, settings.name,
+                        hosting::skipped_ahead(std::move(backup->snapshot), bus::wall_now()));
 }
 
 }  // namespace gavel::group

@@ -6,6 +6,7 @@
 
 #include "common/base/check.hpp"
 #include "common/base/print.hpp"
+#include "common/hosting/restore.hpp"
 #include "common/order/applier.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/restored_slots.hpp"
@@ -23,10 +24,7 @@ struct Opened {
 /// Sessions and their kept replies are the most of it.
 constexpr wire::Limits kFromOutside{1U << 20U, 1U << 24U};
 
-// What counts on from the file has room for more than any cluster lives to see; a session's id holds 44 bits of a slot.
-constexpr std::uint64_t kMostRounds = std::uint64_t{1} << 48U;
-constexpr Slot kLastSlot{std::uint64_t{1} << 43U};
-constexpr Duration kYear = 366 * 24h;
+constexpr std::uint64_t kMostBatches = std::uint64_t{1} << 48U;
 /// The year 2300, which no system clock can reach. The restoring machine's clock says nothing about a backup.
 constexpr WallTime kLastStamp{10'413'792'000'000'000};
 
@@ -60,21 +58,17 @@ bool is_sound(const wire::SnapshotRecord& snapshot, const order::SessionList& li
 bool is_sound(const wire::SnapshotRecord& snapshot) {
   const auto& marks = snapshot.last_ordered;
   const auto out_of_order = [](const auto& a, const auto& b) { return a.publisher >= b.publisher; };
-  return snapshot.slot < kLastSlot && snapshot.view.slot <= snapshot.slot && snapshot.term.round < kMostRounds &&
+  return hosting::can_skip_ahead(snapshot) && snapshot.view.slot <= snapshot.slot &&
          snapshot.view.term <= snapshot.term && snapshot.stamp >= WallTime{} && snapshot.stamp < kLastStamp &&
          std::adjacent_find(marks.begin(), marks.end(), out_of_order) == marks.end() &&
-         std::all_of(marks.begin(), marks.end(), [](const auto& mark) { return mark.number.value < kMostRounds; }) &&
+         std::all_of(marks.begin(), marks.end(), [](const auto& mark) { return mark.number.value < kMostBatches; }) &&
          is_sound(snapshot.config);
 }
 
 /// This program cannot tell whether the data of a newer level is intact, so this check comes before all others.
 Result<void> refuse_newer_level(const wire::SnapshotRecord& snapshot) {
-  const auto bytes = snapshot.state.joined();
-  if (!wire::Document::parse(*bytes, kFromOutside)) return {};
-  const auto state = wire::decode<order::AppliedState>(*bytes);
-  if (!state || state->level <= kLevel) return {};
-  return fail("has data of a newer version (feature level " + std::to_string(state->level) +
-              "); upgrade the nodes, then retry");
+  if (!wire::Document::parse(*snapshot.state.joined(), kFromOutside)) return {};
+  return hosting::check_level(hosting::level_of(snapshot), "upgrade the nodes, then retry");
 }
 
 Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, ServiceKind kind) {
@@ -121,25 +115,16 @@ void mark_restored(const Catalogue& services, Opened& opened, std::uint64_t iden
   opened.state.machine = machine->snapshot();
 }
 
-/// With this node as its only voter. The promise keeps its terms above all that the former life may have had, and the
-/// gap its slots: also above those of a life that went on from the same backup earlier.
+/// With this node as its only voter.
 RestoredGroup alone(GroupId group, Opened opened, Uid self, WallTime now) {
-  static constexpr std::uint64_t kRoundsSkipped = std::uint64_t{1} << 20U;
-  static constexpr Duration kShortestSlot = 250us;
   const Slot filed = opened.snapshot.slot;
-  const Duration age = std::clamp(now - opened.snapshot.stamp, Duration(), kYear);
-  opened.snapshot.slot.value += wire::kSlotsSkipped + static_cast<std::uint64_t>(age / kShortestSlot);
   if (opened.snapshot.service == static_cast<std::uint16_t>(ServiceKind::people) && filed < kRestoredPeopleSlot)
     opened.snapshot.slot.value += kRestoredPeopleSlot.value;
   opened.snapshot.config = {{self}, {}};
   // The founder may come from an image of its machine, and have started less often than the backup remembers.
   std::erase_if(opened.snapshot.last_ordered, [self](const auto& mark) { return mark.publisher == self; });
   opened.snapshot.state = wire::encode_shared(opened.state);
-  order::Recovered recovered;
-  recovered.promised = opened.snapshot.term;
-  recovered.promised.round += kRoundsSkipped;
-  recovered.snapshot = std::move(opened.snapshot);
-  return {group, std::move(recovered), filed};
+  return {group, hosting::skipped_ahead(std::move(opened.snapshot), now), filed};
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "common/order/applier.hpp"
+#include "common/hosting/restore.hpp"
 #include "common/store/file.hpp"
 #include "common/wire/archive_stream.hpp"
 #include "common/wire/codec.hpp"
@@ -12,9 +12,7 @@ namespace gavel::survivor {
 namespace {
 
 Level level_of_snapshot(const Result<wire::SnapshotRecord>& snapshot) {
-  if (!snapshot) return kFirstLevel;
-  const auto state = wire::decode<order::AppliedState>(*snapshot->state.joined());
-  return state ? state->level : kFirstLevel;
+  return snapshot ? hosting::level_of(*snapshot) : kFirstLevel;
 }
 
 Level level_raised_by(const Rope& record) {
@@ -62,9 +60,8 @@ Level stored_level_of_backup(const std::string& path) {
 }
 
 Result<void> require_known_level(Level level, const std::string& place) {
-  if (level <= kLevel) return {};
-  return fail("cannot read " + place + ": it has data of a newer version (feature level " + std::to_string(level) +
-              "); upgrade gavel, then retry");
+  const auto known = hosting::check_level(level, "upgrade gavel, then retry");
+  return known ? known : fail("cannot read " + place + ": it " + known.error().message);
 }
 
 }  // namespace gavel::survivor

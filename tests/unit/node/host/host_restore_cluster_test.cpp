@@ -169,7 +169,7 @@ TEST_CASE("slots of a life that goes on from a backup lie above those of an earl
         ->groups.front()
         .recovered.snapshot->slot;
   };
-  CHECK(first_slot(10min).value - first_slot(1min).value == 9 * 60 * 4000);
+  CHECK(first_slot(10min).value - first_slot(1min).value == 9 * 60 * 20'000);
 }
 
 TEST_CASE("a node of the first release that was away begins anew before anything that it holds is overwritten") {
