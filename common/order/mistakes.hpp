@@ -66,9 +66,15 @@ namespace gavel::order {
   X(read_trusts_leader, "a leader serves a read at its own last index, behind a rotating owner")         \
   X(changes_go_first, "a request waits behind a whole series of membership changes")
 
+// Of timers: tests/property/group_timers.cpp looks for them.
+#define GAVEL_TIMER_MISTAKES(X)                                                               \
+  X(deadline_early, "the leader proposes a deadline's command before the deadline")           \
+  X(deadline_floods, "the leader proposes a deadline's command again while one is in flight") \
+  X(deadline_always_pauses, "the leader pauses after each deadline, so dense timers run late")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_MISTAKES(X)
+  GAVEL_MISTAKES(X) GAVEL_TIMER_MISTAKES(X)
 #undef X
       none
 };

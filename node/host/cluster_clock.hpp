@@ -1,141 +1,28 @@
-// The time of the cluster, one for all that its nodes decide. It goes at the pace of monotonic clocks and is handed on:
-// who starts asks the others for it, who follows keeps to the directory's leader, and who comes to lead the directory
-// goes on with what it had. The machines' clocks only draw it, by what a majority of the directory's voters agree on:
-// slowly while an auction is open, which lasts as long as it was told. So no single clock moves it, forwards or back.
-// When nobody is left who knows it, as after an outage of all nodes, a majority's clocks say how late it has become.
+// The majority clock on a node. Its voters are those of the metadata group, whose leader keeps the time.
 #pragma once
 
-#include <functional>
-#include <map>
-#include <optional>
 #include <string>
-#include <utility>
-#include <vector>
 
-#include "common/wire/client_messages.hpp"
+#include "common/hosting/majority_clock.hpp"
 #include "node/host/mesh.hpp"
 
 namespace gavel::host {
 
 struct NodeSetup;
 
-class ClusterClock {
+class ClusterClock : public hosting::MajorityClock {
  public:
-  /// A time that rests on system clocks alone, because no running node knows the cluster's time.
-  struct Estimate {
-    WallTime time;
-    WallTime machine;     ///< This machine's clock at the same moment.
-    Duration downtime{};  ///< How long this node was down if `time` is right.
-  };
-  /// The time stays unknown for as long as this returns false.
-  using Approval = std::function<bool(TimePoint now, const Estimate& estimate)>;
-
-  /// Without `approves`, the clock takes every estimate.
   ClusterClock(const NodeSetup& setup, const Mesh& mesh, Now machine, Approval approves = {});
 
-  /// What the parts of the node are told instead of what the machine's clock says.
   Now tell(Now machine);
-  Now at(TimePoint now) const { return {now, WallTime{(now.time_since_epoch() + time_).count()}, known_}; }
-  bool known() const { return known_; }
-  /// Adds time that the steady clock has not counted.
-  void skip(Duration time) {
-    time_ += time;
-    assumed_ += time;
-    heard_.clear();  // it is of the time before, and so may be the answers that are on their way
-    void_until_ = ran_at_;
-  }
-
-  /// A stamp of an earlier life: the time is not before it.
-  void begin_after(WallTime stamp);
-  /// What the directory says of who keeps the time, and whether anything depends on it.
-  struct Keepers {
-    Uid keeper;               ///< leads the directory; none: nobody that is heard
-    std::vector<Uid> voters;  ///< of the directory; empty while that is not known
-    bool open = false;        ///< an auction runs
-    /// Of the other groups that this node votes in; needed until the time is known.
-    std::vector<std::vector<Uid>> other_voters = {};
-  };
-  /// Asks whom it should, and draws the time to where it belongs. Now and then.
   void run(TimePoint now, const Keepers& keepers, NodeEffects& effects);
-
+  using MajorityClock::on;
   void on(TimePoint now, Uid from, const wire::AskTime& ask, NodeEffects& effects) const;
-  void on(TimePoint now, Uid from, const wire::TellTime& told);
-
-  /// Corrects the time to a majority's system clocks, even while auctions are open. It jumps forwards. It never jumps
-  /// back, because log entries are stamped with it, and runs at half speed instead. Returns false unless this node is
-  /// the keeper.
-  bool synchronize(TimePoint now);
-
-  /// A node that starts alone takes its downtime from its own clock. If that clock steps back soon afterwards, this
-  /// returns the step, at most that downtime. Each step is returned once.
-  Duration take_false_downtime(TimePoint now);
-
-  /// How far the machine's clock is ahead of the time; nothing while that is not known.
-  std::optional<Duration> error_of_machine() const;
-  /// The same in words, with what to do, if it is more than a second; else empty.
+  /// What to do about a system clock that is more than a second off. Otherwise it is empty.
   std::string trouble() const;
 
  private:
-  /// What a clock says, less what this node's steady clock says.
-  using Offset = Duration;
-  struct Heard {
-    TimePoint asked = kLongAgo;
-    TimePoint at = kLongAgo;  ///< when it told the rest
-    Duration error{};
-    Offset machine{};
-    bool knows = false;  ///< the cluster's time
-    Offset time{};
-  };
-  /// The machines' clocks of some voters, this node's own among them.
-  struct Clocks {
-    struct One {
-      Offset offset;
-      Duration error;
-    };
-    std::vector<One> heard;
-    std::size_t count = 0;  ///< of voters that could tell
-
-    bool is_majority(std::size_t some) const { return 2 * some > count; }
-    std::optional<std::pair<Offset, Offset>> agreement() const;
-  };
-
-  /// What is compared of the voters: their machines' clocks, or what they have for the cluster's time.
-  enum class Of { machines, times };
-
-  static Offset offset(WallTime time, TimePoint at) { return Duration(time.micros) - at.time_since_epoch(); }
-  void ask(TimePoint now, const Keepers& keepers, NodeEffects& effects);
-  bool will_be_known(TimePoint now, const Keepers& keepers) const;
-  void find_out(TimePoint now, const Keepers& keepers);
-  bool lives_among_released(TimePoint now, const Keepers& keepers) const;
-  bool find_out_from(TimePoint now, Clocks clocks);
-  bool take_estimate(TimePoint now, Offset time);
-  void take(Offset time);
-  void take_own();
-  void leave_own(TimePoint now, const Keepers& keepers);
-  void note_keeper(Uid keeper);
-  void draw(const Keepers& keepers, Duration elapsed);
-  void draw_as_keeper(const Keepers& keepers, Duration elapsed);
-  Clocks clocks_of(TimePoint now, const std::vector<Uid>& voters, Of what) const;
-  const Heard* heard_lately(TimePoint now, Uid uid) const;
-
-  const NodeSetup& setup_;
   const Mesh& mesh_;
-  const Approval approves_;
-  const TimePoint started_;
-  std::map<Uid, Heard> heard_;
-  Offset machine_;
-  Offset least_;      ///< it is not earlier than that
-  Offset time_;       ///< while it is not known: a guess that is never too late
-  Offset assumed_{};  ///< The time that a lone node took from its clock, less the steps since.
-  Duration assumed_downtime_{};
-  bool known_ = false;
-  bool own_ = false;      ///< it is that of this machine alone, since nobody could tell: passed on to nobody
-  bool was_own_ = false;  ///< and may still be far from the others'
-  Uid keeper_;
-  TimePoint keeper_since_ = kLongAgo;
-  TimePoint correct_until_ = kLongAgo;  ///< See synchronize().
-  TimePoint ran_at_;
-  TimePoint void_until_;  ///< what was asked until then, by a former life or before a skip, is not heeded
 };
 
 }  // namespace gavel::host

@@ -59,9 +59,8 @@ TimePoint LeaderTasks::next_deadline(Now now, Duration interval) const {
   TimePoint next = now.at + interval;
   for (const auto& [group, hosted] : replicas_.in_upkeep()) {
     if (hosted.observer || !hosted.replica->leads()) continue;
-    const auto deadline = hosted.machine().next_deadline();
-    const WallTime time = hosted.replica->time(now);
-    if (deadline && *deadline > time) next = std::min(next, now.at + (*deadline - time));
+    const TimePoint due = hosting::deadline_at(*hosted.replica, hosted.machine(), now);
+    if (due > now.at) next = std::min(next, due);
   }
   return next;
 }
@@ -112,8 +111,7 @@ void LeaderTasks::set_goal(Now now, GroupId group, wire::Config goal, NodeEffect
 
 void LeaderTasks::propose_deadline(Now now, const Hosted& hosted, NodeEffects& effects) {
   const auto& machine = hosted.machine();
-  const auto deadline = machine.next_deadline();
-  if (deadline && *deadline <= hosted.replica->time(now) && !broken(Mistake::closes_unproposed))
+  if (hosting::is_deadline_due(*hosted.replica, machine, now) && !broken(Mistake::closes_unproposed))
     proposals_.propose(now, hosted.group, Proposals::About::deadline, 0, machine.deadline_command(), effects);
 }
 

@@ -59,10 +59,6 @@ order::Recovered stored_log_of(const order::Replica& replica) {
 
 }  // namespace
 
-bool leads_surely(const order::Replica& replica) {
-  return replica.leads() && replica.view().slot && replica.commit() >= replica.view().slot;
-}
-
 bool has_closing(const Hosted& hosted) {
   return hosted.machine().handles_outages() && has(hosted.replica->level(), Feature::stall_outages) &&
          hosted.serves() && hosted.replica->config().is_voter(hosted.self.uid) && hosted.machine().next_deadline();

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/hosting/deadlines.hpp"
 #include "common/order/replica.hpp"
 #include "node/host/counters.hpp"
 #include "node/host/event_history.hpp"
@@ -50,8 +51,7 @@ struct Hosted {
   bool defers_to_peers() const { return !serves() && machine().keeps_file() && replica->config().voters.size() > 1; }
 };
 
-/// It leads, and has applied everything that was committed before it did.
-bool leads_surely(const order::Replica& replica);
+using hosting::leads_surely;
 
 /// This node votes in a sale or an auction that has a deadline, and whose stalls count as outages.
 bool has_closing(const Hosted& hosted);

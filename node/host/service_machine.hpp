@@ -12,7 +12,7 @@
 
 #include "common/base/check.hpp"
 #include "common/base/digest.hpp"
-#include "common/order/state_machine.hpp"
+#include "common/order/timed_state_machine.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/kinds.hpp"
 #include "common/wire/stored_file.hpp"
@@ -20,13 +20,10 @@
 
 namespace gavel::host {
 
-class ServiceMachine : public order::StateMachine {
+class ServiceMachine : public order::TimedStateMachine {
  public:
   /// False until the first snapshot arrived: there is nothing to ask yet.
   virtual bool has_state() const = 0;
-  /// From when on the leader should propose `deadline_command()`.
-  virtual std::optional<WallTime> next_deadline() const = 0;
-  virtual Bytes deadline_command() const = 0;
   /// What a gateway leaves between two batches (order::Options::batch_gap).
   virtual Duration batch_gap() const { return {}; }
   /// People were told how long it lasts (order::Options::keeps_pace).

@@ -13,6 +13,7 @@
 #include "common/base/version.hpp"
 #include "common/bus/clock_status.hpp"
 #include "common/bus/interfaces.hpp"
+#include "common/bus/sleep_meter.hpp"
 #include "common/bus/watchdog.hpp"
 #include "common/text/link_keys.hpp"
 #include "common/wire/finding_codes.hpp"
@@ -305,15 +306,14 @@ Result<void> Runtime::publish_card() const {
 host::Exit Runtime::run() {
   carry_out();
   bus::Watchdog::start([&log = log_](char sign) { log.print({sign}); });
-  Duration slept = std::max(bus::time_asleep(), bus::time_asleep());  // One of the readings may be delayed.
+  bus::SleepMeter sleep;
   while (!exit_) {
     if (!serving_) begin_to_serve();
     TimePoint deadline = std::min({node_->next_deadline(), tap_->next_deadline(), process_faults_.next_deadline(),
                                    payments_.next(), next_measurement_});
     if (!unsubmitted_.empty()) deadline = std::min(deadline, bus::steady_now() + 1ms);
     bus_->poll(deadline, *this);
-    if (const Duration total = bus::time_asleep(); total - slept > 100ms)
-      node_->on_sleep(total - std::exchange(slept, total));
+    if (const Duration slept = sleep.take(); slept > Duration{}) node_->on_sleep(slept);
     if (!lost_.empty()) tell_of_lost_peers();
     if (const Now now = bus::now(); node_->next_deadline() <= now.at) node_->on_tick(now, effects_);
     if (const Now now = bus::now(); payments_.next() <= now.at) payments_.turn(now, *node_, effects_);
