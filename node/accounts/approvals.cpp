@@ -3,6 +3,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/shop/account.hpp"
 #include "common/wire/shop/approvals.hpp"
+#include "common/wire/visit.hpp"
 
 namespace gavel::shop {
 
@@ -16,19 +17,19 @@ ApprovalList::ApprovalList(const SQLite::Database& database)
 std::optional<Bytes> ApprovalList::query(BytesView question) const {
   constexpr std::size_t kScannedPerPage = 1'000;
   if (!wire::claims_to_be<customers::ApprovalQuestion>(question)) return {};
-  static_assert(std::variant_size_v<customers::ApprovalQuestion> == 1,
-                "handle the new request, then update this count");
   const wire::Decoded<customers::ApprovalQuestion> asked(question);
   if (!asked) return {};
-  customers::AccountsWithoutRole page;
-  std::size_t scanned = 0;
-  page_.each(
-      [&](const SQLite::Statement& row) {
-        if (row.getColumn(0).getInt() == 0) page.names.push_back(row.getColumn(1).getString());
-        if (++scanned == kScannedPerPage) page.next = row.getColumn(2).getString();
-      },
-      std::get<customers::AskAccountsWithoutRole>(*asked).after, kScannedPerPage);
-  return wire::encode_as<customers::ApprovalAnswer>(page);
+  return wire::visit<Bytes>(*asked, [&](const customers::AskAccountsWithoutRole& ask) {
+    customers::AccountsWithoutRole page;
+    std::size_t scanned = 0;
+    page_.each(
+        [&](const SQLite::Statement& row) {
+          if (row.getColumn(0).getInt() == 0) page.names.push_back(row.getColumn(1).getString());
+          if (++scanned == kScannedPerPage) page.next = row.getColumn(2).getString();
+        },
+        ask.after, kScannedPerPage);
+    return wire::encode_as<customers::ApprovalAnswer>(page);
+  });
 }
 
 }  // namespace gavel::shop

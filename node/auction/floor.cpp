@@ -8,6 +8,7 @@
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/visit.hpp"
 #include "node/auction/auctioneer.hpp"
 #include "node/auction/legacy/released_words.hpp"
 #include "node/services/mistakes.hpp"
@@ -195,17 +196,19 @@ Bytes FloorService::query(BytesView question) const {
 }
 
 chat::Answer FloorService::answer(BytesView question) const {
-  static_assert(std::variant_size_v<chat::Question> == 2, "handle the new request, then update this count");
   const auto asked = wire::decode_any<chat::Question>(question);
   if (!asked) return chat::Refused{"invalid chat query: " + asked.error().message};
-  if (const auto* ask = std::get_if<chat::AskRoom>(&*asked)) {
-    if (is_here(ask->room)) return room_.state(*ask, serving_);
-    return chat::NoRoom{chat::Verdict::unknown_room, unknown_room(ask->room, room_.book().name)};
-  }
-  const auto& ask = std::get<chat::AskRooms>(*asked);
-  chat::Rooms rooms;
-  if (const auto brief = room_.brief(ask.who); brief && brief->room >= ask.from) rooms.rooms.push_back(*brief);
-  return rooms;
+  return wire::visit<chat::Answer>(
+      *asked,
+      [this](const chat::AskRoom& ask) -> chat::Answer {
+        if (is_here(ask.room)) return room_.state(ask, serving_);
+        return chat::NoRoom{chat::Verdict::unknown_room, unknown_room(ask.room, room_.book().name)};
+      },
+      [this](const chat::AskRooms& ask) {
+        chat::Rooms rooms;
+        if (const auto brief = room_.brief(ask.who); brief && brief->room >= ask.from) rooms.rooms.push_back(*brief);
+        return rooms;
+      });
 }
 
 // ---- snapshots --------------------------------------------------------------------------------------------------

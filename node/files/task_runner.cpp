@@ -9,6 +9,7 @@
 #include "common/bus/machine.hpp"
 #include "common/sale/picture_type.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/visit.hpp"
 #include "node/files/default_store.hpp"
 #include "node/files/s3_backend.hpp"
 #include "node/files/store_claim.hpp"
@@ -71,46 +72,62 @@ host::FileResult TaskRunner::result_of(const host::FileTask& task) {
 
 Bytes TaskRunner::run(const host::FileTask& task) {
   if (task.kind != host::FileTask::Kind::request) return set_up_default(task);
-  static_assert(std::variant_size_v<Request> == 17, "handle the new request, then update this count");
   const wire::Decoded<Request> request(task.request);
-  if (const auto* put = request.get_if<PutPiece>()) return add_piece(task.store, put->piece);
-  if (const auto* put = request.get_if<RestoreFilePiece>()) return add_piece(task.store, put->piece);
-  if (const auto* put = request.get_if<FinishPut>()) return finish(task, put->whole);
-  if (const auto* put = request.get_if<FinishRestore>()) {
-    // A node that cannot read the former store cannot tell, and keeping a file is the safe choice.
-    if (task.former && store_at(*task.former).is_inherited(put->whole.hash).value_or(true))
-      if (const auto kept = store_at(task.store).keep(put->whole.hash); !kept) return refusal_for(kept.error());
-    return finish(task, put->whole);
-  }
-  if (const auto* get = request.get_if<ExportArchive>()) {
-    const auto piece = read_own_archive(paths_.data_directory, *get);
-    if (piece) return encoded(*piece);
-    return encoded(FileRefused{piece.error().code == ErrorCode::not_found ? Problem::not_found : Problem::failed,
-                               piece.error().message});
-  }
-  if (const auto* get = request.get_if<ReadFile>()) return read(task.store, get->permit.hash, get->offset);
-  if (const auto* get = request.get_if<ExportFile>()) return read(task.store, get->hash, get->offset);
-
-  if (const auto* prepare = request.get_if<PrepareStore>()) {
-    const auto prepared =
-        store_at(with_known_region(task.store, paths_.s3_credentials)).prepare(task.cluster, prepare->take_over);
-    if (prepared && prepare->take_over) take_over_store(paths_.data_directory, task.store);
-    if (prepared) return encoded(Prepared{*prepared});
-    const bool is_taken = prepared.error().code == ErrorCode::unspecified;
-    return encoded(FileRefused{is_taken ? Problem::invalid : Problem::failed, prepared.error().message});
-  }
-  Store store = store_at(task.store);
-  if (const auto checked = store.check(); !checked || request.get_if<CheckStore>()) return done_or_refusal(checked);
-  if (const auto* list = request.get_if<ListFiles>()) {
-    const auto page = store.list(list->after);
-    return page ? encoded(*page) : refusal_for(page.error());
-  }
-  if (const auto* file = request.get_if<RemoveFile>()) return remove(task, store, *file, false);
-  if (const auto* file = request.get_if<AskRemovable>()) return remove(task, store, {file->hash, file->written}, true);
-  GAVEL_CHECK(request.get_if<CloseFormerStore>(), "the gateway responds to all other requests itself");
-  // The original of a copied data directory must still be able to upload.
-  if (!claim_store(paths_.data_directory, task.store)) return encoded(Done{false});
-  return done_or_refusal(store.close());
+  GAVEL_CHECK(request, "the gateway has decoded this request");
+  const auto with_checked_store = [&](const auto& work) -> Bytes {
+    Store store = store_at(task.store);
+    const auto checked = store.check();
+    return checked ? work(store) : refusal_for(checked.error());
+  };
+  return wire::visit<Bytes>(
+      *request,
+      [&](const wire::OneOf<PutPiece, RestoreFilePiece> auto& put) { return add_piece(task.store, put.piece); },
+      [&](const FinishPut& put) { return finish(task, put.whole); },
+      [&](const FinishRestore& put) {
+        // A node that cannot read the former store cannot tell, and keeping a file is the safe choice.
+        if (task.former && store_at(*task.former).is_inherited(put.whole.hash).value_or(true))
+          if (const auto kept = store_at(task.store).keep(put.whole.hash); !kept) return refusal_for(kept.error());
+        return finish(task, put.whole);
+      },
+      [&](const ExportArchive& get) {
+        const auto piece = read_own_archive(paths_.data_directory, get);
+        if (piece) return encoded(*piece);
+        return encoded(FileRefused{piece.error().code == ErrorCode::not_found ? Problem::not_found : Problem::failed,
+                                   piece.error().message});
+      },
+      [&](const ReadFile& get) { return read(task.store, get.permit.hash, get.offset); },
+      [&](const ExportFile& get) { return read(task.store, get.hash, get.offset); },
+      [&](const PrepareStore& prepare) {
+        const auto prepared =
+            store_at(with_known_region(task.store, paths_.s3_credentials)).prepare(task.cluster, prepare.take_over);
+        if (prepared && prepare.take_over) take_over_store(paths_.data_directory, task.store);
+        if (prepared) return encoded(Prepared{*prepared});
+        const bool is_taken = prepared.error().code == ErrorCode::unspecified;
+        return encoded(FileRefused{is_taken ? Problem::invalid : Problem::failed, prepared.error().message});
+      },
+      [&](const CheckStore&) { return done_or_refusal(store_at(task.store).check()); },
+      [&](const ListFiles& list) {
+        return with_checked_store([&](Store& store) {
+          const auto page = store.list(list.after);
+          return page ? encoded(*page) : refusal_for(page.error());
+        });
+      },
+      [&](const RemoveFile& file) {
+        return with_checked_store([&](Store& store) { return remove(task, store, file, false); });
+      },
+      [&](const AskRemovable& file) {
+        return with_checked_store([&](Store& store) { return remove(task, store, {file.hash, file.written}, true); });
+      },
+      [&](const CloseFormerStore&) {
+        return with_checked_store([&](Store& store) {
+          // The original of a copied data directory must still be able to upload.
+          return claim_store(paths_.data_directory, task.store) ? done_or_refusal(store.close()) : encoded(Done{false});
+        });
+      },
+      [](const wire::OneOf<AskPermit, AskFilesUsed, AskFileOwners, AskFileUsers> auto&) {
+        GAVEL_CHECK(false, "the gateway responds to these requests itself");
+        return Bytes();
+      });
 }
 
 Bytes TaskRunner::remove(const host::FileTask& task, Store& store, const RemoveFile& file, bool dry_run) {

@@ -8,6 +8,7 @@
 #include "common/sale/mistakes.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/visit.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -28,26 +29,32 @@ BankLines::BankLines(SQLite::Database& database, shop::RowSum& sum, Store& store
 
 std::optional<Bytes> BankLines::apply(const Context& context, BytesView bytes) {
   if (!wire::claims_to_be<BankCommand>(bytes)) return {};
-  static_assert(std::variant_size_v<BankCommand> == 8, "handle the new request, then update this count");
-  const wire::Decoded<BankCommand> decoded_command(bytes, context.level);
-  if (const auto* store = decoded_command.get_if<StoreBankLayout>())
-    return wire::encode_any(layouts_.store(store->layout, context.level));
-  if (const auto* forget = decoded_command.get_if<ForgetBankLayout>())
-    return wire::encode_any(layouts_.forget(forget->id));
-  const auto* command = decoded_command.get_if<BookBankLines>();
-  if (command == nullptr) return {};
+  const wire::Decoded<BankCommand> command(bytes, context.level);
+  if (!command) return {};
+  return wire::visit<std::optional<Bytes>>(
+      *command,
+      [&](const StoreBankLayout& store) { return wire::encode_any(layouts_.store(store.layout, context.level)); },
+      [&](const ForgetBankLayout& forget) { return wire::encode_any(layouts_.forget(forget.id)); },
+      [&](const BookBankLines& lines) { return book_all(context, lines); },
+      // Reconciliation::apply handles these.
+      [](const wire::OneOf<KeepBankLines, ReconcileBankLine, DismissBankLines, ReopenBankLine, MarkAdvance> auto&) {
+        return std::nullopt;
+      });
+}
+
+Bytes BankLines::book_all(const Context& context, const BookBankLines& command) {
   std::size_t parts = 0;
-  for (const BankBooking& line : command->lines) parts += line.parts.size() + line.recorded.size();
-  if (std::max(parts, command->lines.size()) > kMaxBankParts)
+  for (const BankBooking& line : command.lines) parts += line.parts.size() + line.recorded.size();
+  if (std::max(parts, command.lines.size()) > kMaxBankParts)
     return wire::encode_as<Reply>(
         with_code("batch_too_large"_code,
                   Refused{"cannot book more than " + std::to_string(kMaxBankParts) + " payments in one request"}));
   BankLinesBooked reply;
   std::set<std::string> overpaid_sales;
   PaymentTimes causes;
-  for (std::uint32_t index = 0; index < command->lines.size(); ++index) {
-    const BankBooking& line = command->lines[index];
-    if (const auto booked = book(context, line, command->recorded_by); !booked) {
+  for (std::uint32_t index = 0; index < command.lines.size(); ++index) {
+    const BankBooking& line = command.lines[index];
+    if (const auto booked = book(context, line, command.recorded_by); !booked) {
       reply.refused.push_back({index, booked.error().message, booked.error().refusal.name});
       continue;
     }
@@ -115,18 +122,20 @@ Result<void> BankLines::book(const Context& context, const BankBooking& line, co
 
 std::optional<Bytes> BankLines::query(BytesView bytes) const {
   if (!wire::claims_to_be<BankQuestion>(bytes)) return {};
-  static_assert(std::variant_size_v<BankQuestion> == 4, "handle the new request, then update this count");
   const wire::Decoded<BankQuestion> question(bytes);
-  if (const auto* list = question.get_if<AskBankLayouts>())
-    return wire::encode_as<BankAnswer>(layouts_.page(list->after));
-  const auto* ask = question.get_if<AskBankLines>();
-  if (ask == nullptr) return {};
-  KnownBankLines page;
-  for (const Row& row : page_.all(ask->after, kBankLinesPerPage)) {
-    page.lines.push_back({row.line, row.source, row.time, row.transfer});
-    if (page.lines.size() == kBankLinesPerPage) page.next = row.id;
-  }
-  return wire::encode_as<BankAnswer>(page);
+  if (!question) return {};
+  return wire::visit<std::optional<Bytes>>(
+      *question, [this](const AskBankLayouts& ask) { return wire::encode_as<BankAnswer>(layouts_.page(ask.after)); },
+      [this](const AskBankLines& ask) {
+        KnownBankLines page;
+        for (const Row& row : page_.all(ask.after, kBankLinesPerPage)) {
+          page.lines.push_back({row.line, row.source, row.time, row.transfer});
+          if (page.lines.size() == kBankLinesPerPage) page.next = row.id;
+        }
+        return wire::encode_as<BankAnswer>(page);
+      },
+      // Reconciliation::query handles these.
+      [](const wire::OneOf<AskStatementLines, AskDebitedLots> auto&) { return std::nullopt; });
 }
 
 }  // namespace gavel::ledger

@@ -37,6 +37,7 @@ class BankLines {
 
   Result<void> check(const BankBooking& line) const;
   Result<Payment> check_part(const Context& context, const BankBooking& line, const BankPart& part) const;
+  Bytes book_all(const Context& context, const BookBankLines& command);
   Result<void> book(const Context& context, const BankBooking& line, const std::string& recorded_by);
 
   Store& store_;

@@ -10,6 +10,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "common/wire/visit.hpp"
 #include "node/ledger/buyer_sales.hpp"
 #include "node/ledger/card_jobs.hpp"
 #include "node/ledger/customers.hpp"
@@ -108,49 +109,57 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
 }
 
 Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) {
-  static_assert(std::variant_size_v<consigned::Command> == 6, "handle the new request, then update this count");
   const wire::Decoded<consigned::Command> command(bytes, context.level);
   if (!command)
     return wire::encode_as<Reply>(
         with_code("request_unknown"_code, Refused{"invalid ledger command: " + command.error().message}));
-  if (const auto* settle = command.get_if<consigned::SettleShop>())
-    return wire::encode_any(proceeds_.on(context, *settle, office_.settings()));
-  if (context.session)
+  if (context.session && !command.get_if<consigned::SettleShop>())
     return wire::encode_as<Reply>(
         with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"}));
-  if (const auto* record = command.get_if<consigned::RecordMoves>()) {
-    Bytes reply = moves_.on(*record);
-    for (const handover::LotMove& move : record->moves) {
-      proceeds_.on_corrected(context, move.key);
-      shop_.on_corrected(context, move.key);
-    }
-    return reply;
-  }
-  if (const auto* read = command.get_if<consigned::ReadMoves>()) return moves_.on(*read);
-  if (const auto* sold = command.get_if<consigned::RecordShopSales>())
-    return wire::encode_any(shop_.on(context, sold->record, office_.settings(), sold->owners));
-  if (const auto* issue = command.get_if<consigned::IssueShopSettlements>())
-    return wire::encode_any(
-        proceeds_.on(context, *issue, office_.settings(), vat_choices_in(office_.standing_terms())));
-  proceeds_.on(std::get<consigned::ReturnReported>(*command));
-  return wire::encode_as<Reply>(Done{});
+  return wire::visit<Bytes>(
+      *command,
+      [&](const consigned::SettleShop& settle) {
+        return wire::encode_any(proceeds_.on(context, settle, office_.settings()));
+      },
+      [&](const consigned::RecordMoves& record) {
+        Bytes reply = moves_.on(record);
+        for (const handover::LotMove& move : record.moves) {
+          proceeds_.on_corrected(context, move.key);
+          shop_.on_corrected(context, move.key);
+        }
+        return reply;
+      },
+      [&](const consigned::ReadMoves& read) { return moves_.on(read); },
+      [&](const consigned::RecordShopSales& sold) {
+        return wire::encode_any(shop_.on(context, sold.record, office_.settings(), sold.owners));
+      },
+      [&](const consigned::IssueShopSettlements& issue) {
+        return wire::encode_any(
+            proceeds_.on(context, issue, office_.settings(), vat_choices_in(office_.standing_terms())));
+      },
+      [&](const consigned::ReturnReported& reported) {
+        proceeds_.on(reported);
+        return wire::encode_as<Reply>(Done{});
+      });
 }
 
 Bytes LedgerService::execute_transfer(const Context& context, BytesView bytes) {
-  static_assert(std::variant_size_v<TransferCommand> == 5, "handle the new request, then update this count");
   const wire::Decoded<TransferCommand> command(bytes, context.level);
   if (!command)
     return wire::encode_as<Reply>(
         with_code("malformed"_code, Refused{"invalid ledger command: " + command.error().message}));
-  if (const auto* record = command.get_if<RecordTransfer>())
-    return encode_or_refuse<TransferReply>(transfers_.record(context, *record));
-  if (const auto* reverse = command.get_if<ReverseTransfer>())
-    return encode_or_refuse<TransferReply>(transfers_.reverse(context, *reverse));
-  if (const auto* offset = command.get_if<OffsetBalances>())
-    return encode_or_refuse<TransferReply>(transfers_.offset(context, *offset));
-  if (const auto* pay = command.get_if<PayOwnInvoice>()) return wire::encode_any(pay_own_invoice(context, *pay));
-  store_.files().send_deferred_mail(context);
-  return wire::encode_as<Reply>(Done{});
+  return wire::visit<Bytes>(
+      *command,
+      [&](const RecordTransfer& record) { return encode_or_refuse<TransferReply>(transfers_.record(context, record)); },
+      [&](const ReverseTransfer& reverse) {
+        return encode_or_refuse<TransferReply>(transfers_.reverse(context, reverse));
+      },
+      [&](const OffsetBalances& offset) { return encode_or_refuse<TransferReply>(transfers_.offset(context, offset)); },
+      [&](const PayOwnInvoice& pay) { return wire::encode_any(pay_own_invoice(context, pay)); },
+      [&](const SendDeferredMail&) {
+        store_.files().send_deferred_mail(context);
+        return wire::encode_as<Reply>(Done{});
+      });
 }
 
 Reply LedgerService::pay_own_invoice(const Context& context, const PayOwnInvoice& pay) {
@@ -165,35 +174,39 @@ Reply LedgerService::pay_own_invoice(const Context& context, const PayOwnInvoice
 }
 
 Reply LedgerService::execute(const Context& context, BytesView bytes) {
-  static_assert(std::variant_size_v<Command> == 11, "handle the new request, then update this count");
   const wire::Decoded<Command> command(bytes, context.level);
   if (!command) return with_code("request_unknown"_code, Refused{"invalid ledger command: " + command.error().message});
-  if (const auto* payment = command.get_if<RecordPayment>()) return record_payment(context, *payment);
-  if (const auto* write = command.get_if<WriteOff>()) return write_off(context, *write);
-  if (const auto* confirm = command.get_if<ConfirmRecipient>())
-    return confirm_recipient(store_, *confirm, context.session != SessionId{});
-  if (context.session) return with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"});
-  if (const auto* links = command.get_if<FollowLinks>()) {
-    payouts_.erase_deleted(links->changes);
-    return follow_link_changes(store_, links->changes);
-  }
-  if (const auto* offer = command.get_if<OfferResults>()) {
-    if (moves_.has_ended(offer->stamp.sale, offer->stamp.epoch)) return Stale{};
-    if (offer->restored_cluster) store_.numbering().on_restored_cluster(context);
-    return accept_results(store_, *offer);
-  }
-  if (const auto* put = command.get_if<PutResults>()) return store_.results().on(*put);
-  if (const auto* move = command.get_if<MoveInvoices>()) return sales_.on(context, *move);
-  if (const auto* run = command.get_if<RunSaleRequest>()) return sales_.on(context, *run);
-  if (const auto* record = command.get_if<RecordPurchases>()) return shop_.on(context, *record, office_.settings());
-  if (const auto* check = command.get_if<CheckUnpaid>()) {
-    std::string what = first_obligation(store_, *check, context.level);
-    if (what.empty()) what = office_.first_obligation(*check);
-    if (what.empty()) what = payouts_.first_obligation(*check);
-    return Unpaid{what.empty() ? proceeds_.first_obligation(*check) : std::move(what)};
-  }
-  const auto& exported = std::get<ExportDocuments>(*command);
-  return store_.page_of(store_.documents().select({.sale = exported.sale, .after = exported.after}));
+  const bool clients_may_send =
+      command.get_if<RecordPayment>() || command.get_if<WriteOff>() || command.get_if<ConfirmRecipient>();
+  if (context.session && !clients_may_send)
+    return with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"});
+  return wire::visit<Reply>(
+      *command, [&](const RecordPayment& payment) { return record_payment(context, payment); },
+      [&](const WriteOff& write) { return write_off(context, write); },
+      [&](const ConfirmRecipient& confirm) {
+        return confirm_recipient(store_, confirm, context.session != SessionId{});
+      },
+      [&](const FollowLinks& links) {
+        payouts_.erase_deleted(links.changes);
+        return follow_link_changes(store_, links.changes);
+      },
+      [&](const OfferResults& offer) -> Reply {
+        if (moves_.has_ended(offer.stamp.sale, offer.stamp.epoch)) return Stale{};
+        if (offer.restored_cluster) store_.numbering().on_restored_cluster(context);
+        return accept_results(store_, offer);
+      },
+      [&](const PutResults& put) { return store_.results().on(put); },
+      [&](const wire::OneOf<MoveInvoices, RunSaleRequest> auto& request) { return sales_.on(context, request); },
+      [&](const RecordPurchases& record) { return shop_.on(context, record, office_.settings()); },
+      [&](const CheckUnpaid& check) {
+        std::string what = first_obligation(store_, check, context.level);
+        if (what.empty()) what = office_.first_obligation(check);
+        if (what.empty()) what = payouts_.first_obligation(check);
+        return Unpaid{what.empty() ? proceeds_.first_obligation(check) : std::move(what)};
+      },
+      [&](const ExportDocuments& exported) {
+        return store_.page_of(store_.documents().select({.sale = exported.sale, .after = exported.after}));
+      });
 }
 
 Reply LedgerService::record_payment(const Context& context, const RecordPayment& payment) {
@@ -263,40 +276,50 @@ Bytes LedgerService::query(BytesView question) const {
   if (auto answer = links_.query(question)) return *std::move(answer);
   if (auto answer = payments_by_time_.query(question)) return *std::move(answer);
   if (filing::is_filing_kind(kind)) return store_.files().query(question);
-  if (kind == consigned::AskUninvoiced::kKind)
-    if (const wire::Decoded<consigned::Question> ask(question); ask)
-      return wire::encode_as<consigned::Answer>(shop_.on(std::get<consigned::AskUninvoiced>(*ask)));
-  if (wire::claims_to_be<consigned::Question>(question)) return proceeds_.query(question);
+  if (wire::claims_to_be<consigned::Question>(question)) return query_consigned(question);
   if (wire::claims_to_be<TransferQuestion>(question)) return query_transfers(question);
   if (kOfficeKinds.contains(kind) || kPledgeKinds.contains(kind)) return office_.query(question);
-  static_assert(std::variant_size_v<Question> == 8, "handle the new request, then update this count");
   const wire::Decoded<Question> asked(question);
   if (!asked)
     return wire::encode_as<Answer>(
         with_code("malformed"_code, Refused{"invalid ledger query: " + asked.error().message}));
-  if (const auto* invoices = asked.get_if<AskSaleInvoices>()) return sales_.on(*invoices);
-  if (const auto* last = asked.get_if<AskLastBooked>())
-    return wire::encode_as<Answer>(LastBooked{booked_.last_booked(last->command)});
-  if (asked.get_if<AskUnbalanced>() != nullptr) return wire::encode_as<Answer>(store_.balance_guard().refusals());
-  if (const auto* ask = asked.get_if<AskReassignedPaddles>())
-    return wire::encode_as<Answer>(reassigned_paddles(store_, *ask));
-  if (const auto* ask = asked.get_if<AskRecipients>()) return wire::encode_as<Answer>(recipients_of(store_, ask->sale));
-  if (const auto* ask = asked.get_if<AskChangedSales>())
-    return wire::encode_as<Answer>(store_.documents().changed_since(ask->since));
-  if (const auto* own = asked.get_if<AskOwnDocuments>()) return wire::encode_as<Answer>(own_documents(*own));
-  return wire::encode_as<Answer>(store_.page_of(store_.documents().select(std::get<AskDocuments>(*asked))));
+  const auto answer = wire::encode_as<Answer>;
+  return wire::visit<Bytes>(
+      *asked, [&](const AskSaleInvoices& ask) { return sales_.on(ask); },
+      [&](const AskLastBooked& ask) { return answer(LastBooked{booked_.last_booked(ask.command)}); },
+      [&](const AskUnbalanced&) { return answer(store_.balance_guard().refusals()); },
+      [&](const AskReassignedPaddles& ask) { return answer(reassigned_paddles(store_, ask)); },
+      [&](const AskRecipients& ask) { return answer(recipients_of(store_, ask.sale)); },
+      [&](const AskChangedSales& ask) { return answer(store_.documents().changed_since(ask.since)); },
+      [&](const AskOwnDocuments& ask) { return answer(own_documents(ask)); },
+      [&](const AskDocuments& ask) { return answer(store_.page_of(store_.documents().select(ask))); });
+}
+
+Bytes LedgerService::query_consigned(BytesView bytes) const {
+  const wire::Decoded<consigned::Question> asked(bytes);
+  if (!asked)
+    return wire::encode_as<Answer>(
+        with_code("malformed"_code, Refused{"invalid ledger query: " + asked.error().message}));
+  const auto answer = wire::encode_as<consigned::Answer>;
+  return wire::visit<Bytes>(
+      *asked, [&](const consigned::AskUninvoiced& ask) { return answer(shop_.on(ask)); },
+      [&](const wire::OneOf<consigned::AskShopProceeds, consigned::AskProceedsWork> auto& ask) {
+        return answer(proceeds_.on(ask));
+      });
 }
 
 Bytes LedgerService::query_transfers(BytesView bytes) const {
-  static_assert(std::variant_size_v<TransferQuestion> == 3, "handle the new request, then update this count");
   const wire::Decoded<TransferQuestion> asked(bytes);
-  if (const auto* ask = asked.get_if<AskBalance>())
-    return encode_or_refuse<TransferAnswer>(customer_balance(store_.documents(), *ask));
-  if (const auto* ask = asked.get_if<AskBuyerSales>())
-    return encode_or_refuse<TransferAnswer>(buyer_sales(store_, office_, *ask));
-  if (const auto* ask = asked.get_if<AskTransfers>()) return wire::encode_as<TransferAnswer>(transfers_.list(*ask));
-  return wire::encode_as<Answer>(
-      with_code("malformed"_code, Refused{"invalid ledger query: " + asked.error().message}));
+  if (!asked)
+    return wire::encode_as<Answer>(
+        with_code("malformed"_code, Refused{"invalid ledger query: " + asked.error().message}));
+  return wire::visit<Bytes>(
+      *asked,
+      [&](const AskBalance& ask) {
+        return encode_or_refuse<TransferAnswer>(customer_balance(store_.documents(), ask));
+      },
+      [&](const AskBuyerSales& ask) { return encode_or_refuse<TransferAnswer>(buyer_sales(store_, office_, ask)); },
+      [&](const AskTransfers& ask) { return wire::encode_as<TransferAnswer>(transfers_.list(ask)); });
 }
 
 Documents LedgerService::own_documents(const AskOwnDocuments& ask) const {

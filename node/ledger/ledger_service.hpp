@@ -55,6 +55,7 @@ class LedgerService {
   Bytes dispatch(const Context& context, BytesView command, Events& events);
   Bytes execute_consigned(const Context& context, BytesView bytes);
   Bytes execute_transfer(const Context& context, BytesView bytes);
+  Bytes query_consigned(BytesView bytes) const;
   Bytes query_transfers(BytesView bytes) const;
   Reply pay_own_invoice(const Context& context, const PayOwnInvoice& pay);
   Reply execute(const Context& context, BytesView bytes);

@@ -1,6 +1,7 @@
 #include "node/ledger/payments_by_time.hpp"
 
 #include "common/wire/family.hpp"
+#include "common/wire/visit.hpp"
 #include "node/ledger/stored.hpp"
 
 namespace gavel::ledger {
@@ -19,10 +20,10 @@ PaymentsByTime::PaymentsByTime(const SQLite::Database& database)
 
 std::optional<Bytes> PaymentsByTime::query(BytesView question) const {
   if (!wire::claims_to_be<DatedPaymentsQuestion>(question)) return {};
-  static_assert(std::variant_size_v<DatedPaymentsQuestion> == 1, "handle the new request, then update this count");
   const wire::Decoded<DatedPaymentsQuestion> asked(question);
   if (!asked) return {};
-  return wire::encode_as<DatedPaymentsAnswer>(list(std::get<AskDatedPayments>(*asked)));
+  return wire::visit<Bytes>(
+      *asked, [this](const AskDatedPayments& ask) { return wire::encode_as<DatedPaymentsAnswer>(list(ask)); });
 }
 
 // Decoding the documents takes most of the time, so their lines also limit a page.

@@ -329,26 +329,23 @@ void ProceedsBook::on(const consigned::ReturnReported& reported) {
 
 // Queries.
 
-Bytes ProceedsBook::query(BytesView question) const {
-  static_assert(std::variant_size_v<consigned::Question> == 3, "handle the new request, then update this count");
-  const wire::Decoded<consigned::Question> asked(question);
-  if (!asked)
-    return wire::encode_as<Answer>(
-        with_code("malformed"_code, Refused{"invalid ledger query: " + asked.error().message}));
+consigned::ProceedsPage ProceedsBook::on(const consigned::AskShopProceeds& ask) const {
   consigned::ProceedsPage page;
-  if (const auto* ask = asked.get_if<consigned::AskShopProceeds>()) {
-    SaleBooks cache;
-    for (const Row& row : (ask->unsettled ? unsettled_ : page_).all(ask->after, kProceedsAtOnce))
-      page.proceeds.push_back(current(row, cache));
-    // An unknown rate is refused when staff settle. Until then, the list has the sale's commission.
-    const std::vector<Statement> corrected = corrected_settlements(kLevel);
-    for (consigned::ShopProceeds& sold : page.proceeds) std::ignore = apply_standing_terms(sold, cache, corrected);
-    if (page.proceeds.size() == kProceedsAtOnce) page.next = page.proceeds.back().id;
-  } else if (const auto row =
-                 asked.get_if<consigned::AskProceedsWork>()->returns ? unreported_.first() : settling_.first(1)) {
+  SaleBooks cache;
+  for (const Row& row : (ask.unsettled ? unsettled_ : page_).all(ask.after, kProceedsAtOnce))
+    page.proceeds.push_back(current(row, cache));
+  // An unknown rate is refused when staff settle. Until then, the list has the sale's commission.
+  const std::vector<Statement> corrected = corrected_settlements(kLevel);
+  for (consigned::ShopProceeds& sold : page.proceeds) std::ignore = apply_standing_terms(sold, cache, corrected);
+  if (page.proceeds.size() == kProceedsAtOnce) page.next = page.proceeds.back().id;
+  return page;
+}
+
+consigned::ProceedsPage ProceedsBook::on(const consigned::AskProceedsWork& ask) const {
+  consigned::ProceedsPage page;
+  if (const auto row = ask.returns ? unreported_.first() : settling_.first(1))
     page.proceeds.push_back(decoded<consigned::ShopProceeds>(row->record));
-  }
-  return wire::encode_as<consigned::Answer>(page);
+  return page;
 }
 
 std::string ProceedsBook::hold_on_payout(const Document& settlement, Level level) const {

@@ -37,7 +37,8 @@ class ProceedsBook {
   Reply on(const Context& context, const consigned::IssueShopSettlements& issue, const Settings& settings,
            const VatChoices& vat);
   void on(const consigned::ReturnReported& reported);
-  Bytes query(BytesView question) const;
+  consigned::ProceedsPage on(const consigned::AskShopProceeds& ask) const;
+  consigned::ProceedsPage on(const consigned::AskProceedsWork& ask) const;
 
   /// Why this settlement should not be paid out now. Empty if it can be.
   std::string hold_on_payout(const Document& settlement, Level level) const;

@@ -4,6 +4,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/people/link_changes.hpp"
+#include "common/wire/visit.hpp"
 
 namespace gavel::people {
 
@@ -55,10 +56,11 @@ class LinkChangeLog final : public Part {
 
   std::optional<Bytes> query(BytesView question) const override {
     if (!wire::claims_to_be<ChangesQuestion>(question)) return {};
-    static_assert(std::variant_size_v<ChangesQuestion> == 1, "handle the new request, then update this count");
     const auto ask = wire::decode_any<ChangesQuestion>(question);
     if (!ask) return {};
-    return wire::encode_any(ChangesAnswer(LinkChangesPage{changes(std::get<AskLinkChanges>(*ask))}));
+    return wire::visit<Bytes>(*ask, [this](const AskLinkChanges& links) {
+      return wire::encode_any(ChangesAnswer(LinkChangesPage{changes(links)}));
+    });
   }
 
   void on_change(const Context& context, const Person& before, const Person& after) override {

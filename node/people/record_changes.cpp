@@ -2,6 +2,7 @@
 
 #include "common/wire/family.hpp"
 #include "common/wire/people/record_changes.hpp"
+#include "common/wire/visit.hpp"
 #include "node/people/mistakes.hpp"
 
 namespace gavel::people {
@@ -34,10 +35,11 @@ class RecordChangeLog final : public Part {
 
   std::optional<Bytes> query(BytesView question) const override {
     if (!wire::claims_to_be<RecordChangesQuestion>(question)) return {};
-    static_assert(std::variant_size_v<RecordChangesQuestion> == 1, "handle the new request, then update this count");
     const wire::Decoded<RecordChangesQuestion> asked(question);
     if (!asked) return {};
-    return wire::encode_as<RecordChangesAnswer>(changes_since(std::get<AskChangedPeople>(*asked).since));
+    return wire::visit<Bytes>(*asked, [this](const AskChangedPeople& ask) {
+      return wire::encode_as<RecordChangesAnswer>(changes_since(ask.since));
+    });
   }
 
   void on_change(const Context& context, const Person& /*before*/, const Person& after) override {

@@ -4,6 +4,7 @@
 #include "common/ledger/fingerprint.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/visit.hpp"
 #include "node/sale/moves.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -65,20 +66,22 @@ std::string why_still_moving(const SaleBook& book) {
 }
 
 Bytes list_moves(const SaleBook& book, BytesView question) {
-  static_assert(std::variant_size_v<handover::Question> == 2, "handle the new request, then update this count");
   const wire::Decoded<handover::Question> asked(question);
   if (!asked)
     return wire::encode_as<Answer>(
         with_code("malformed"_code, Refused{"invalid sale query: " + asked.error().message}));
-  if (const auto* ask = asked.get_if<handover::AskMatchingLots>())
-    return wire::encode_as<handover::Answer>(matching_lots(book, *ask));
-  const std::vector<Departure>& all = book.record().moves.departures;
-  handover::LotMoves page;
-  std::uint32_t next = asked.get_if<handover::AskMoves>()->from;
-  for (; next < all.size() && page.moves.size() < kMaxList; ++next)
-    if (!all[next].detached) page.moves.emplace_back(all[next].move).consignment.reset();
-  if (next < all.size()) page.next = next;
-  return wire::encode_as<handover::Answer>(page);
+  return wire::visit<Bytes>(
+      *asked,
+      [&](const handover::AskMatchingLots& ask) { return wire::encode_as<handover::Answer>(matching_lots(book, ask)); },
+      [&](const handover::AskMoves& ask) {
+        const std::vector<Departure>& all = book.record().moves.departures;
+        handover::LotMoves page;
+        std::uint32_t next = ask.from;
+        for (; next < all.size() && page.moves.size() < kMaxList; ++next)
+          if (!all[next].detached) page.moves.emplace_back(all[next].move).consignment.reset();
+        if (next < all.size()) page.next = next;
+        return wire::encode_as<handover::Answer>(page);
+      });
 }
 
 }  // namespace gavel::sale

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "common/text/wording.hpp"
+#include "common/wire/visit.hpp"
 #include "node/sale/legacy/released_words.hpp"
 
 namespace gavel::sale {
@@ -43,12 +44,15 @@ void SaleRoom::on_view(const Context& context, const GroupView& view, Events& ev
 }
 
 chat::Answer SaleRoom::answer(BytesView question) const {
-  static_assert(std::variant_size_v<chat::Question> == 2, "handle the new request, then update this count");
   const auto asked = wire::decode_any<chat::Question>(question);
   if (!asked) return chat::Refused{"invalid chat query: " + asked.error().message};
-  const auto* ask = std::get_if<chat::AskRoom>(&*asked);
-  if (ask && is_here(ask->room)) return room_.state(*ask, serving_);
-  return chat::NoRoom{chat::Verdict::unknown_room, only_room()};
+  const auto no_room = [this] { return chat::Answer(chat::NoRoom{chat::Verdict::unknown_room, only_room()}); };
+  return wire::visit<chat::Answer>(
+      *asked,
+      [&](const chat::AskRoom& ask) {
+        return is_here(ask.room) ? chat::Answer(room_.state(ask, serving_)) : no_room();
+      },
+      [&](const chat::AskRooms&) { return no_room(); });
 }
 
 std::optional<WallTime> SaleRoom::next_lapse() const {

@@ -7,6 +7,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/consigned.hpp"
 #include "common/wire/shop/lot_category.hpp"
+#include "common/wire/visit.hpp"
 
 namespace gavel::shop {
 
@@ -269,14 +270,15 @@ std::optional<Bytes> ItemOwners::apply(const Context& context, BytesView command
 
 std::optional<Bytes> ItemOwners::query(BytesView question) const {
   if (!wire::claims_to_be<consigned::ShopQuestion>(question)) return {};
-  static_assert(std::variant_size_v<consigned::ShopQuestion> == 3, "handle the new request, then update this count");
   const wire::Decoded<consigned::ShopQuestion> asked(question);
   if (!asked) return {};
-  if (const auto* ask = asked.get_if<consigned::AskGoodsOwners>())
-    return wire::encode_as<consigned::ShopAnswer>(state_->owners_in(ask->purchase));
-  if (const auto* ask = asked.get_if<consigned::AskConsignedItem>())
-    return wire::encode_as<products::Answer>(state_->consigned_by(*ask));
-  return wire::encode_as<consigned::ShopAnswer>(state_->work());
+  const auto answer = wire::encode_as<consigned::ShopAnswer>;
+  return wire::visit<Bytes>(
+      *asked, [&](const consigned::AskGoodsOwners& ask) { return answer(state_->owners_in(ask.purchase)); },
+      [&](const consigned::AskConsignedItem& ask) {
+        return wire::encode_as<products::Answer>(state_->consigned_by(ask));
+      },
+      [&](const consigned::AskOwnerWork&) { return answer(state_->work()); });
 }
 
 void ItemOwners::add(std::uint64_t item, bool of_house, const std::string& lot) {

@@ -11,6 +11,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "common/wire/visit.hpp"
 #include "node/services/edit_conflict.hpp"
 #include "node/shop/legacy/released_words.hpp"
 #include "node/shop/text.hpp"
@@ -140,11 +141,12 @@ Bytes ProductsService::apply(const Context& context, BytesView command, Events& 
 
 Reply ProductsService::execute(const Context& context, BytesView bytes, Events& events) {
   if (wire::claims_to_be<ledger::ShopCommand>(bytes) && context.level >= 3) {
-    static_assert(std::variant_size_v<ledger::ShopCommand> == 1, "handle the new request, then update this count");
     const wire::Decoded<ledger::ShopCommand> done(bytes);
-    if (const auto* recorded = done.get_if<ledger::PurchasesRecorded>())
-      for (const std::uint64_t purchase : recorded->purchases) unrecorded_.remove(purchase);
-    return Done{};
+    if (!done) return Done{};
+    return wire::visit<Reply>(*done, [this](const ledger::PurchasesRecorded& recorded) {
+      for (const std::uint64_t purchase : recorded.purchases) unrecorded_.remove(purchase);
+      return Done{};
+    });
   }
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command)
@@ -302,13 +304,14 @@ Reply ProductsService::on(const Context& /*context*/, const CountFeedback& count
 
 Bytes ProductsService::query(BytesView question) const {
   if (auto answer = owners_.query(question)) return *std::move(answer);
-  if (wire::claims_to_be<ledger::ShopQuestion>(question)) {
-    static_assert(std::variant_size_v<ledger::ShopQuestion> == 1, "handle the new request, then update this count");
-    Purchases page;
-    for (const std::uint64_t number : unrecorded_.oldest())
-      if (auto purchase = book_.find(number)) page.purchases.push_back(*std::move(purchase));
-    return wire::encode_as<Answer>(page);
-  }
+  if (wire::claims_to_be<ledger::ShopQuestion>(question))
+    if (const wire::Decoded<ledger::ShopQuestion> asked(question); asked)
+      return wire::visit<Bytes>(*asked, [this](const ledger::AskUnrecordedPurchases&) {
+        Purchases page;
+        for (const std::uint64_t number : unrecorded_.oldest())
+          if (auto purchase = book_.find(number)) page.purchases.push_back(*std::move(purchase));
+        return wire::encode_as<Answer>(page);
+      });
   const auto asked = wire::decode_any<Question>(question);
   if (!asked)
     return wire::encode_any(Answer{Refused{Refusal::malformed, "invalid shop query: " + asked.error().message}});
