@@ -9,11 +9,11 @@ namespace gavel::requests {
 // Commands.
 
 GAVEL_REQUEST(auction::Join, auction::Presence, Group::auction, needs(Role::bidder, "bidding"),
-              kSubject<&auction::Join::name>, kNotLogged, secret_except("name"), kNoRoute);
+              kAliasSubject<&auction::Join::name>, kNotLogged, secret_except("name"), kNoRoute);
 GAVEL_REQUEST(auction::Leave, auction::Presence, Group::auction, needs(Role::guest, "leaving"),
-              kSubject<&auction::Leave::name>, kNotLogged, secret_except("name"), kNoRoute);
+              kAliasSubject<&auction::Leave::name>, kNotLogged, secret_except("name"), kNoRoute);
 GAVEL_REQUEST(auction::Bid, auction::BidReply, Group::auction, needs(Role::bidder, "bidding"),
-              kSubject<&auction::Bid::bidder>, kNotLogged, secret_except("bidder amount"), kNoRoute);
+              kAliasSubject<&auction::Bid::bidder>, kNotLogged, secret_except("bidder amount"), kNoRoute);
 GAVEL_REQUEST(auction::Close, auction::CloseReply, Group::auction, needs(Role::house, "closing"), kNoSubject,
               kNotLogged, kAllSecret, kNoRoute);
 

@@ -4,7 +4,8 @@
 //   reply     the reply on success, NoReply or AnyReply
 //   group     a Group
 //   role      needs(Role, "deed")
-//   subject   kSubject<&Message::field>, kNoSubject or kAnonymous
+//   subject   kSubject<&Message::field>, kNoSubject or kAnonymous. A single auction has kAccountSubject and
+//             kAliasSubject in place of kSubject.
 //   log       log_as(action, subject, sale) or kNotLogged. The expression can read `request`.
 //   secrets   secret_except("field field") or kAllSecret
 //   route     get, post, public_get or public_post(path, summary), or kNoRoute

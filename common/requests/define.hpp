@@ -48,8 +48,27 @@ constexpr SubjectOf<Message> subject_at(Type Message::* /*field*/) {
   return {subject};
 }
 
+template <class Message>
+constexpr SubjectOf<Message> without_alias_rule(SubjectOf<Message> field) {
+  static_assert(wire::service_of_kind(Message::kKind) != "auction",
+                "write kAliasSubject if the field names a bidder, or kAccountSubject if it names the seller");
+  return field;
+}
+
+template <class Message>
+constexpr SubjectOf<Message> with_alias_rule(SubjectOf<Message> field, bool is_alias) {
+  static_assert(wire::service_of_kind(Message::kKind) == "auction", "only single auctions have this choice");
+  field.subject.is_alias = is_alias;
+  return field;
+}
+
 template <auto Field>
-inline constexpr auto kSubject = subject_at<Field>(Field);
+inline constexpr auto kSubject = without_alias_rule(subject_at<Field>(Field));
+/// A single auction knows its seller by the account's name, and its bidders by their aliases.
+template <auto Field>
+inline constexpr auto kAccountSubject = with_alias_rule(subject_at<Field>(Field), false);
+template <auto Field>
+inline constexpr auto kAliasSubject = with_alias_rule(subject_at<Field>(Field), true);
 inline constexpr Subject::Type kNoSubject = Subject::Type::none;
 inline constexpr Subject::Type kAnonymous = Subject::Type::anonymous;
 

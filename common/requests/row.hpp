@@ -83,6 +83,7 @@ struct Subject {
   std::string& (*name)(void* request) = nullptr;
   chat::Speaker& (*speaker)(void* request) = nullptr;
   bool names_person = false;  ///< The field after the name is the ID of the account's person.
+  bool is_alias = false;      ///< The name is the account's bidding alias, if it has one.
 };
 
 /// What the staff log says about a request. It has only identifiers, never amounts or personal details.

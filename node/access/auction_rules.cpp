@@ -47,7 +47,7 @@ std::string name_auction_sender(const Request& request) {
       if (auto objection = above_limit(bid->amount, request.log_in->account, profile.limit); !objection.empty())
         return objection;
     if (!cluster::broken(cluster::Mistake::believes_names))
-      name = profile.alias.empty() ? request.log_in->account : profile.alias;
+      name = request.row.subject.is_alias && !profile.alias.empty() ? profile.alias : request.log_in->account;
   } else {
     return {};
   }
