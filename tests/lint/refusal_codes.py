@@ -13,9 +13,10 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = "tools/docs/reference/error-codes.md"
 
 # The names in these enums are codes too: a reply without a code of its own gets the name of its verdict.
-VERDICT_ENUM = re.compile(r"enum class (?:Verdict|LinkVerdict|Refusal) : [^{]*\{(.*?)\}", re.S)
+# They are the enums called Refusal, and the types of the fields called verdict, whose value 0 is a success.
+ENUM = re.compile(r"enum class (\w+) : [^{]*\{(.*?)\}", re.S)
 VERDICT_FILES = re.compile(r"common/wire/(services/|sale/|shop/|people/(?!mail))")
-SUCCESSES = {"accepted", "outbid", "done", "counted", "ok"}
+OTHER_SUCCESSES = {"outbid"}
 
 # Where each pattern builds a refusal that is too general to go without a code.
 NEEDS_CODE = [
@@ -43,8 +44,11 @@ def codes_in(path: str, text: str) -> set[str]:
                 for verdicts in re.findall(r'\brefusal\([^,"]*,[^,"]*"(\w+)"(?: : "(\w+)")?,', statement):
                     codes.update(filter(None, verdicts))
     if VERDICT_FILES.match(path):
-        for body in VERDICT_ENUM.findall(text):
-            codes |= set(re.findall(r"(\w+) = \d", body)) - SUCCESSES
+        for name, body in ENUM.findall(text):
+            if name == "Refusal":
+                codes |= set(re.findall(r"(\w+) = \d", body))
+            elif name.endswith("Verdict") or re.search(rf"\b{name} verdict\b", text):
+                codes |= set(re.findall(r"(\w+) = [1-9]", body)) - OTHER_SUCCESSES
     return codes
 
 

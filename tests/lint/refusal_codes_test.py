@@ -41,6 +41,12 @@ class RefusalCodes(unittest.TestCase):
         self.assert_finds("nothing sends the code nothing_due", "node/a.cpp", "", ROW)
         self.assert_finds("listed twice", "node/a.cpp", CODED, ROW * 2)
 
+    def test_a_verdict_of_any_name_has_codes_except_for_its_success(self) -> None:
+        source = "enum class Withdrawal : int { withdrawn = 0, has_bids = 1 };\nstruct Withdrawn { Withdrawal verdict = {}; };"
+        path = "common/wire/services/a.hpp"
+        self.assert_finds("add the code has_bids", path, source)
+        self.assertEqual(list(violations({path: source}, "| `has_bids` | The auction has bids. |\n")), [])
+
     def test_matching_a_message_is_found(self) -> None:
         for path, source in [("client/a.cpp", 'error.message.starts_with("no lot")'), ("client/a.js", "error.message?.includes('no lot')"),
                              ("client/a.js", "error.message === 'no lot'"), ("tools/a.py", '"no lot" in str(error)')]:
