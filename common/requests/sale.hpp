@@ -144,6 +144,9 @@ GAVEL_REQUEST(sale::AskCatalogue, sale::Catalogue, Group::sale, needs(Role::cler
 GAVEL_REQUEST(sale::AskBook, sale::Bids, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject, kNotLogged,
               secret_except("lot from"),
               get("/api/sales/{sale}/lots/{lot}/book", "List all bids, including maximum bids"));
+GAVEL_REQUEST(sale::AskDesk, sale::DeskView, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject, kNotLogged,
+              kAllSecret,
+              get("/api/sales/{sale}/desk", "Get the live lot's high bid, and the step that undo reverses"));
 GAVEL_REQUEST(sale::AskChain, sale::Chain, Group::sale, kPublic, kNoSubject, kNotLogged, secret_except("lot ordinal"),
               public_get("/api/sales/{sale}/lots/{lot}/chain",
                          "Get the hash chain's value after a bid, to compare with a receipt"));

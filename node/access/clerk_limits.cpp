@@ -105,6 +105,7 @@ constexpr std::array kClerkLimits{
     kNoLimit<sale::AskBidders>,
     kNoLimit<sale::AskCatalogue>,
     kNoLimit<sale::AskBook>,
+    kNoLimit<sale::AskDesk>,
     kNoLimit<ledger::AddPledge>,
     kNoLimit<ledger::RemovePledge>,
     kNoLimit<ledger::AskPledges>,

@@ -1,4 +1,7 @@
 // The clerk's desk, which sells one lot at a time. A live lot has no closing time, and the latest steps can be undone.
+#include "node/sale/desk.hpp"
+
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -13,14 +16,55 @@
 namespace gavel::sale {
 namespace {
 
-/// Whether the step still has an effect to undo. A later bid resets the calls, and staff may have voided a bid.
+/// Whether the step still has an effect to undo. A later bid resets the calls and the asking price, and staff may have
+/// voided a bid.
 bool still_stands(const SaleBook& book, const DeskStep& step) {
   const Lot& lot = book.lot(step.lot);
   if (step.call == Call::going) return book.record().live == step.lot && lot.record().calls > 0;
+  if (step.old_ask) return book.record().live == step.lot && lot.record().ask != 0;
   return step.call != Call::ask || !lot.is_voided(step.offers);
 }
 
+/// A step's ID comes from the state, so steps from before Feature::named_steps have one too. A bid's number is unique.
+/// Any other step recurs only after it was undone, which adds a note to its lot, or while it is still in the list.
+std::optional<ClerkStep> latest_step(const SaleBook& book) {
+  const auto& steps = book.record().steps;
+  const auto describe = [](StepKind kind, const Lot& lot, Amount amount, std::size_t position, const std::string& key) {
+    return ClerkStep{.id = lot.terms().number + '/' + std::to_string(static_cast<int>(kind)) + '/' + key,
+                     .kind = kind,
+                     .lot = lot.terms().number,
+                     .amount = amount,
+                     .position = static_cast<std::uint32_t>(position)};
+  };
+  if (const auto live = book.record().live; live && book.lot(*live).is_knocked_down()) {
+    const Lot& lot = book.lot(*live);
+    return describe(StepKind::knock_down, lot, lot.standing().price, steps.size() + 1,
+                    std::to_string(lot.record().notes.size()));
+  }
+  const auto step =
+      std::find_if(steps.rbegin(), steps.rend(), [&book](const DeskStep& one) { return still_stands(book, one); });
+  if (step == steps.rend()) return {};
+  const Lot& lot = book.lot(step->lot);
+  const auto position = static_cast<std::size_t>(steps.rend() - step);
+  std::string key = std::to_string(step->offers);
+  if (step->call == Call::ask && !step->old_ask) {
+    if (step->offers == 0 || step->offers > lot.record().offers) return {};
+    const Offer& bid = lot.offers()[step->offers - 1];
+    return describe(bid.via == Via::floor ? StepKind::floor_bid : StepKind::telephone_bid, lot, bid.amount, position,
+                    key);
+  }
+  const auto repeats = std::count_if(step, steps.rend(), [&step](const DeskStep& one) {
+    return one.call == step->call && one.lot == step->lot && one.offers == step->offers;
+  });
+  key += '/' + std::to_string(lot.record().notes.size()) + '/' + std::to_string(repeats);
+  if (step->old_ask) return describe(StepKind::asking_price, lot, lot.record().ask, position, key);
+  if (step->call == Call::hammer) return describe(StepKind::sale, lot, lot.record().price, position, key);
+  if (step->call == Call::pass) return describe(StepKind::pass, lot, 0, position, key);
+  return describe(step->call == Call::going ? StepKind::going : StepKind::opening, lot, 0, position, key);
+}
+
 std::string words_for(const DeskStep& step) {
+  if (step.old_ask) return "asking price";
   if (step.call == Call::ask) return "bid " + std::to_string(step.offers);
   return step.call == Call::next    ? "opening"
          : step.call == Call::going ? "call"
@@ -32,19 +76,56 @@ std::string changed_since_step() {
   return worded(released::kUndoAfterChange, "cannot undo: the lot has changed since that step");
 }
 
-/// Whether the live lot accepts a call by a clerk who saw this number of bids and this price.
-Result<void> check_as_seen(const Lot& lot, WallTime now, std::optional<std::uint64_t> bids, Amount price) {
+LotTerms with_reserve(const Lot& lot, Amount reserve) {
+  LotTerms terms = lot.terms();
+  terms.reserve = reserve;
+  return terms;
+}
+
+/// The clerk cannot see that the high bidder has raised their own maximum bid, so their earlier bid still counts.
+bool still_leads(const Lot& lot, std::uint64_t bid) {
+  const Standing standing = lot.standing();
+  if (bid == standing.offer) return true;
+  return bid != 0 && bid < standing.offer && !lot.is_voided(bid) && standing.leader != 0 &&
+         lot.offers()[bid - 1].paddle == standing.leader;
+}
+
+/// Whether the live lot is still as the clerk saw it when they sent this Desk or KnockDown.
+template <class Request>
+Result<void> check_as_seen(const Lot& lot, WallTime now, const Request& request) {
   if (lot.state() != State::open && !lot.is_knocked_down())
     return fail("paused"_code, "the lot is paused: resume it first");
   if (lot.record().notes.size() >= kMaxNotes)
     return fail("audit_trail_full"_code,
                 worded(released::kTooManyHammers, "cannot continue with this lot: its audit trail is full"));
-  if (const auto seen = lot.view(now); bids && (bids != seen.bids || price != seen.price.minor))
+  if (const auto seen = lot.view(now);
+      request.bids && (request.bids != seen.bids || request.amount != seen.price.minor))
     return fail("bid_arrived"_code, "another bid has just come in");
+  if (request.leading && !still_leads(lot, *request.leading))
+    return fail("bid_arrived"_code, "the high bid has changed; check the lot and try again");
   return {};
 }
 
 }  // namespace
+
+DeskView desk_view(const SaleBook& book) {
+  DeskView view{.step = latest_step(book)};
+  if (const auto live = book.record().live) {
+    view.lot = book.lot(*live).view(book.now());
+    view.leading = book.lot(*live).standing().offer;
+  }
+  return view;
+}
+
+std::string last_live_lot(const SaleBook& book) {
+  const LotRecord* last = nullptr;
+  for (LotIndex index = 0; index < book.size(); ++index) {
+    const LotRecord& lot = book.lot(index).record();
+    const bool has_result = lot.state == State::sold || lot.state == State::passed;
+    if (lot.live && has_result && (last == nullptr || lot.closed >= last->closed)) last = &lot;
+  }
+  return last != nullptr ? last->terms.number : std::string();
+}
 
 Reply SaleService::on(const Context& context, const KnockDown& knock, Events& events) {
   book_->record().clerk = context.time;
@@ -53,8 +134,7 @@ Reply SaleService::on(const Context& context, const KnockDown& knock, Events& ev
   if (!index || book_->find(knock.lot) != index)
     return refused("lot_not_on_desk"_code, "this lot is not on the desk; open it first");
   const Lot& lot = book_->lot(*index);
-  if (const auto checked = check_as_seen(lot, context.time, knock.bids, knock.amount); !checked)
-    return refused(checked.error());
+  if (const auto checked = check_as_seen(lot, context.time, knock); !checked) return refused(checked.error());
   if (lot.is_knocked_down()) return done(*index);
   if (lot.standing().offer == 0) return refused("no_bids"_code, "the lot has no bids; pass it instead");
   book_->change(*index, [&](Lot& one) { one.knock_down(context.time); });
@@ -67,6 +147,8 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
   record.clerk = context.time;
   if (desk.call == Call::here) return Done{};
   if (book_->is_paused()) return refused("sale_paused"_code, "the sale is paused: resume it first");
+  if (desk.call == Call::undo && !desk.step.empty() && latest_step(*book_).value_or(ClerkStep{}).id != desk.step)
+    return refused("undo_outdated"_code, "cannot undo that step: it is no longer the latest one. Check the lot");
   std::optional<LotIndex> lot = record.live;
   Result<void> result;
   std::string undone;
@@ -82,7 +164,7 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
         return refused(allowed.error());
     undone = words_for(record.steps.back());
     result = book_->lot(*lot).record().notes.size() < kMaxNotes
-                 ? undo(context, record.steps.back())
+                 ? undo(context, record.steps.back(), events)
                  : fail("audit_trail_full"_code,
                         worded(released::kTooManyUndos, "cannot undo: the lot's audit trail is full"));
     if (result) record.steps.pop_back();
@@ -95,7 +177,7 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
   } else if (!desk.lot.empty() && book_->find(desk.lot) != lot) {
     result = fail("lot_not_on_desk"_code, "another lot is on the desk now");
   } else {
-    result = call(context, *lot, desk);
+    result = call(context, *lot, desk, events);
   }
   if (!result) return refused(result.error());
   auto note = desk.call == Call::undo
@@ -146,11 +228,11 @@ void SaleService::put_on_desk(WallTime now, LotIndex index) {
   book_->record().clerk = now;
 }
 
-Result<void> SaleService::call(const Context& context, LotIndex index, const Desk& desk) {
+Result<void> SaleService::call(const Context& context, LotIndex index, const Desk& desk, Events& events) {
   const Lot& lot = book_->lot(index);
   if (lot.is_knocked_down() && desk.call != Call::hammer && desk.call != Call::pass)
     return fail("paused"_code, "the lot is knocked down; sell it, pass it or undo the hammer");
-  if (auto checked = check_as_seen(lot, context.time, desk.bids, desk.amount); !checked) return checked;
+  if (auto checked = check_as_seen(lot, context.time, desk); !checked) return checked;
   const auto standing = lot.standing();
   switch (desk.call) {
     case Call::ask: {
@@ -159,6 +241,7 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
         return fail("amount_invalid"_code, worded(released::kAskTooLow, "the asking price must be between {0} and {1}",
                                                   {format({least, lot.terms().start_price.currency}),
                                                    format({kMaxAmount, lot.terms().start_price.currency})}));
+      if (has(context.level, Feature::named_steps)) remember(Call::ask, index).old_ask = lot.record().ask;
       book_->change(index, [&](Lot& one) { one.ask(desk.amount); });
       return {};
     }
@@ -168,17 +251,8 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
                     worded(released::kCalledTwice, "the lot has already been called twice; sell or pass it"));
       book_->change(index, [&](Lot& one) { one.set_calls(lot.record().calls + 1); });
       break;
-    case Call::hammer: {
-      if (standing.offer == 0)
-        return fail("no_bids"_code, worded(released::kNoBids, "the lot has no bids; pass it instead"));
-      if (!standing.met)
-        return fail("reserve_not_met"_code, "the reserve is not met: pass the lot, or lower its reserve");
-      if (auto checked = check_floor(lot, standing, desk, context.level); !checked) return checked;
-      // The high bidder may have raised their other paddle. The audit expects the one that has the bid.
-      const Paddle buyer = desk.paddle != 0 && standing.leader != 0 ? standing.leader : desk.paddle;
-      book_->change(index, [&](Lot& one) { one.close(context.time, buyer); });
-      break;
-    }
+    case Call::hammer:
+      return sell(context, index, desk, events);
     case Call::pass:
       book_->change(index, [&](Lot& one) { one.pass(context.time); });
       break;
@@ -189,6 +263,38 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
   }
   remember(desk.call, index);
   return {};
+}
+
+/// All checks come first, so that a refused hammer leaves the reserve as it was.
+Result<void> SaleService::sell(const Context& context, LotIndex index, const Desk& desk, Events& events) {
+  const Lot& lot = book_->lot(index);
+  const Standing standing = lot.standing();
+  if (standing.offer == 0)
+    return fail("no_bids"_code, worded(released::kNoBids, "the lot has no bids; pass it instead"));
+  if (!standing.met) {
+    if (desk.below_reserve.empty())
+      return fail("reserve_not_met"_code, "the reserve is not met: pass the lot, or lower its reserve");
+    if (desk.by_clerk) return fail("admin_required"_code, "a clerk cannot sell below the reserve. Ask an admin");
+    if (!is_reason(desk.below_reserve)) return fail("reason_required"_code, reason_required());
+  }
+  if (auto checked = check_floor(lot, standing, desk, context.level); !checked) return checked;
+  DeskStep& step = remember(Call::hammer, index);
+  if (!standing.met) {
+    step.old_reserve = lot.terms().reserve;
+    const Amount reserve = standing.price > lot.terms().start_price.minor ? standing.price : 0;
+    set_reserve(context, index, reserve, desk.below_reserve, events);
+  }
+  // The high bidder may have raised their other paddle. The audit expects the one that has the bid.
+  const Paddle buyer = desk.paddle != 0 && standing.leader != 0 ? standing.leader : desk.paddle;
+  book_->change(index, [&](Lot& one) { one.close(context.time, buyer); });
+  return {};
+}
+
+void SaleService::set_reserve(const Context& context, LotIndex index, Amount reserve, std::string reason,
+                              Events& events) {
+  book_->change(index, [reserve](Lot& one) { one.correct(with_reserve(one, reserve)); });
+  ++book_->record().edition;
+  tell(context, index, events, Note{context.slot, context.time, "reserve corrected", std::move(reason)});
 }
 
 /// Validates the paddle that the clerk entered at the hammer. A floor bid was anonymous until now, so its buyer must
@@ -221,13 +327,13 @@ Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, 
 
 // ---- undoing ----------------------------------------------------------------------------------------------------
 
-void SaleService::remember(Call call, LotIndex lot) {
+DeskStep& SaleService::remember(Call call, LotIndex lot) {
   auto& steps = book_->record().steps;
   if (steps.size() == kMaxUndo) steps.erase(steps.begin());
-  steps.push_back({call, lot, book_->lot(lot).record().offers});
+  return steps.emplace_back(DeskStep{.call = call, .lot = lot, .offers = book_->lot(lot).record().offers});
 }
 
-Result<void> SaleService::undo(const Context& context, const DeskStep& step) {
+Result<void> SaleService::undo(const Context& context, const DeskStep& step, Events& events) {
   auto& record = book_->record();
   const Lot& lot = book_->lot(step.lot);
   if (lot.record().entered) return fail("undo_outdated"_code, changed_since_step());
@@ -254,9 +360,16 @@ Result<void> SaleService::undo(const Context& context, const DeskStep& step) {
     case Call::pass:
       if (record.live || (lot.state() != State::sold && lot.state() != State::passed) || lot.record().offered_on)
         return fail("undo_outdated"_code, changed_since_step());
+      if (step.old_reserve && !check_lot(with_reserve(lot, *step.old_reserve), book_->terms()))
+        return fail("undo_outdated"_code, changed_since_step());
       reopen();
+      if (step.old_reserve) set_reserve(context, step.lot, *step.old_reserve, {}, events);
       return {};
-    case Call::ask: {  // This stands for a floor or telephone bid.
+    case Call::ask: {
+      if (step.old_ask) {
+        book_->change(step.lot, [&](Lot& one) { one.ask(*step.old_ask); });
+        return {};
+      }
       const bool had_ended = has_ended(lot.state());
       if (had_ended && (record.live || lot.record().offered_on))
         return fail("undo_outdated"_code, changed_since_step());

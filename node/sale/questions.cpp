@@ -16,6 +16,7 @@
 #include "common/sale/receipt.hpp"
 #include "common/text/text.hpp"
 #include "node/sale/archive.hpp"
+#include "node/sale/desk.hpp"
 #include "node/sale/mail_jobs.hpp"
 #include "node/sale/moves.hpp"
 #include "node/sale/obligations.hpp"
@@ -147,6 +148,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskSale& /*ask*/)
   }
   view.bidders = book.registered();
   if (record.live) view.live = book.lot(*record.live).terms().number;
+  view.last_live = last_live_lot(book);
   view.notices = book.notices().last();
   view.notes = record.notes;
   view.presentation = record.presentation;
@@ -287,6 +289,7 @@ Answer answer(const SaleBook& /*book*/, const Query& /*reader*/, const Query& /*
   return with_code("malformed"_code, Refused{"a query cannot hold another query"});
 }
 
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskDesk& /*ask*/) { return desk_view(book); }
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskMailLots& ask) { return mail_lots(book, ask); }
 
 template <class Ask>

@@ -49,12 +49,15 @@ struct Bidder {
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : has(level, Feature::party_ids) ? 9 : 6; }
 };
 
-/// A step that the clerk can undo. Call::ask stands for a floor or telephone bid here.
+/// A step that the clerk can undo. Call::ask without `old_ask` stands for a floor or telephone bid.
 struct DeskStep {
   Call call = Call::next;
   LotIndex lot = 0;
-  std::uint64_t offers = 0;  ///< The lot's number of bids after the step.
-  GAVEL_FIELDS(call, lot, offers);
+  std::uint64_t offers = 0;                ///< The lot's number of bids after the step.
+  std::optional<Amount> old_ask = {};      ///< LotRecord::ask before the clerk changed it.
+  std::optional<Amount> old_reserve = {};  ///< The reserve before the hammer lowered it.
+  GAVEL_FIELDS(call, lot, offers, old_ask, old_reserve);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::named_steps) ? 5 : 3; }
 };
 
 /// What the latest restore from a backup has paused. A recovery pauses nothing.

@@ -144,12 +144,14 @@ class SaleService {
   // The clerk (desk.cpp).
   Reply on(const Context& context, const KnockDown& knock, Events& events);
   Reply on(const Context& context, const Desk& desk, Events& events);
-  Result<void> call(const Context& context, LotIndex index, const Desk& desk);
+  Result<void> call(const Context& context, LotIndex index, const Desk& desk, Events& events);
+  Result<void> sell(const Context& context, LotIndex index, const Desk& desk, Events& events);
+  void set_reserve(const Context& context, LotIndex index, Amount reserve, std::string reason, Events& events);
   Result<void> check_floor(const Lot& lot, const Standing& standing, const Desk& desk, Level level) const;
   Result<LotIndex> open_next(const Context& context, const Desk& desk);
-  Result<void> undo(const Context& context, const DeskStep& step);
+  Result<void> undo(const Context& context, const DeskStep& step, Events& events);
   void put_on_desk(WallTime now, LotIndex index);
-  void remember(Call call, LotIndex lot);
+  DeskStep& remember(Call call, LotIndex lot);
 
   /// Publishes the lot's state, and adds the note to its audit trail. For an ended lot, the default note is its result.
   void tell(const Context& context, LotIndex index, Events& events, std::optional<Note> note = {});

@@ -20,7 +20,7 @@ gavel_add_test(property_shop LABEL property SOURCES shop_model.cpp shop_world.cp
 # Card payments with the real payment simulator.
 gavel_add_test(property_cards LABEL property SOURCES cards_model.cpp cards_restore.cpp LIBRARIES gavel_payment gavel_ledger gavel_shop)
 # A sale beside its rules on paper, with mistakes that can be switched on.
-gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp LIBRARIES gavel_sale_service)
+gavel_add_test(property_sale LABEL property SOURCES desk_model.cpp sale_model.cpp sale_play.cpp LIBRARIES gavel_sale_service)
 # Who may do what, on whole nodes with mistakes that can be switched on.
 gavel_add_test(property_access LABEL property LIBRARIES gavel_small_world
                SOURCES access_cases.cpp access_drafts.cpp access_lists.cpp access_model.cpp)

@@ -148,7 +148,7 @@ await inHouse({ nodeOptions: slowHeartbeats() }, async (house, claim) => {
     await refused(send(`${one.url}/api/sales/%ff`), 404, /sale not found/);
     await refused(send(`${one.url}${winter}/lots/99`), 404, /no lot/);
     await refused(send(`${one.url}/api/likes/winter/99`, {}, as(ann)), 404, /lot not found/);
-    await refused(send(`${one.url}${winter}/desk`), 405, /POST/);
+    await refused(send(`${one.url}${winter}/intervene`), 405, /POST/);
     await refused(send(`${one.url}/api/house`), 404, /--house/);
   });
 

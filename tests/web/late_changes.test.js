@@ -214,6 +214,6 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(page, 'dialog', 'log in again as office');
     await look(page, 'desk-login');
     await submit(page, { Password: password });
-    await page.waitForResponse(response => response.url().endsWith('/desk') && response.ok());
+    await page.waitForResponse(response => response.url().endsWith('/desk') && response.request().method() === 'POST' && response.ok());
   });
 });

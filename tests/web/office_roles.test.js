@@ -8,7 +8,7 @@ const ofBidders = RegExp('^(GET /api/(settings|settings/archiving|settings/profi
   + '|POST /api/ledger/pay|GET /api/ledger/(documents|checkouts).*|\\w+ /api/sales/{sale}/(register|mine|notices|invoices.*|room/.*|lots/{lot}/(bids|respond|receipt)))$');
 const ofClerks = ['GET /api/accounts', 'GET /api/people', 'POST /api/people', 'POST /api/people/approve', 'POST /api/people/import', 'GET /api/people/invalid-tax', 'GET /api/people/accounts-without-role', 'GET /api/settings/nodes',
   'GET /api/people/duplicates', 'GET /api/people/search', 'POST /api/people/lookup', 'GET /api/ledger/pledges', 'POST /api/ledger/pledges/remove',
-  ...['GET bidders', 'GET bidders/search', 'POST bidders', 'GET catalogue', 'POST desk', 'POST intervene', 'GET labels', 'GET lots/{lot}/book', 'POST paddles',
+  ...['GET bidders', 'GET bidders/search', 'POST bidders', 'GET catalogue', 'GET desk', 'POST desk', 'POST intervene', 'GET labels', 'GET lots/{lot}/book', 'POST paddles',
     'GET paddles', 'GET absentee-bids', 'POST lots/{lot}/knock-down', 'POST results', 'POST results/import', 'POST pledges']
     .map(route => route.replace(' ', ' /api/sales/{sale}/'))];
 const examples = { sale: 'winter', lot: '1', file: 'results.csv', country: 'de' };

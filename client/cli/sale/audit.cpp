@@ -154,7 +154,9 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
   if (!seal.empty()) text += "\nseal (a hash of all lots' hash chains): " + in_hex(seal);
   if (!export_to.empty()) {
     sale::SaleView exported_view = opened.view;
-    exported_view.closed = {};  // The lots have their own times, and an auditor's older program lacks this field.
+    // An audit needs neither field, and an auditor's older program lacks them.
+    exported_view.closed = {};
+    exported_view.last_live.clear();
     write_audit_file(export_to, exported_view, std::move(exported));
     text += "\nwrote " + export_to + ". It contains every bid and reserve of the closed lots, so share it with care";
   }

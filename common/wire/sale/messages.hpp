@@ -13,6 +13,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/sale/desk.hpp"
 #include "common/wire/sale/ledger_messages.hpp"
 #include "common/wire/sale/mail.hpp"
 #include "common/wire/sale/obligations.hpp"
@@ -207,7 +208,7 @@ enum class Call : std::uint8_t {
   going = 3,   ///< Calls "going once", and then "going twice".
   hammer = 4,  ///< Sells the lot. `paddle` names the buyer if the high bid came from the floor.
   pass = 5,    ///< Ends the lot unsold, regardless of its bids.
-  undo = 6     ///< Undoes the last call, floor bid or telephone bid. It skips `here` and `ask`.
+  undo = 6     ///< Undoes the latest step of a clerk (see StepKind).
 };
 constexpr bool is_known(Call call) { return call <= Call::undo; }
 /// An action of the clerk in a live sale.
@@ -220,9 +221,16 @@ struct Desk {
   Paddle paddle = 0;
   /// If set, the lot must show this many bids and the price `amount`, so that the clerk never acts on an unseen bid.
   std::optional<std::uint64_t> bids = {};
-  bool by_clerk = false;  ///< As in Bid.
-  GAVEL_FIELDS(call, lot, amount, paddle, bids, by_clerk);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 6 : 5; }
+  bool by_clerk = false;                      ///< As in Bid.
+  std::optional<std::uint64_t> leading = {};  ///< If set, this must still be the high bid (see DeskView).
+  std::string step = {};                      ///< If set, Call::undo fails unless it would reverse this ClerkStep.
+  /// If set, an admin's Call::hammer lowers an unmet reserve to the price, for this public reason.
+  std::string below_reserve = {};
+  GAVEL_FIELDS(call, lot, amount, paddle, bids, by_clerk, leading, step, below_reserve);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::named_steps)) return 9;
+    return has(level, Feature::party_ids) ? 6 : 5;
+  }
 };
 /// The leader proposes this at a deadline. Every command first processes the lots that are due, so a Tick itself only
 /// expires presence in the chat room.
@@ -605,10 +613,10 @@ struct Query {
   GAVEL_FIELDS(question, level, house, released_audit, clerk, account);
   static constexpr std::size_t fields_at(Level at) { return has(at, Feature::stored_archives) ? 6 : 5; }
 };
-using Question =
-    std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,
-                 AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto,
-                 AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments, AskParties, AskReopenable, AskReopened>;
+using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
+                              AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots,
+                              AskListedLots, AskPhoto, AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments,
+                              AskParties, AskReopenable, AskReopened, AskDesk>;
 
 // Responses to queries.
 
@@ -633,11 +641,13 @@ struct SaleView {
   // The earliest and the latest end of the lots that have not ended, or else of all lots. 0: no lot has an end.
   WallTime first_end = {};
   WallTime last_end = {};
-  WallTime closed = {};  ///< When the last lot really closed. 0 until all lots have ended.
-  bool held = false;     ///< A restore has paused the sale or some of its lots, and they wait for staff.
+  WallTime closed = {};        ///< When the last lot really closed. 0 until all lots have ended.
+  bool held = false;           ///< A restore has paused the sale or some of its lots, and they wait for staff.
+  std::string last_live = {};  ///< The lot that a clerk sold or passed last.
   GAVEL_FIELDS(terms, revision, edition, signer, start, paused, archived, lots, bidders, hammer, live, notices, notes,
-               restores, presentation, first_end, last_end, closed, held);
+               restores, presentation, first_end, last_end, closed, held, last_live);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::named_steps)) return 20;
     return level < 3 ? 13 : has(level, Feature::sale_day) ? 19 : 17;
   }
 };
@@ -758,7 +768,7 @@ struct PhotoFound {
 };
 using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
                             Receipt, Chain, PhotoFound, Obligations, RequestOutcome, InLedger, ArchivedDocuments,
-                            Parties, Reopenable, Reopened>;
+                            Parties, Reopenable, Reopened, DeskView>;
 
 }  // namespace gavel::sale
 

@@ -23,8 +23,10 @@ struct KnockDown {
   static constexpr Level kSince = level_of(Feature::sale_day);
   std::string lot = {};
   Amount amount = 0;
-  std::optional<std::uint64_t> bids = {};  ///< As in Desk.
-  GAVEL_FIELDS(lot, amount, bids);
+  std::optional<std::uint64_t> bids = {};     ///< As in Desk.
+  std::optional<std::uint64_t> leading = {};  ///< As in Desk.
+  GAVEL_FIELDS(lot, amount, bids, leading);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::named_steps) ? 4 : 3; }
 };
 
 /// A paddle and a price of 0 mean that the lot is not sold.
