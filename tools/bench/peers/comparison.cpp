@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <numeric>
 
 #include "tools/bench/report/figures.hpp"
 
@@ -109,7 +110,14 @@ Comparison::Judged Comparison::judge(const Pairing& pairing, const std::vector<R
     ratios.push_back(ours.back() / theirs.back());
   }
   Judged judged{spread_of(theirs), spread_of(ours), spread_of(ratios), rounds.size(), false};
-  const double ratio = judged.ratio.median;
+  // All three figures come from the round with the median ratio, so they agree. Of two middle rounds, the worse counts.
+  std::vector<std::size_t> order(rounds.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return ratios[a] < ratios[b]; });
+  const std::size_t shown = order[(order.size() - (pairing.more_is_better() ? 1 : 0)) / 2];
+  judged.theirs.median = theirs[shown];
+  judged.ours.median = ours[shown];
+  const double ratio = judged.ratio.median = ratios[shown];
   judged.reached = pairing.more_is_better() ? ratio >= pairing.goal : ratio <= pairing.goal;
   return judged;
 }

@@ -43,6 +43,19 @@ TEST_CASE("the median of the rounds' own ratios counts, so that a slow minute hi
   CHECK(comparison.all_reached());
 }
 
+TEST_CASE("a row shows one round, so that its ratio is the quotient of its results") {
+  Comparison comparison(512);
+  const Needed full{LoadKind::full, false};
+  comparison.add("nats", full, rate(10'000), rate(140'000));
+  comparison.add("nats", full, rate(1'000), rate(12'000));
+  comparison.add("nats", full, rate(20'000), rate(180'000));
+  comparison.add("nats", full, rate(10'000), rate(130'000));
+  const cli::Row row = only_pair(comparison.sections(false));
+  CHECK(row["ratio"] == 12);
+  CHECK(row["theirs"] == 1'000);
+  CHECK(row["ours"] == 12'000);
+}
+
 TEST_CASE("a rate is to be above its goal, a latency below it") {
   Comparison slow(512);
   slow.add("nats", {LoadKind::full, false}, rate(10'000), rate(11'000));
