@@ -280,9 +280,9 @@ quick-sim-tests: deps quick
 	@$(call ctest,build/quick) -L '^(sim|toolchain)$$' -E $(call listed,speed)
 
 release-check: ## run or resume the checks for a release (hours; needs root)
-	@test -x "$$GAVEL_RELEASED_BIN/gavel-web" || \
-	  { echo "Cannot test the upgrade. Set GAVEL_RELEASED_BIN to a folder with the programs of the previous release." >&2; exit 1; }
-	@tools/make-parts build/release-check lintian check-package check-image serve-trials \
+	@test -x "$$GAVEL_RELEASED_BIN/gavel-web" -a -x "$$GAVEL_RELEASED_BIN/service" || \
+	  { echo "Cannot test the upgrade. Set GAVEL_RELEASED_BIN to a folder with the programs and the example service of the previous release." >&2; exit 1; }
+	@tools/make-parts build/release-check lintian check-package check-image serve-trials upgrade-trials \
 	  --ignore-manual check-arm64 model 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
 
 trials: serve-trials house-trials ## run serve-trials and house-trials (SEEDS=1..2000)
@@ -290,6 +290,12 @@ trials: serve-trials house-trials ## run serve-trials and house-trials (SEEDS=1.
 house-trials: deps-tests ## run the model test of the whole house over SEEDS
 	@$(call targets,quick,property_house,$(with_tests))
 	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
+
+.PHONY: upgrade-trials
+upgrade-trials: build ## mix today's nodes with those in GAVEL_RELEASED_BIN
+	@GAVEL_BIN="$(CURDIR)/build/release/bin" python3 tests/cluster/run.py rolling_upgrade_trial
+	@$(call targets,quick,example_service,$(with_tests))
+	@/usr/bin/python3 -B tests/install/upgrade_trial.py "$(CURDIR)/build/quick/tests/example_service"
 
 .PHONY: sniffer-trials
 sniffer-trials: build ## check the diagnosis of random faults (five minutes)
@@ -380,7 +386,7 @@ install-lib: ## install only the library under PREFIX
 
 package: ## build Debian packages into build/package/ (REVISION=2)
 	@$(install) programs documents package
-	@$(call targets,release,$(shipped) gavel_group)
+	@$(call targets,release,$(shipped) gavel_group gavel_group_client)
 	@tools/package/build $(REVISION)
 
 check-package: package ## test the packages in containers (five minutes; needs root)
