@@ -742,6 +742,42 @@ export default {
   'Import a bank statement': 'Kontoauszug importieren',
   'Import a spreadsheet': 'Tabelle importieren',
   'Import as': 'Importieren als',
+  'and {0} more': 'und {0} weitere',
+  'Photographs added: {0} of {1}': 'Fotos hinzugefügt: {0} von {1}',
+  'The server did not respond. Check your connection.': 'Der Server hat nicht geantwortet. Prüfen Sie Ihre Verbindung.',
+  'Incomplete': 'Unvollständig',
+  'No files were added': 'Es wurden keine Dateien hinzugefügt',
+  'Or choose a folder': 'Oder einen Ordner wählen',
+  'Language': 'Sprache',
+  'The e-mail address {0} stays, and {1} is discarded. An admin can change the address afterwards.':
+    'Die E-Mail-Adresse {0} bleibt, und {1} wird verworfen. Ein Admin kann die Adresse danach ändern.',
+  'Select the details to keep. The others are discarded.':
+    'Wählen Sie die Angaben, die bleiben. Die anderen werden verworfen.',
+  'A colleague has just changed one of the records. Check them again.':
+    'Jemand hat gerade einen der Einträge geändert. Prüfen Sie beide erneut.',
+  'A colleague has just merged these records. Check the result.':
+    'Jemand hat diese Einträge gerade zusammengeführt. Prüfen Sie das Ergebnis.',
+  'Import without pictures': 'Ohne Bilder importieren',
+  'Stop the upload': 'Hochladen abbrechen',
+  'Remove the chosen files': 'Gewählte Dateien entfernen',
+  'Rows that name pictures: {0}. Choose the files now, or add them later under Lots.':
+    'Zeilen, die Bilder nennen: {0}. Wählen Sie die Dateien jetzt, oder fügen Sie sie später unter „Lose“ hinzu.',
+  'No lot gets these files: {0}': 'Diese Dateien erhält kein Los: {0}',
+  'To add the rest, import the same files again.':
+    'Um den Rest hinzuzufügen, importieren Sie dieselben Dateien erneut.',
+  'Keep their accounts linked': 'Ihre Konten verknüpft lassen',
+  'Decide about the changed addresses.': 'Entscheiden Sie über die geänderten Adressen.',
+  'Ask the bidder. With an existing record, they get one bill.':
+    'Fragen Sie nach. Mit einem vorhandenen Eintrag erhält die Person eine einzige Rechnung.',
+  'The record of {0} differs': 'Der Eintrag von {0} weicht ab',
+  'Keep paddle {0}': 'Bieternummer {0} behalten',
+  'Replace paddle {0} with {1}': 'Bieternummer {0} durch {1} ersetzen',
+  'A colleague has just changed this person or their paddle. Submit the form again.':
+    'Jemand hat gerade diese Person oder ihre Bieternummer geändert. Senden Sie das Formular erneut ab.',
+  'A lot needs a title.': 'Ein Los braucht einen Titel.',
+  'Pictures: {0}': 'Bilder: {0}',
+  'To choose details, first upgrade all nodes. Nothing was merged.':
+    'Um Angaben auszuwählen, aktualisieren Sie zuerst alle Knoten. Es wurde nichts zusammengeführt.',
   'Import options': 'Importoptionen',
   'Import people': 'Personen importieren',
   'In the shop': 'Im Shop',
@@ -1032,12 +1068,8 @@ export default {
   'The old address of each of these guests still has access to their record: {0}':
     'Die alte Adresse dieser Gäste hat weiterhin Zugriff auf ihren Datensatz: {0}',
   'Unlink their accounts': 'Ihre Konten trennen',
-  'Keep the old accounts linked?': 'Die alten Konten verknüpft lassen?',
   'While an account stays linked, neither address logs in or gets a login link. The guest must log in with their user name and password, and then verify the new address. User names: {0}':
     'Solange ein Konto verknüpft bleibt, gilt keine der beiden Adressen für die Anmeldung oder für Anmeldelinks. Der Gast muss sich mit Benutzername und Passwort anmelden und dann die neue Adresse bestätigen. Benutzernamen: {0}',
-  'If an address was wrong, or a guest has no password, cancel and tick “Unlink their accounts”.':
-    'War eine Adresse falsch oder hat ein Gast kein Passwort, brechen Sie ab und wählen Sie „Ihre Konten trennen“.',
-  'Import anyway': 'Trotzdem importieren',
   'The guests keep their paddles, bids and invoices. Invite them again after the import.':
     'Die Gäste behalten Bieternummern, Gebote und Rechnungen. Laden Sie sie nach dem Import erneut ein.',
   'It gets no login links, and an address that it replaced may still have access. If this person has no password, clear the user name under “Link an account”, and invite them again.':
@@ -1222,7 +1254,6 @@ export default {
   'Person {0}': 'Person {0}',
   'Phone': 'Telefon',
   'Phone (optional)': 'Telefon (optional)',
-  'Photographs added: {0}': 'Hinzugefügte Fotos: {0}',
   'Photographs of lot {0}': 'Fotos von Los {0}',
   'Photographs to upload with the lots: {0}': 'Fotos, die mit den Losen hochgeladen werden: {0}',
   'Consignor’s receipt': 'Beleg für Einlieferer',
@@ -1512,13 +1543,10 @@ export default {
   'Register a returning bidder': 'Bekannten Bieter registrieren',
   'Register a walk-in': 'Neuen Bieter registrieren',
   'Is this the same person?': 'Ist das dieselbe Person?',
-  'Ask the bidder. An existing record keeps its details, and they get one bill.':
-    'Fragen Sie nach. Ein vorhandener Eintrag behält seine Angaben, und die Person erhält eine Rechnung.',
   'No, add a new record': 'Nein, neuen Eintrag anlegen',
   'Deleted person': 'Gelöschte Person',
   'They have paddles {0} and {1} in the sale {2}. If both pledge the same amount after the merge, it counts only once. If both have bid on one lot, void the lower bid, because it still competes.':
     'Sie haben die Bieternummern {0} und {1} in der Auktion {2}. Sagen beide nach dem Zusammenführen denselben Betrag zu, zählt er nur einmal. Haben beide auf dasselbe Los geboten, streichen Sie das niedrigere Gebot, denn es konkurriert weiter.',
-  'The merge keeps the name {0} and deletes {1}.': 'Der Name {0} bleibt, und {1} wird gelöscht.',
   'To keep what you typed, log in again.': 'Melden Sie sich erneut an, damit Ihre Eingaben erhalten bleiben.',
   'This account gets the paddle and the invoices of {0}. That cannot be undone.':
     'Dieses Konto erhält die Bieternummer und die Rechnungen von {0}. Das lässt sich nicht rückgängig machen.',
@@ -2381,8 +2409,6 @@ export default {
   'Clerical error': 'Erfassungsfehler',
   'This lot was not sold': 'Dieses Los wurde nicht verkauft',
   'Correct last lot…': 'Letztes Los korrigieren…',
-  'Paddle {0} is taken. Clear the name or the number.':
-    'Bieternummer {0} ist vergeben. Löschen Sie den Namen oder die Nummer.',
   'Void': 'Streichen',
   'Absentee bids': 'Schriftliche Gebote',
   'To be credited': 'Wird gutgeschrieben',
@@ -2469,4 +2495,227 @@ export default {
   'Issue the invoice before you take the payment.': 'Stellen Sie die Rechnung aus, bevor Sie kassieren.',
   'This buyer has no e-mail address, so print the receipt.':
     'Dieser Käufer hat keine E-Mail-Adresse. Drucken Sie die Quittung.',
+  // The remarks and errors of an import.
+  'the file is corrupt or is not an xlsx or ods workbook':
+    'die Datei ist beschädigt oder keine xlsx- oder ods-Arbeitsmappe',
+  'save it again as xlsx or CSV': 'speichern Sie sie erneut als xlsx oder CSV',
+  'the file is an old xls workbook or has a password': 'die Datei ist eine alte xls-Arbeitsmappe oder hat ein Passwort',
+  'save it as xlsx or CSV without a password': 'speichern Sie sie ohne Passwort als xlsx oder CSV',
+  'the OpenDocument file is not a spreadsheet or has a password':
+    'die OpenDocument-Datei ist keine Tabelle oder hat ein Passwort',
+  'save it as ods or CSV without a password': 'speichern Sie sie ohne Passwort als ods oder CSV',
+  'line {0} is not UTF-8, so the file probably has a Windows code page. Save it as UTF-8, or choose its character encoding in the import options':
+    'Zeile {0} ist nicht UTF-8, die Datei hat also wohl eine Windows-Codepage. Speichern Sie sie als UTF-8, oder wählen Sie ihre Zeichenkodierung in den Importoptionen',
+  'the workbook has the sheets {0}': 'die Arbeitsmappe hat die Blätter {0}',
+  'choose one in the import options': 'wählen Sie eines in den Importoptionen',
+  'reading only sheet {0} of {1}': 'nur das Blatt {0} von {1} wird gelesen',
+  'some letters were already garbled when the file was saved':
+    'manche Buchstaben waren schon beim Speichern der Datei verstümmelt',
+  'check the titles': 'prüfen Sie die Titel',
+  'pictures embedded in the workbook are not imported':
+    'in die Arbeitsmappe eingebettete Bilder werden nicht importiert',
+  'list their file names in a column': 'nennen Sie ihre Dateinamen in einer Spalte',
+  'no header row was found': 'es wurde keine Kopfzeile gefunden',
+  'add a first row that names the columns, or say in the import options that the file has none':
+    'ergänzen Sie eine erste Zeile mit den Spaltennamen, oder geben Sie in den Importoptionen an, dass die Datei keine hat',
+  'line {0} is the header, and the lines above it are skipped':
+    'Zeile {0} ist die Kopfzeile, und die Zeilen darüber werden übersprungen',
+  'line {0} is read as the header': 'Zeile {0} wird als Kopfzeile gelesen',
+  'if it is data, say so in the import options': 'falls sie Daten enthält, geben Sie das in den Importoptionen an',
+  'there are no lots below the header row': 'unter der Kopfzeile stehen keine Lose',
+  'there are no rows below the header': 'unter der Kopfzeile stehen keine Zeilen',
+  'columns that are not imported: {0}': 'Spalten, die nicht importiert werden: {0}',
+  'no column has the titles': 'keine Spalte enthält die Titel',
+  'no column has the lot numbers': 'keine Spalte enthält die Losnummern',
+  'no column has the names': 'keine Spalte enthält die Namen',
+  '{0} and {1} both match the field {2}': '{0} und {1} passen beide zum Feld {2}',
+  '{0} is read as the public {1}, for example {2}': '{0} wird als öffentliches Feld {1} gelesen, zum Beispiel {2}',
+  '{0} is read as the seller, who is paid out': '{0} wird als Einlieferer gelesen, der eine Auszahlung erhält',
+  'for donated lots, choose a field for {0}': 'wählen Sie bei gespendeten Losen ein Feld für {0}',
+  '{0} is read as {1}, for example {2}': '{0} wird als {1} gelesen, zum Beispiel {2}',
+  'if that is wrong, leave out {0}': 'falls das falsch ist, lassen Sie {0} aus',
+  '{0} is not read as {1}, because it contains {2}, for example {3}':
+    '{0} wird nicht als {1} gelesen, weil die Spalte {2} enthält, zum Beispiel {3}',
+  'to read it anyway, choose a field for {0}': 'um sie trotzdem zu lesen, wählen Sie ein Feld für {0}',
+  '{0} looks like a money term but is not mapped to a field':
+    '{0} sieht nach einem Betrag oder Satz aus, ist aber keinem Feld zugeordnet',
+  '{0} is not mapped to a field but looks like {1}, for example {2}':
+    '{0} ist keinem Feld zugeordnet, enthält aber wohl {1}, zum Beispiel {2}',
+  '{0} looks more like the lot numbers than {1}': '{0} sieht eher nach den Losnummern aus als {1}',
+  'the sale is in {0}, but {1} is in another currency': 'die Auktion läuft in {0}, aber {1} hat eine andere Währung',
+  'convert the amounts, or leave out {0}': 'rechnen Sie die Beträge um, oder lassen Sie {0} aus',
+  'the file does not show whether its decimal mark is a point or a comma':
+    'die Datei zeigt nicht, ob ihr Dezimalzeichen ein Punkt oder ein Komma ist',
+  '{0} lot has no start price and no estimate': '{0} Los hat weder Startpreis noch Schätzpreis',
+  '{0} lots have no start price and no estimate': '{0} Lose haben weder Startpreis noch Schätzpreis',
+  '{0} makes {1} new lot donated, so the house keeps the proceeds':
+    '{0} macht {1} neues Los zur Spende, der Erlös bleibt also beim Haus',
+  '{0} makes {1} new lots donated, so the house keeps the proceeds':
+    '{0} macht {1} neue Lose zu Spenden, der Erlös bleibt also beim Haus',
+  'skipped {0} line without lot data': '{0} Zeile ohne Losdaten übersprungen',
+  'skipped {0} lines without lot data': '{0} Zeilen ohne Losdaten übersprungen',
+  'line {0} is a heading, a total or a note, and is skipped':
+    'Zeile {0} ist eine Überschrift, Summe oder Notiz und wird übersprungen',
+  'line {0} is a total or a separator, and is skipped':
+    'Zeile {0} ist eine Summe oder Trennzeile und wird übersprungen',
+  'line {0} is a heading, and is skipped': 'Zeile {0} ist eine Überschrift und wird übersprungen',
+  'line {0} is hidden but is still imported': 'Zeile {0} ist ausgeblendet, wird aber importiert',
+  'line {0} has struck-through text that is still imported':
+    'Zeile {0} enthält durchgestrichenen Text, der trotzdem importiert wird',
+  'delete it to leave it out': 'löschen Sie sie, um sie auszulassen',
+  'line {0} has {1} cells, but the header has {2}': 'Zeile {0} hat {1} Zellen, die Kopfzeile aber {2}',
+  'the line has {0} cells, but the header has {1}': 'die Zeile hat {0} Zellen, die Kopfzeile aber {1}',
+  'put quotes around any cell that contains the separator':
+    'setzen Sie Zellen, die das Trennzeichen enthalten, in Anführungszeichen',
+  'a quote is not closed, so the row runs to line {0}':
+    'ein Anführungszeichen ist nicht geschlossen, daher reicht die Zeile bis Zeile {0}',
+  'a quote is not closed, so the row runs to the end of the file':
+    'ein Anführungszeichen ist nicht geschlossen, daher reicht die Zeile bis zum Dateiende',
+  'inside a quoted cell, write a quote as {0}': 'schreiben Sie ein Anführungszeichen innerhalb einer Zelle als {0}',
+  'this is a second header with different columns': 'dies ist eine zweite Kopfzeile mit anderen Spalten',
+  'the header in line {0} has different columns': 'die Kopfzeile in Zeile {0} hat andere Spalten',
+  'import each part separately': 'importieren Sie jeden Teil einzeln',
+  'the lot number is missing': 'die Losnummer fehlt',
+  'invalid lot number': 'ungültige Losnummer',
+  'use 1 to {0} letters and digits with single {1} between them, such as 12A or 7.1':
+    'verwenden Sie 1 bis {0} Buchstaben und Ziffern, getrennt nur durch {1}, etwa 12A oder 7.1',
+  'line {0} has the same lot number': 'Zeile {0} hat dieselbe Losnummer',
+  'for a mixed lot, join the rows in the import options':
+    'für ein Konvolut verbinden Sie die Zeilen in den Importoptionen',
+  'lines {0} are joined into one lot': 'die Zeilen {0} werden zu einem Los verbunden',
+  'the rows of this lot differ in {0}: {1} and {2}': 'die Zeilen dieses Loses unterscheiden sich in {0}: {1} und {2}',
+  'write the value for the whole lot in one row, or the same in all':
+    'schreiben Sie den Wert für das ganze Los in eine Zeile, oder denselben in alle',
+  'a spreadsheet turned the lot number into a date':
+    'die Tabellenkalkulation hat die Losnummer in ein Datum verwandelt',
+  'format the column as text and retype it': 'formatieren Sie die Spalte als Text, und geben Sie sie neu ein',
+  'the lot numbers end in .0, which a program probably added':
+    'die Losnummern enden auf .0, was wohl ein Programm angehängt hat',
+  'format the column as text and save again': 'formatieren Sie die Spalte als Text, und speichern Sie erneut',
+  'the lot number is displayed as {0} but imported as {1}':
+    'die Losnummer wird als {0} angezeigt, aber als {1} importiert',
+  'a new lot needs a title': 'ein neues Los braucht einen Titel',
+  'a new lot needs a start price or an estimate': 'ein neues Los braucht einen Startpreis oder einen Schätzpreis',
+  'the lot may be withdrawn, because the row is below {0}':
+    'das Los ist vielleicht zurückgezogen, denn die Zeile steht unter {0}',
+  'move or skip the row': 'verschieben oder überspringen Sie die Zeile',
+  'the lot may be withdrawn, because {0} has {1}': 'das Los ist vielleicht zurückgezogen, denn {0} enthält {1}',
+  'skip the row, or to offer the lot, leave out {0}':
+    'überspringen Sie die Zeile, oder lassen Sie {0} aus, um das Los anzubieten',
+  'the row is marked as withdrawn, but an import withdraws no lot':
+    'die Zeile ist als zurückgezogen markiert, aber ein Import zieht kein Los zurück',
+  'withdraw it in the sale': 'ziehen Sie es in der Auktion zurück',
+  'lot {0} has bids, so an import can change only descriptive fields such as its title, estimates and picture':
+    'Los {0} hat Gebote, daher kann ein Import nur Beschreibendes wie Titel, Schätzpreise und Bild ändern',
+  'correct the lot to change its terms': 'korrigieren Sie das Los, um seine Konditionen zu ändern',
+  'the high estimate is below the low one': 'der obere Schätzpreis liegt unter dem unteren',
+  'the buy-now price must be at least the start price and the reserve':
+    'der Sofortkaufpreis darf nicht unter dem Startpreis und dem Limit liegen',
+  'the lot stays consigned, so its donor would be paid out':
+    'das Los bleibt eingeliefert, sein Spender würde also ausgezahlt',
+  'to change that, add a column {0} with the value {1}':
+    'um das zu ändern, ergänzen Sie eine Spalte {0} mit dem Wert {1}',
+  'the import moves these unsold lots out of their earlier sales: {0}':
+    'der Import holt diese unverkauften Lose aus ihren früheren Auktionen: {0}',
+  'these lots could sell twice, because another lot has the same seller, title and description: {0}. If it is the same object, omit its row or withdraw one of the two lots':
+    'diese Lose könnten doppelt verkauft werden, weil ein anderes Los denselben Einlieferer, Titel und Text hat: {0}. Ist es dasselbe Objekt, lassen Sie die Zeile aus oder ziehen Sie eines der Lose zurück',
+  '{0}: not an amount': '{0} ist kein Betrag',
+  '{0}: an amount cannot be negative': '{0}: ein Betrag darf nicht negativ sein',
+  'write it like {0}': 'schreiben Sie etwa {0}',
+  '{0} has more decimals than {1} allows': '{0} hat mehr Nachkommastellen, als {1} erlaubt',
+  '{0} is rounded to {1}, as the spreadsheet displays it': '{0} wird auf {1} gerundet, wie es die Tabelle anzeigt',
+  '{0} has an exponent and may be rounded': '{0} hat einen Exponenten und ist vielleicht gerundet',
+  'format the column as a number': 'formatieren Sie die Spalte als Zahl',
+  'the sale is in {0}, not in {1}': 'die Auktion läuft in {0}, nicht in {1}',
+  '{0} looks shortened': '{0} sieht abgekürzt aus',
+  'write both amounts in full': 'schreiben Sie beide Beträge aus',
+  'the estimate {0} is unusually wide': 'die Schätzung {0} ist ungewöhnlich weit',
+  'check that it is not shortened': 'prüfen Sie, ob sie abgekürzt ist',
+  'a start price cannot be removed': 'ein Startpreis lässt sich nicht entfernen',
+  'write 0 for the lowest, or leave it out': 'schreiben Sie 0 für den niedrigsten, oder lassen Sie die Zelle leer',
+  '{0} is not a whole number': '{0} ist keine ganze Zahl',
+  '{0} is not yes or no': '{0} ist weder ja noch nein',
+  '{0} is neither live nor silent, so it is ignored': '{0} ist weder Saal noch online und wird ignoriert',
+  '{0} is not a kind of auction': '{0} ist keine Auktionsart',
+  'use english, dutch, sealed or vickrey': 'schreiben Sie englisch, holländisch, verdeckt oder Zweitpreis',
+  '{0} is not a tax basis': '{0} ist keine Steuerbasis',
+  'use premium or both': 'schreiben Sie Aufgeld oder beides',
+  '{0} is not a kind of ownership': '{0} ist keine Eigentumsart',
+  'use consigned, own or donated': 'schreiben Sie Kommission, Eigenware oder Spende',
+  '{0} does not say who pays the resale royalty': '{0} sagt nicht, wer das Folgerecht zahlt',
+  'use buyer, seller or none': 'schreiben Sie Käufer, Einlieferer oder nein',
+  '{0} may be a fraction or a percentage': '{0} kann ein Bruchteil oder ein Prozentsatz sein',
+  'write it as text, such as 25% or 0.5%': 'schreiben Sie es als Text, etwa 25% oder 0,5%',
+  '{0} is not a valid rate': '{0} ist kein gültiger Satz',
+  'use a percentage from 0 to 100, such as 19 or 7.7':
+    'schreiben Sie einen Prozentsatz von 0 bis 100, etwa 19 oder 7,7',
+  'cannot find the picture {0}': 'das Bild {0} fehlt',
+  'the picture is skipped': 'das Bild wird übersprungen',
+  'several files fit the picture {0}': 'mehrere Dateien passen zum Bild {0}',
+  'keep only one of them, or name its folder': 'behalten Sie nur eine davon, oder nennen Sie ihren Ordner',
+  'several files are named {0}': 'mehrere Dateien heißen {0}',
+  'keep only one of them': 'behalten Sie nur eine davon',
+  'cannot tell {0} from {1}': '{0} lässt sich nicht von {1} unterscheiden',
+  'choose the folder that contains both of their folders': 'wählen Sie den Ordner, der beide Ordner enthält',
+  'a lot can have only one picture URL, so the first one is used':
+    'ein Los kann nur eine Bildadresse haben, daher gilt die erste',
+  'a lot can have only one picture URL, so {0} is skipped':
+    'ein Los kann nur eine Bildadresse haben, daher wird {0} übersprungen',
+  'a new person needs a name or a company': 'eine neue Person braucht einen Namen oder eine Firma',
+  'has no name, so the contact is used as one': 'hat keinen Namen, daher dient der Kontakt als Name',
+  'the name is only a number': 'der Name ist nur eine Zahl',
+  'correct it, or to keep it, choose a field for {0}':
+    'korrigieren Sie ihn, oder wählen Sie ein Feld für {0}, um ihn zu behalten',
+  'may duplicate person {0}: same {1}': 'vielleicht eine Dublette von Person {0}, übereinstimmend: {1}',
+  'may duplicate line {0}: same {1}': 'vielleicht eine Dublette von Zeile {0}, übereinstimmend: {1}',
+  'line {0} is the same person as line {1}': 'Zeile {0} ist dieselbe Person wie Zeile {1}',
+  'an earlier line is person {0}': 'eine frühere Zeile ist Person {0}',
+  'line {0} has no name or contact, and is skipped': 'Zeile {0} hat weder Namen noch Kontakt und wird übersprungen',
+  'line {0} has the same reference': 'Zeile {0} hat dieselbe Kundennummer',
+  'several people have this reference': 'mehrere Personen haben diese Kundennummer',
+  'merge them first': 'führen Sie sie zuerst zusammen',
+  'no person has the ID {0}': 'keine Person hat die ID {0}',
+  'line {0} has the same paddle': 'Zeile {0} hat dieselbe Bieternummer',
+  'paddle {0} belongs to {1}': 'die Bieternummer {0} gehört {1}',
+  'invalid paddle {0}: expected a number from 1 to {1}': 'die Bieternummer {0} ist keine Zahl von 1 bis {1}',
+  'the paddles are not used': 'die Bieternummern werden nicht verwendet',
+  "to register the people for a sale, import them on that sale's page of bidders":
+    'um die Personen für eine Auktion zu registrieren, importieren Sie sie auf deren Bieterseite',
+  'invalid email: expected one address, such as {0}': 'ungültige E-Mail-Adresse: erwartet wird eine Adresse wie {0}',
+  'invalid {0}: {1} is not a known country': '{0}: {1} ist kein bekanntes Land',
+  'use its English name or its two-letter ISO 3166 code, such as DE':
+    'verwenden Sie den englischen Namen oder den Ländercode, etwa DE',
+  '{0} may have lost digits': '{0} hat vielleicht Ziffern verloren',
+  'format the column as text, and export the file again':
+    'formatieren Sie die Spalte als Text, und exportieren Sie die Datei erneut',
+  'the address {0} has access to person {1}, so if the row corrects it, first edit the address in that record':
+    'die Adresse {0} hat Zugriff auf Person {1}. Falls die Zeile sie korrigiert, ändern Sie die Adresse zuerst in diesem Eintrag',
+  'these values of {0} are read as none: {1}': 'diese Werte von {0} gelten als leer: {1}',
+  'these values of {0} exempt a person from tax: {1}': 'diese Werte von {0} befreien eine Person von der Steuer: {1}',
+  '{0} is not imported, because that needs an admin account':
+    '{0} wird nicht importiert, weil dafür ein Admin-Konto nötig ist',
+  'the bank account is left out, because the person has another one':
+    'das Bankkonto wird ausgelassen, weil die Person ein anderes hat',
+  'if it has changed, change it in their record': 'falls es sich geändert hat, ändern Sie es im Eintrag der Person',
+  'the IBAN does not match its check digits. Look for a typing error':
+    'die IBAN passt nicht zu ihren Prüfziffern. Suchen Sie nach einem Tippfehler',
+  'a changed commission also applies to lots that are sold but not yet settled':
+    'eine geänderte Provision gilt auch für verkaufte, noch nicht abgerechnete Lose',
+  'numbers': 'Zahlen',
+  'amounts': 'Beträge',
+  'percentages': 'Prozentsätze',
+  'dates': 'Datumsangaben',
+  'answers such as yes or no': 'Antworten wie ja oder nein',
+  'e-mail addresses': 'E-Mail-Adressen',
+  'phone numbers': 'Telefonnummern',
+  'postal addresses': 'Postanschriften',
+  'codes': 'Codes',
+  'database IDs': 'Datenbank-IDs',
+  'words': 'Wörter',
+  'prices': 'Preise',
+  'bank accounts': 'Bankkonten',
+  'VAT numbers': 'USt-IdNrn.',
+  'e-mail address': 'E-Mail-Adresse',
+  'phone number': 'Telefonnummer',
+  'address': 'Anschrift',
 };
