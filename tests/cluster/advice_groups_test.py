@@ -1,9 +1,7 @@
-"""Follows the advice for groups that are silent, stalled or without a leader, and for old nodes, until the cluster is healthy."""
+"""Follows the advice for groups that are silent, stalled or without a leader, until the cluster is healthy."""
 
 from advice_nodes_test import NodeAdviceTest
 from faults import heal, inject
-from patient_cluster import PATIENCE
-from upgrade_test import MixedCluster
 
 
 class Groups(NodeAdviceTest):
@@ -53,32 +51,3 @@ class Groups(NodeAdviceTest):
         heal(self.cluster)
         self.assert_healthy()
         self.client.settled_replicas(auction, {"n1", "n2", "n3"})
-
-
-class OldNodes(NodeAdviceTest):
-    cluster: MixedCluster
-
-    def make_cluster(self) -> MixedCluster:
-        cluster = MixedCluster(self.directory, self.OPTIONS)
-        cluster.upgraded = {"n2", "n3"}
-        return cluster
-
-    def test_alarm_and_downgrade(self) -> None:
-        """the advice for alarm and version_too_old leads to a healthy cluster"""
-        old = self.cluster.node(1)
-        inject(old, delay=1)
-        self.assertIn("fault", self.wait_for("alarm", node=old.name)["what"])
-        heal(self.cluster)
-        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading")
-
-        self.stop(old)
-        self.cluster.upgraded.add(old.name)
-        self.restart(old)
-        self.assert_healthy()
-        self.client.ask("sale", "add", "winter", "Winter")
-        joiner = self.cluster.add_node()
-        self.assertIn(f"node {joiner.name}", self.wait_for("version_too_old", old)["what"])
-        self.kill(joiner)
-        self.cluster.upgraded.add(joiner.name)
-        self.restart(joiner)
-        self.assert_healthy()

@@ -1,4 +1,4 @@
-"""Follows the advice for a wrong clock, key, version, limit, payment service or file store, until the cluster is healthy."""
+"""Follows the advice for a wrong clock, key, limit, payment service or file store, until the cluster is healthy."""
 
 import contextlib
 import json
@@ -12,7 +12,6 @@ from patient_cluster import PATIENCE, PatientCluster
 from payment_test import Service
 from processes import Process, plain_environment, wait_until
 from served import PHOTO
-from upgrade_test import MixedCluster
 from zmtp import Peer
 
 FILE_LIMIT = 384
@@ -82,25 +81,6 @@ class Keys(NodeAdviceTest):
         self.stop(joiner)
         joiner.options = self.options_of(joiner.number)
         self.restart(joiner)
-        self.assert_healthy()
-
-
-class Versions(NodeAdviceTest):
-    cluster: MixedCluster
-
-    def make_cluster(self) -> MixedCluster:
-        cluster = MixedCluster(self.directory, self.OPTIONS)
-        cluster.upgraded = {"n2", "n3"}
-        return cluster
-
-    def test_unfinished_upgrade(self) -> None:
-        """the advice for mixed_versions leads to a healthy cluster"""
-        self.wait_for_advice("mixed_versions", "upgrade n1")
-        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading")
-        node = self.cluster.node(1)
-        self.stop(node)
-        self.cluster.upgraded.add(node.name)
-        self.restart(node)
         self.assert_healthy()
 
 

@@ -33,7 +33,7 @@ class ArchivedSaleTest(SaleTest):
         wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), PATIENCE, interval=0.2)
 
     def check_bids(self, file: str) -> None:
-        self.assertEqual(self.data(f"sale export winter bids --file {file}"), self.bids)
+        self.assertEqual(released.lost(self.bids, self.data(f"sale export winter bids --file {file}")), [])
 
     def stored_files(self) -> set[pathlib.Path]:
         return set(self.directory.glob("**/files/??/*"))
@@ -108,11 +108,9 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         node = self.cluster.nodes[0]
         archive = node.data / "archive" / "winter.gavel"
         wait_until("the archive is written", archive.exists, PATIENCE)
-        self.assertIn("once every node is upgraded", self.typed("cluster backup --to old.gavel"))
         intact = archive.read_bytes()
         archive.write_bytes(intact[:-20])
-        self.upgrade(node)
-        wait_until("the level has risen", lambda: all(row["level"] > 3 for row in self.data("status")["groups"]), PATIENCE, interval=0.2)
+        self.upgrade_all()
         photographs = self.stored_files()
         self.assertTrue(photographs)
         self.clean_with_released_client()
@@ -160,10 +158,10 @@ class OldestArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         node = self.cluster.nodes[0]
         archive = node.data / "archive" / "winter.gavel"
         wait_until("the archive is written", archive.exists, PATIENCE)
-        self.upgrade(node)
+        self.upgrade_all()
         self.wait_until_stored()
         archive.unlink()
-        self.assertEqual(self.data("sale export winter bids"), self.bids)
+        self.assertEqual(released.lost(self.bids, self.data("sale export winter bids")), [])
         self.assertEqual([row["invoice"] for row in self.data("sale invoices winter")], ["winter-0001"])
         self.typed("cluster backup --to backup.gavel")
         self.typed("cluster restore backup.gavel winter")

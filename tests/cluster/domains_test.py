@@ -4,12 +4,10 @@ import collections
 from typing import Any
 
 import faults
-import upgrade_test
 from local_cluster import Node
 from patient_cluster import PATIENCE
 from processes import wait_until
-from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
-from upgrade_test import MixedCluster, released
+from sales_test import NOT_FOUND, USAGE, SaleTest
 
 ZONES = ("zone-a", "zone-b", "zone-c")
 
@@ -88,37 +86,3 @@ class ThreeZones(SaleTest):
         self.assertEqual([row["amount_minor"] for row in self.data("sale export winter bids")], [10000, 20000, 30000])
         self.assertEqual([row["amount_minor"] for row in self.data(f"auction history {auction}")], [2000, 4000, 6000])
         self.typed("cluster verify winter")
-
-
-class LabelledDuringUpgrade(SaleTest, upgrade_test.MixedClusterTest):
-    def make_cluster(self) -> MixedCluster:
-        return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_2)
-
-    def labels(self) -> list[Any]:
-        return [row["failure_domain"] for row in self.client.ask("cluster", "nodes")]
-
-    def test_labels_wait_for_the_last_node(self) -> None:
-        """labels that nodes get during an upgrade take effect with the last node, and clients of 1.0.0 keep working"""
-        self.typed("sale add winter Winter")
-        self.assertEqual(self.labels(), [None] * 3)
-        self.assertIn("upgrade all nodes", self.typed("cluster settings --replicas 5", REJECTED))
-        for node, zone in zip(self.cluster.nodes, ZONES):
-            node.options = [*node.options, "--failure-domain", zone]
-        first, second, third = self.cluster.nodes
-        self.upgrade(first)
-        self.upgrade(second)
-        self.cluster.upgraded.add("n4")
-        self.cluster.add_node(["--priority", 4, "--failure-domain", ZONES[0]])
-        self.client.wait_for_voters("winter", ["n1", "n2", "n3", "n4"])
-        self.assertEqual(self.labels(), [None] * 4)
-        self.assertIn("upgrade all nodes", self.typed("sale add spring Spring --replicas 3", REJECTED))
-        self.typed("cluster verify directory")
-
-        self.upgrade(third)
-        wait_until("all nodes have their labels", lambda: self.labels() == [*ZONES, ZONES[0]], PATIENCE, interval=0.2)
-        wait_until("the sale has one replica in each zone", lambda: sorted(
-            row["failure_domain"] for row in self.client.try_ask("cluster", "members", "winter") or []
-            if row["role"] in ("leader", "voter")) == list(ZONES), PATIENCE, interval=0.2)
-        old = self.cluster.released_client()
-        self.assertEqual(len(old.ask("servers")), 4)
-        self.assertEqual([row["sale"] for row in old.ask("sale", "list")], ["winter"])

@@ -4,17 +4,14 @@ import json
 import pathlib
 import re
 import shutil
-import sys
 import threading
+from typing import Any
 
-from patient_cluster import PATIENCE, PatientCluster
+from patient_cluster import PATIENCE, PatientClient, PatientCluster
 from harness import DIRECTORY, ClusterTest
 from local_cluster import Node
 from processes import Process, wait_until
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released"))
-
-import released  # noqa: E402
+from upgrade_test import ReleasedClient, released
 
 
 class EitherVersion(PatientCluster):
@@ -26,6 +23,13 @@ class EitherVersion(PatientCluster):
 
     def program_of(self, node: Node) -> pathlib.Path:
         return self.released / "gavel-node" if self.released else super().program_of(node)
+
+    def client(self, nodes: list[Node] | None = None, prefix: Any = ()) -> PatientClient:
+        client = super().client(nodes, prefix)
+        if self.released:
+            client = ReleasedClient(self.released / "gavel", self.name, client.addresses, self.beacon_port, prefix)
+            client.cluster = self
+        return client
 
 
 class Former(ClusterTest):
@@ -66,6 +70,7 @@ class Former(ClusterTest):
         first, second, old = cluster.nodes
         self.client.settled_replicas(auction, {node.name for node in cluster.nodes})  # The third may not have been in the quorum.
         self.kill(*cluster.nodes)
+        cluster.released = None
         for node in (first, second):
             shutil.rmtree(node.data)
         cluster.launch(first, ["--restore", file])
@@ -151,13 +156,9 @@ class FirstRelease(Former):
         file = self.directory / "house.gavel"
         self.gavel("cluster", "backup", "--to", file)
         self.gavel("bid", auction, "22.00", "--as", "ben")
-        watcher = self.told("watch", auction, "-f", "--no-chat")
-        wait_until("the watcher is told of the bid", lambda: len(watcher) == 1, PATIENCE)
-        self.cluster.released = None
         old = self.found_again(file, auction)[2]
         self.restart(old)
         self.client.wait_for_voters(auction, [node.name for node in self.cluster.nodes])
         archive = next((old.data / "archive").glob("former-*.gavel"))
         self.assertIn("22.00", self.gavel("auction", "history", auction, "--file", archive))
         self.assertEqual(self.client.ask("auction", "history", auction), [])
-        wait_until("the watcher is told that it is gone", lambda: [event.get("lost") for event in watcher] == [None, 1], PATIENCE)

@@ -45,8 +45,7 @@ class LedgerUpgrade(SaleTest, upgrade_test.MixedClusterTest):
         before = self.old("sale invoices winter")
         self.assertEqual([row["state"] for row in before], ["open", "being paid"])
 
-        for node in self.cluster.nodes:
-            self.upgrade(node)
+        self.upgrade_all()
         wait_until("the ledger has the invoices", lambda: len(self.data("ledger list")) == 2, PATIENCE, interval=0.3)
         self.assertEqual(self.old("sale invoices winter"), before)
 

@@ -7,11 +7,9 @@ import urllib.error
 import urllib.request
 from typing import Any
 
-import upgrade_test
 import web_server
-from harness import NEWEST_LEVEL, PATIENCE, ClusterTest
+from harness import PATIENCE, ClusterTest
 from processes import Process, wait_until
-from upgrade_test import released
 
 NOT_FOUND, UNAVAILABLE = 4, 5
 
@@ -40,32 +38,6 @@ class OldViewTest(ClusterTest):
                 return response.status, json.load(response)
         except urllib.error.HTTPError as error:
             return error.code, json.load(error)
-
-
-class FirstNodeBack(OldViewTest, upgrade_test.MixedClusterTest):
-    def make_cluster(self) -> upgrade_test.MixedCluster:
-        return upgrade_test.MixedCluster(self.directory, self.OPTIONS, released.FORMAT_7)
-
-    def test_upgraded_house(self) -> None:
-        """after a power cut, the first node of an upgraded house reports an outage instead of its last snapshot"""
-        for node in self.cluster.nodes:
-            self.upgrade(node)
-        wait_until("the level has risen", lambda: {row["level"] for row in self.gavel("status")["groups"]} == {NEWEST_LEVEL}, PATIENCE)
-        self.open_sale()
-        self.gavel("cluster verify directory")
-        first, *others = self.cluster.nodes
-        self.kill(first, *others)
-        self.restart(first)
-        self.assertIn("view of the cluster is", self.client.run("--timeout", 20, "cluster", "nodes")[2])
-        self.start_web()
-        self.assertEqual([self.get(path)[0] for path in ("/api/sales", "/api/sales/may")], [503, 503])
-        self.assertEqual(self.client.run("--timeout", 1, "auction", "show", "may")[0], UNAVAILABLE)
-
-        self.restart(*others)
-        self.assertIn("May", json.dumps(self.gavel("auction show may")))
-        wait_until("the list is current", lambda: self.get("/api/sales")[1].get("outdated") is False, PATIENCE)
-        self.assertEqual([self.get(f"/api/sales/{sale}")[0] for sale in ("may", "june")], [200, 404])
-        self.assertEqual(self.client.run("--timeout", 20, "auction", "show", "june")[0], NOT_FOUND)
 
 
 class WithoutMetadataQuorum(OldViewTest):

@@ -28,16 +28,13 @@ class OlderClients(ClusterTest):
     def test_closed_period(self) -> None:
         """an older client is too old to back up a ledger with a closed period, and does not call it corrupt"""
         old = self.cluster.client()
-        old.program = str(released.programs(self.directory / "released", released.FORMAT_4) / "gavel")
+        old.program = str(released.programs(self.directory / "released", released.FORMAT_3) / "gavel")
         self.client.ask("cluster", "settings", "--zone", "UTC")
         self.client.ask("ledger", "close", "2025-12-31")
         code, _, errors = old.run("cluster", "backup", "--to", self.directory / "closed.gavel")
         self.assertNotEqual(code, 0)
         self.assertIn("too old", errors)
         self.assertNotIn("corrupt", errors)
-        self.client.ask("ledger", "close", "--remove", "--yes")
-        code, _, errors = old.run("cluster", "backup", "--to", self.directory / "open.gavel")
-        self.assertEqual(code, 0, errors)
 
 
 class CutOffNode(ClusterTest):

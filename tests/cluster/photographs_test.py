@@ -11,7 +11,7 @@ import subprocess
 import urllib.request
 from collections.abc import Callable
 
-from harness import NEWEST_LEVEL, ROOT, no_faults
+from harness import ROOT, no_faults
 from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
@@ -236,7 +236,7 @@ class ReleasedColours(PhotographTest, upgrade_test.MixedClusterTest):
         return max(abs(int(found) - wanted) for found, wanted in zip(pixel, self.COBALT))
 
     def test_import_again(self) -> None:
-        """importing the same files again replaces the copies of 1.1.0 with true colours, before and after the upgrade"""
+        """importing the same files again replaces the copies of 1.1.0 with true colours"""
         self.picture("photos/1-2.jpg", 21)
         (self.directory / "blue.ppm").write_bytes(b"P6 32 32 255\n" + bytes(self.COBALT) * 32 * 32)
         subprocess.run(["vips", "copy", "blue.ppm", "photos/1.jpg"], cwd=self.directory, check=True, timeout=COMMAND_LIMIT)
@@ -245,13 +245,12 @@ class ReleasedColours(PhotographTest, upgrade_test.MixedClusterTest):
         line = "sale import winter lots.csv --pictures photos"
         self.typed("sale add winter Winter")
         self.run_with(line, program=str(self.cluster.released / "gavel"))
+        self.typed("sale start winter --duration 1h")
+
+        self.upgrade_all()
         self.typed("lot photos winter/2 photos/2.jpg")
         self.assertEqual(self.photos("winter/2"), [("2.jpg", 32)])
         self.assertLessEqual(self.colour_error("winter/2"), 5)
-        self.typed("sale start winter --duration 1h")
-
-        self.upgrade(self.cluster.nodes[0])
-        wait_until("all groups are upgraded", lambda: min(row["level"] for row in self.client.status()["groups"]) > 3, PATIENCE, 0.2)
         self.assertIn("2 added (2 in place of outdated copies), 1 unchanged", self.typed(line))
         self.assertEqual(self.photos("winter/1"), [("1.jpg", 32), ("1-2.jpg", 21)])
         self.assertLessEqual(self.colour_error("winter/1"), 5)
@@ -266,9 +265,7 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
 
     def test_metadata(self) -> None:
         """a picture that an older client stored is served by its real type, and is served and printed without its EXIF data"""
-        self.upgrade(self.cluster.nodes[0])
-        wait_until("all groups are upgraded", lambda: {row["level"] for row in self.client.status()["groups"]} == {NEWEST_LEVEL},
-                   PATIENCE, 0.2)
+        self.upgrade_all()
         exif = b"Exif\0\0MM\0*\0\0\0\x08\0\0\0\0\0\0SECRETPLACE"
         clock = (SAMPLE / "clock.jpg").read_bytes()
         (self.directory / "clock.jpg").write_bytes(clock[:2] + b"\xff\xe1\0" + bytes([len(exif) + 2]) + exif + clock[2:])
@@ -297,7 +294,7 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
         self.assertEqual([name for name, _ in self.photos("winter/1")], ["original.jpg"])
 
     def test_upgrade(self) -> None:
-        """pictures of 1.0.0 are read as before on a released node and after its upgrade, and only its client stores new ones"""
+        """pictures of 1.0.0 are read as before after the upgrade, and only its client stores new ones"""
         old = str(self.cluster.released / "gavel")
         vase, lamp = self.picture("vase.png", 21), self.picture("lamp.png", 22)
         (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Vase,10,vase.png\n")
@@ -308,17 +305,8 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
                 self.assertEqual((self.directory / "saved").read_bytes(), original.read_bytes())
 
         self.typed("sale add winter Winter")
-        self.assertIn("upgrade", self.typed("sale import winter lots.csv", REJECTED))
         self.run_with("sale import winter lots.csv", program=old)
-        check_stored_as_is("winter/1", vase)
-        for line in ("lot photos winter/1 lamp.png", "sale add spring Spring --draft", "sale add spring Spring --summary Soon",
-                     "sale set winter --video https://video.example", "cluster profile --name Moor"):
-            self.assertIn("upgrade", self.typed(line, REJECTED))
-        self.assertEqual([row["sale"] for row in self.data("sale list")], ["winter"])
-
-        self.upgrade(self.cluster.nodes[0])
-        wait_until("all groups are upgraded", lambda: {row["level"] for row in self.client.status()["groups"]} == {NEWEST_LEVEL},
-                   PATIENCE, 0.2)
+        self.upgrade_all()
         self.assertIn("0 added, 1 unchanged", self.typed("sale import winter lots.csv"))
         self.typed("lot photos winter/1 lamp.png")
         check_stored_as_is("winter/1", vase)

@@ -2,7 +2,6 @@
 
 import pathlib
 import subprocess
-import sys
 import unittest
 
 import keys_test
@@ -11,10 +10,6 @@ from local_cluster import Node, programs_directory
 from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import wait_until
 from switched import SwitchedCluster, may_make_namespaces
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released"))
-
-import released  # noqa: E402
 
 EXIT_USAGE = 2
 
@@ -37,7 +32,7 @@ class WebServer(unittest.TestCase):
 
 
 class ReleasedNetwork(SwitchedCluster):
-    """A node runs the released program until its name is in `upgraded`."""
+    """A node runs `old_programs`, and may use plaintext, until its name is in `upgraded`."""
 
     old_programs: pathlib.Path
     upgraded: frozenset[str] = frozenset()
@@ -45,9 +40,12 @@ class ReleasedNetwork(SwitchedCluster):
     def program_of(self, node: Node) -> pathlib.Path:
         return (self.programs if node.name in self.upgraded else self.old_programs) / "gavel-node"
 
+    def enter(self, node: Node) -> list[str]:
+        return [*super().enter(node), *([] if node.name in self.upgraded else ["GAVEL_ALLOW_PLAINTEXT=1"])]
+
 
 class KeylessUpgrade(keys_test.KeyTest):
-    """The changelog's two ways, for released nodes that listen on a network without a key."""
+    """The changelog's two ways, for nodes that listen on a network without a key. rolling_upgrade_trial.py uses released ones."""
 
     LANE = "patient"
     RECORDS = False  # Its nodes have their own networks.
@@ -60,7 +58,7 @@ class KeylessUpgrade(keys_test.KeyTest):
 
     def make_cluster(self) -> ReleasedNetwork:
         cluster = ReleasedNetwork(self.directory, tied=True, options=self.OPTIONS)
-        cluster.old_programs = released.programs(self.directory / "released", released.FORMAT_7)
+        cluster.old_programs = cluster.programs
         cluster.variables = []
         self.addCleanup(cluster.remove_network)
         cluster.make_network(self.NODES)

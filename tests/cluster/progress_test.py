@@ -1,8 +1,7 @@
-"""Three nodes make progress while the quorum is slow, also beside voters of version 1.2.0."""
+"""Three nodes make progress while the quorum is slow."""
 
 import harness
 import faults
-import upgrade_test
 
 
 class SlowQuorum(harness.ClusterTest):
@@ -33,25 +32,4 @@ class SlowQuorum(harness.ClusterTest):
         self.bids(load, 2)
         self.assertIs(self.leader(auction), followers[0])
         faults.heal(self.cluster)
-        self.assert_nothing_lost(auction, load)
-
-
-class MixedVoters(upgrade_test.MixedClusterTest):
-    LANE = "patient"
-
-    def make_cluster(self) -> upgrade_test.MixedCluster:
-        return upgrade_test.MixedCluster(self.directory, self.OPTIONS, upgrade_test.released.FORMAT_4)
-
-    def test_each_leader_fails(self) -> None:
-        """voters of this version and of 1.2.0 elect each other, and lose no bid"""
-        for node in self.cluster.nodes[::2]:
-            self.upgrade(node)
-        auction = self.auction()
-        load = self.load(auction)
-        for node in self.cluster.nodes:
-            self.client.ask("cluster", "transfer-leader", auction, node.name, "--timeout", "25s")
-            self.kill(node)
-            self.bids(load, 10)
-            self.restart(node)
-            self.cluster.wait_joined()
         self.assert_nothing_lost(auction, load)

@@ -1,4 +1,4 @@
-"""Linearizable reads outside the log: what they cost, what still needs a commit, and an upgrade that turns them on."""
+"""Linearizable reads outside the log: what they cost, and what still needs a commit."""
 
 import urllib.error
 import urllib.request
@@ -10,12 +10,10 @@ from harness import ClusterTest
 from local_cluster import LocalCluster, Node
 from patient_cluster import PATIENCE
 from processes import wait_until
-from readers import ANSWER, CALL, Readers, read_bids
+from readers import ANSWER, CALL, read_bids
 from tmux import Tmux
-from upgrade_test import MixedCluster, MixedClusterTest, released
 from zmtp import Gateway, pack
 
-QUORUM_READS = 7  # The feature level.
 # A read enters the log after an election timeout without a quorum, which a busy machine must not cause.
 REPORT_LIMIT = 30  # Seconds. The failure must show while the disks still hang.
 PATIENT_NODES = (*ClusterTest.OPTIONS, "--suspect", "2000")
@@ -118,43 +116,3 @@ class ReadBeforeBid(ClusterTest):
         faults.heal(self.cluster)
         other.ask(CALL, ANSWER, group, command, session, 1, pack([bid, [b"ben", [4200, b"EUR"]]]))
         shell.wait_for(rf"  {auction}: .*42\.00")
-
-
-class UpgradeWhileReading(MixedClusterTest):
-    LANE = "patient"
-
-    def make_cluster(self) -> MixedCluster:
-        return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_4)
-
-    def test_node_by_node(self) -> None:
-        """reads stay fresh while nodes are upgraded one by one under bids, and leave the log only after the last one"""
-        old_client = self.cluster.released_client()
-        auction, quiet = self.auction(), self.auction("a vase")
-        group = replicas(self.client, auction)[0]["id"]
-        load = self.load(auction, count=1, client=old_client)
-        readers = Readers(self.cluster, lambda: {group: load})
-        self.addCleanup(readers.stop)
-
-        def read_is_logged(node: Node) -> bool:
-            client = self.cluster.client([node])
-            client.program = old_client.program
-            before = last_index(self.client, quiet)
-            client.ask("auction", "history", quiet)
-            return last_index(self.client, quiet) > before
-
-        def read_and_bid() -> None:
-            wanted = readers.record.checked + 30
-            self.bids(load, 20)
-            wait_until("further reads are served", lambda: readers.record.checked >= wanted, PATIENCE)
-
-        for node in self.cluster.nodes:
-            self.assertTrue(read_is_logged(self.cluster.node(1)))
-            read_and_bid()
-            self.upgrade(node)
-        wait_until("all groups have the new level",
-                   lambda: all(row["level"] >= QUORUM_READS for row in self.client.status()["groups"]), PATIENCE, 0.2)
-        read_and_bid()
-        for node in self.cluster.nodes:
-            wait_until(f"{node.name} serves a read outside the log", lambda: not read_is_logged(node), PATIENCE)
-        self.assertEqual(readers.stop().problems, [])
-        self.assert_nothing_lost(auction, load)

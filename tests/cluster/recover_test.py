@@ -218,26 +218,21 @@ class Backups(RecoveryTest):
         shutil.copy(self.directory / "scheduled" / kept[0], self.directory / "alone.gavel")
         self.assertIn("alone.gavel.files", self.typed("cluster verify --file alone.gavel", CORRUPT))
 
-    def old_backup(self, samples: pathlib.Path, works: bool) -> None:
-        """A released client either writes a good backup, or reports that it is too old."""
+    def assert_too_old_for_backups(self, samples: pathlib.Path) -> None:
         old = released.programs(self.directory / samples.name, samples) / "gavel"
         done = subprocess.run([old, *self.command("backup --to old.gavel")[1:]], capture_output=True, text=True, timeout=COMMAND_LIMIT,
                               check=False, cwd=self.directory)
-        self.assertEqual((done.returncode, "too old" in done.stderr), (0, False) if works else (NO_QUORUM, True), done.stderr)
+        self.assertEqual((done.returncode, "too old" in done.stderr), (NO_QUORUM, True), done.stderr)
         self.assertNotIn("damaged", done.stderr)
-        if works:
-            self.typed("cluster verify --file old.gavel")
 
     def test_photographs(self) -> None:
         """a backup on stdout restores photographs, a schedule keeps the newest backups, and old clients are told their age"""
         enter(self, "sue")
-        self.old_backup(released.FORMAT_2, works=True)
         self.open_sale()
         self.typed("bid winter/1 20 --as ann")
-        self.old_backup(released.FORMAT_1, works=False)
-        self.old_backup(released.FORMAT_2, works=False)  # It cannot read the keys of the sale's parties.
+        self.assert_too_old_for_backups(released.FORMAT_1)
         self.typed(f"lot photos winter/1 {PHOTOGRAPH}")
-        self.old_backup(released.FORMAT_2, works=False)
+        self.assert_too_old_for_backups(released.FORMAT_2)
         node = self.cluster.nodes[0]
         stored = sorted(pathlib.Path(f"{node.data}-files").glob("*/files/*/*"))
         self.assertFalse(self.has_recent_backup())

@@ -102,8 +102,7 @@ class DamagedRecords(upgrade_test.MixedClusterTest):
         self.shell(DAMAGE)
         wait_until("the purchase is invoiced", lambda: "SHOP-0001" in self.shell("gavel ledger list"), PATIENCE, interval=0.2)
         self.shell("gavel ledger card refund SHOP-0001 119")
-        self.upgrade(self.cluster.nodes[0])
-        wait_until("the level has risen", lambda: all(row["level"] > 3 for row in self.client.status()["groups"]), PATIENCE, interval=0.2)
+        self.upgrade_all()
         wait_until("the ledger knows the merges", lambda: "feb-0001" in self.shell("gavel ledger list --person 2"), PATIENCE, interval=0.2)
         self.assertGreater(len(steps()), 25)
         for command, shown in steps():

@@ -1,7 +1,6 @@
 """A house of three machines is upgraded as upgrade.md describes. `make serve-trials` runs these tests.
 
-For the upgrade from 1.7.0, set GAVEL_RELEASED_BIN to a folder with all programs of that release. The repository has only
-`gavel` and `gavel-node` of 1.2.0, which run with today's other programs.
+Set GAVEL_RELEASED_BIN to a folder with all programs of the previous release.
 """
 
 import concurrent.futures
@@ -175,9 +174,6 @@ class UpgradeTest(ServeTest):
     def use_upgraded_site(self, machine: Machine) -> None:
         """Runs after the last machine's upgrade, before any change to the books."""
 
-    def use_released_programs(self, old: pathlib.Path, machine: Machine, site: Machine) -> None:
-        """Runs after all checks of the upgraded house."""
-
     def restart(self, *machines: Machine) -> None:
         """Restarts the upgraded machines one at a time while bids arrive, and then all together."""
         machines[0].wait_for_new_level()
@@ -215,7 +211,6 @@ class UpgradeTest(ServeTest):
         self.check_upgraded(west, books, self.amounts)
         west.ask("health --wait 60s --expect 3")
         north.ask(f"serve {north.folder} --back-up")
-        self.use_released_programs(old, north, site=south)
         print(f"{len(self.amounts)} bids were accepted")
 
         for machine in (north, south, west):
@@ -225,15 +220,6 @@ class UpgradeTest(ServeTest):
         spare = Machine(self, "spare", new).start(f"--restore {self.directory}/saved")
         spare.ask("login office", "office")
         self.check_upgraded(spare, books, first_bids)
-
-
-class FromLevel4(UpgradeTest):
-    def test_three_machines(self) -> None:
-        """an upgrade, a downgrade, a restart and a restore of a backup of 1.2.0 keep all bids, documents and settings"""
-        programs = released.programs(self.directory / "released", released.FORMAT_4)
-        for name in ("gavel-web", "gavel-mail", "gavel-payment", "gavel-pdf"):
-            shutil.copy(self.programs / name, programs)
-        self.upgrade_and_restore(programs, 4)
 
 
 class FromPreviousRelease(UpgradeTest):
@@ -293,25 +279,6 @@ class FromPreviousRelease(UpgradeTest):
         self.assertEqual(balances(), [0, 0])
         machine.ask("cluster verify house/ledger")
 
-    def use_released_programs(self, old: pathlib.Path, machine: Machine, site: Machine) -> None:
-        """The new client stores and reopens a wage. Then the old client takes a backup, and the machine returns to the old release."""
-        today = time.strftime("%F", time.gmtime())
-        (self.directory / "wages.csv").write_text(f"Date,Amount,Currency,Name,Reference\n{today},-1750.00,EUR,Kim Vogel,Wages\n")
-        (wage,) = machine.ask("ledger bank import wages.csv --yes --dismiss-unmatched-debits", "office")
-        machine.ask(f"ledger bank reopen {wage['id']}", "office")
-        machine.programs = old
-        for line in ("cluster backup --to released.gavel", "cluster verify --file released.gavel"):
-            machine.ask(line)
-        machine.programs = self.programs
-        machine.ask("cluster verify --file released.gavel")
-        books = machine.books()
-        super().install(old, machine, site)  # The pages are closed by now.
-        self.assertEqual(machine.books(), books)
-        machine.ask("cluster verify house/ledger")
-
     def test_three_machines(self) -> None:
-        """from 1.7.0, an open payout run, an imported statement and open pages also survive, and its programs still work"""
-        folder = os.environ.get("GAVEL_RELEASED_BIN")
-        if not folder:
-            self.skipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.7.0")
-        self.upgrade_and_restore(pathlib.Path(folder).resolve(), 9)
+        """an upgrade, a downgrade and a restore keep all bids and documents, an open payout run, an imported statement and open pages"""
+        self.upgrade_and_restore(released.previous_programs(), released.PREVIOUS_LEVEL)

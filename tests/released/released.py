@@ -2,7 +2,6 @@
 
 import datetime
 import json
-import lzma
 import os
 import pathlib
 import subprocess
@@ -18,12 +17,15 @@ FORMAT_6 = FORMAT_1.with_name("format-6")
 FORMAT_7 = FORMAT_1.with_name("format-7")
 FORMAT_8 = FORMAT_1.with_name("format-8")
 FORMAT_9 = FORMAT_1.with_name("format-9")
+COMPACTED = FORMAT_1.with_name("format-9-compacted")
+PREVIOUS_LEVEL = 9  # The feature level of the previous release.
 CLUSTER = "local-509e825c"  # of the data directories
 DESK_ENDS = datetime.datetime(2027, 12, 17, 20, 28, 42, tzinfo=datetime.timezone.utc)  # the auction that runs
 # The names that the programs of formats 1 and 2 have for the commands that the tests give to both them and today's.
 OLD_NAMES = {"auction history": "history", "cluster settings": "house", "lot receipt": "receipt", "room show": "who",
              "sale audit": "audit", "sale mine": "mine", "shop purchases": "buyer purchases", "shop sales": "seller sales",
-             "shop search": "buyer search"}
+             "shop search": "buyer search", "auction item add": "items add", "auction start": "start", "cluster backup": "backup",
+             "cluster replicas": "replicas"}
 
 
 def renamed(line: str, names: dict[str, str]) -> str:
@@ -33,6 +35,17 @@ def renamed(line: str, names: dict[str, str]) -> str:
 def old_spelling(line: str) -> str:
     """A command line of today, for the programs of formats 1 to 3."""
     return renamed(line, OLD_NAMES).replace(" --bidder ", " --for ")
+
+
+def old_words(words: list[str]) -> list[str]:
+    """The same for a list of words, in which options may come first."""
+    words = ["--for" if word == "--duration" else word for word in words]
+    for name, old in OLD_NAMES.items():
+        length = len(name.split())
+        for at in range(len(words)):
+            if words[at:at + length] == name.split():
+                return [*words[:at], *old.split(), *words[at + length:]]
+    return words
 
 
 def current_spelling(line: str) -> str:
@@ -50,20 +63,22 @@ def unpack(archive: str, directory: pathlib.Path, samples: pathlib.Path = FORMAT
 def programs(directory: pathlib.Path, samples: pathlib.Path = FORMAT_1) -> pathlib.Path:
     """Where the released `gavel-node` and `gavel` are now. They are built for Debian 12 on x86-64: elsewhere the test is
     skipped. With GAVEL_REQUIRE_RELEASED, which CI sets, it fails instead."""
-    directory.mkdir(parents=True, exist_ok=True)
-    packed = list(samples.glob("gavel*.xz"))
-    for file in packed:
-        (directory / file.stem).write_bytes(lzma.decompress(file.read_bytes()))
-        (directory / file.stem).chmod(0o755)
-    if not packed:
-        unpack("programs.tar.xz", directory, samples)
-    for program in [file.stem for file in packed] or ("gavel-node", "gavel"):
+    unpack("programs.tar.xz", directory, samples)
+    for program in ("gavel-node", "gavel"):
         try:
             subprocess.run([directory / program, "--version"], check=True, capture_output=True, timeout=20)
         except (OSError, subprocess.CalledProcessError) as error:
             outcome = AssertionError if os.environ.get("GAVEL_REQUIRE_RELEASED") else unittest.SkipTest
             raise outcome(f"the released {program} does not run on this system: {error}") from error
     return directory
+
+
+def previous_programs() -> pathlib.Path:
+    """The folder with all programs of the previous release. They are not in the repository."""
+    folder = os.environ.get("GAVEL_RELEASED_BIN")
+    if not folder:
+        raise unittest.SkipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.8.0")
+    return pathlib.Path(folder).resolve()
 
 
 def answer(name: str) -> object:

@@ -1,4 +1,4 @@
-"""A cluster of a released version is upgraded node by node while it keeps people, accounts, the books and a shop."""
+"""Nodes of the previous release beside today's. `make upgrade-trials` runs these tests, with GAVEL_RELEASED_BIN."""
 
 import json
 import shlex
@@ -6,28 +6,50 @@ import subprocess
 from typing import Any
 
 import past_sale
-import upgrade_test
-from harness import NEWEST_LEVEL
+import plaintext_test
+from advice_nodes_test import NodeAdviceTest
+from faults import heal, inject
+from local_cluster import Node
+from old_view_test import NOT_FOUND, UNAVAILABLE, OldViewTest
 from patient_cluster import COMMAND_LIMIT, PATIENCE
 from payment_test import Service
 from processes import plain_environment, wait_until
-from upgrade_test import MixedCluster, released
+from rolling import restart
+from upgrade_test import MixedCluster, MixedClusterTest, released
 
 PASSWORD = "correct horse battery"
 REJECTED = 3
 GROUPS = ("directory", "house/people", "house/ledger", "shop/customers", "shop/products")
 
 
-class UpgradeWithBooks(upgrade_test.MixedClusterTest):
+class RollingUpgradeTest(MixedClusterTest):
+    """The cluster serves between two steps, with nodes of both releases."""
+
+    def make_cluster(self) -> MixedCluster:
+        return MixedCluster(self.directory, self.OPTIONS)
+
+    def upgrade(self, node: Node) -> None:
+        self.cluster.upgraded.add(node.name)
+        restart(self.cluster, node, self.say, " (upgraded)")
+
+    def go_back(self, node: Node) -> None:
+        self.cluster.upgraded.remove(node.name)
+        restart(self.cluster, node, self.say, " (back at the released program)")
+
+    def lead(self, node: Node, *groups: str) -> None:
+        for group in groups:
+            self.client.ask("cluster", "transfer-leader", group, node.name)
+        self.say(f"{node.name} leads {', '.join(groups)}")
+
+
+class UpgradeWithBooks(RollingUpgradeTest):
     LANE = "patient"
     RECORDS = False
-    OPTIONS = (*upgrade_test.MixedClusterTest.OPTIONS, *past_sale.OPTIONS)
-    SAMPLES = released.FORMAT_3
-    LEVEL = 3
+    OPTIONS = (*RollingUpgradeTest.OPTIONS, *past_sale.OPTIONS)
     maxDiff = None
 
     def make_cluster(self) -> MixedCluster:
-        cluster = MixedCluster(self.directory, self.OPTIONS, self.SAMPLES)
+        cluster = super().make_cluster()
         payment = Service(self.directory)
         payment.start("--cluster", cluster.name, "--approve", "100")
         self.addCleanup(payment.kill)
@@ -45,9 +67,6 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.say(f"{who}$ gavel {line}")
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return json.loads(done.stdout) if code == 0 else None
-
-    def levels(self) -> set[int]:
-        return {row["level"] for row in self.client.status()["groups"]}
 
     def open_house(self) -> None:
         for name, role in (("office", "house"), ("ann", "bidder"), ("sue", "seller")):
@@ -80,7 +99,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.gavel(f"ledger settle {sale}")
         self.gavel(f"ledger payout {sale}-S0001 --by bank")
         self.assertEqual(self.gavel(f"ledger summary {sale}")[0]["unsettled_minor"], 0)
-        self.gavel(f"person merge {duplicate} {walk_in}")  # After this, 1.1.0 would issue the walk-in's invoice again.
+        self.gavel(f"person merge {duplicate} {walk_in}")
 
     def work(self, sale: str) -> None:
         """Runs commands whose effects differ between levels, and compares all replicas."""
@@ -104,7 +123,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
                 **{who: self.gavel("account export", who)["documents"] for who in ("ann", "sue")}}
 
     def test_node_by_node(self) -> None:
-        """nodes of 1.1.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
+        """released nodes are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
         self.open_house()
         self.work("spring")
         past = past_sale.PastSale(self, self.gavel)
@@ -122,13 +141,13 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.lead(third, *GROUPS, "spring")
         self.uses_released_client = False
         self.work("autumn")
-        self.assertEqual(self.levels(), {self.LEVEL})
+        self.assertEqual(self.levels(), {released.PREVIOUS_LEVEL})
         self.uses_released_client = True
         before = self.books()
         self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [22, 6, 3])
 
         self.upgrade(third)
-        wait_until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL}, PATIENCE)
+        self.wait_for_newest_level()
         self.uses_released_client = False
         self.assertEqual(released.lost(before, self.books()), [])
         for sale in self.sales:
@@ -146,19 +165,70 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         past.check()
 
 
-class UpgradeFromLevel4(UpgradeWithBooks):
-    SAMPLES = released.FORMAT_4
-    LEVEL = 4
+class FirstNodeBack(OldViewTest, RollingUpgradeTest):
+    def test_upgraded_house(self) -> None:
+        """after a power cut, the first node of an upgraded house reports an outage instead of its last snapshot"""
+        for node in self.cluster.nodes:
+            self.upgrade(node)
+        self.wait_for_newest_level()
+        self.open_sale()
+        self.gavel("cluster verify directory")
+        first, *others = self.cluster.nodes
+        self.kill(first, *others)
+        self.restart(first)
+        self.assertIn("view of the cluster is", self.client.run("--timeout", 20, "cluster", "nodes")[2])
+        self.start_web()
+        self.assertEqual([self.get(path)[0] for path in ("/api/sales", "/api/sales/may")], [503, 503])
+        self.assertEqual(self.client.run("--timeout", 1, "auction", "show", "may")[0], UNAVAILABLE)
 
-    def test_node_by_node(self) -> None:
-        """nodes of 1.2.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
-        super().test_node_by_node()
+        self.restart(*others)
+        self.assertIn("May", json.dumps(self.gavel("auction show may")))
+        wait_until("the list is current", lambda: self.get("/api/sales")[1].get("outdated") is False, PATIENCE)
+        self.assertEqual([self.get(f"/api/sales/{sale}")[0] for sale in ("may", "june")], [200, 404])
+        self.assertEqual(self.client.run("--timeout", 20, "auction", "show", "june")[0], NOT_FOUND)
 
 
-class UpgradeFromLevel7(UpgradeWithBooks):
-    SAMPLES = released.FORMAT_7
-    LEVEL = 7
+class OneOldNode(NodeAdviceTest):
+    cluster: MixedCluster
 
-    def test_node_by_node(self) -> None:
-        """nodes of 1.5.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
-        super().test_node_by_node()
+    def make_cluster(self) -> MixedCluster:
+        cluster = MixedCluster(self.directory, self.OPTIONS)
+        cluster.upgraded = {"n2", "n3"}
+        return cluster
+
+    def test_unfinished_upgrade(self) -> None:
+        """the advice for mixed_versions leads to a healthy cluster"""
+        self.wait_for_advice("mixed_versions", "upgrade n1")
+        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading")
+        node = self.cluster.node(1)
+        self.stop(node)
+        self.cluster.upgraded.add(node.name)
+        self.restart(node)
+        self.assert_healthy()
+
+    def test_alarm_and_downgrade(self) -> None:
+        """the advice for alarm and version_too_old leads to a healthy cluster"""
+        old = self.cluster.node(1)
+        inject(old, delay=1)
+        self.assertIn("fault", self.wait_for("alarm", node=old.name)["what"])
+        heal(self.cluster)
+        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading")
+
+        self.stop(old)
+        self.cluster.upgraded.add(old.name)
+        self.restart(old)
+        self.assert_healthy()
+        self.client.ask("sale", "add", "winter", "Winter")
+        joiner = self.cluster.add_node()
+        self.assertIn(f"node {joiner.name}", self.wait_for("version_too_old", old)["what"])
+        self.kill(joiner)
+        self.cluster.upgraded.add(joiner.name)
+        self.restart(joiner)
+        self.assert_healthy()
+
+
+class KeylessUpgrade(plaintext_test.KeylessUpgrade):
+    def make_cluster(self) -> plaintext_test.ReleasedNetwork:
+        cluster = super().make_cluster()
+        cluster.old_programs = released.previous_programs()
+        return cluster
