@@ -4,7 +4,8 @@ find_package(Threads REQUIRED)
 
 gavel_library(gavel_process . disk metrics network)
 target_link_libraries(gavel_process PUBLIC gavel_host gavel_file_store gavel_survivor gavel_bus gavel_keys spdlog::spdlog Threads::Threads
-                                           gavel_settings)
+                                           gavel_settings
+                                    PRIVATE microhttpd)
 
 gavel_library(gavel_settings settings)
 target_link_libraries(gavel_settings PRIVATE gavel_args gavel_process gavel_unicode tomlplusplus)

@@ -145,9 +145,9 @@ class Metrics(ClusterTest):
         for path, method, body, status in (("/", "GET", None, 404), ("/metricsx", "GET", None, 404), ("/metrics", "POST", "x", 405),
                                            ("/metrics", "HEAD", None, 200), ("/metrics?x=1", "GET", None, 200)):
             self.assertEqual(self.request(node, path, method, body)[0], status, f"{method} {path}")
-        for garbage in (b"\x00" * 100 + b"\r\n\r\n", b"BID /metrics HTTP/1.1\r\nConnection: close\r\n\r\n", b"GET /" + b"a" * 20000):
+        for garbage in (b"\x00" * 100 + b"\r\n\r\n", b"BID /metrics HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", b"GET /" + b"a" * 20000):
             answer = self.exchange(node, garbage)
-            self.assertRegex(answer, rb"^(HTTP/1.1 (400|404|405) |$)")
+            self.assertRegex(answer, rb"^(HTTP/1.1 (400|404|405|414) |$)")
         silent = [self.connected(node) for _ in range(8)]
         slow = [self.connected(node, b"GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n" * 400) for _ in range(8)]
         self.bids(load, 30, timeout=5)

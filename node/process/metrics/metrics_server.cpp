@@ -1,229 +1,139 @@
 #include "node/process/metrics/metrics_server.hpp"
 
+#include <microhttpd.h>
 #include <netdb.h>
-#include <netinet/in.h>
-#include <poll.h>
 #include <sys/eventfd.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
-#include <array>
-#include <atomic>
 #include <cerrno>
-#include <mutex>
-#include <optional>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/base/version.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
-#include "node/process/metrics/scrape.hpp"
 
 namespace gavel::node {
 namespace {
 
-constexpr std::size_t kMostConnections = 16;
-constexpr Duration kIdleTimeout = 15s;     ///< for the whole of a further request on a connection that is kept alive
-constexpr Duration kTransferTimeout = 5s;  ///< for the whole of the first request, and of each response
+constexpr unsigned kMostConnections = 16;
+constexpr std::size_t kConnectionMemory = 8192;
+constexpr unsigned kSilentSeconds = 5;  ///< Before the first request, and during each response.
+constexpr unsigned kKeepAliveSeconds = 15;
 constexpr Duration kReadingsValid = 100ms;
 constexpr Duration kReactorTimeout = 2s;
-constexpr Duration kAcceptPause = 100ms;
+
+MHD_Result send_text(MHD_Connection* connection, unsigned status, std::string text,
+                     const char* type = "text/plain; charset=utf-8") {
+  MHD_Response* response = MHD_create_response_from_buffer(text.size(), text.data(), MHD_RESPMEM_MUST_COPY);
+  if (!response) return MHD_NO;
+  MHD_add_response_header(response, "Server", (std::string("gavel-node/") + kVersion).c_str());
+  MHD_add_response_header(response, "Content-Type", type);
+  MHD_add_response_header(response, "Cache-Control", "no-store");
+  if (status == 405) MHD_add_response_header(response, "Allow", "GET, HEAD");
+  const MHD_Result queued = MHD_queue_response(connection, status, response);
+  MHD_destroy_response(response);
+  return queued;
+}
+
+/// libmicrohttpd calls this once for the header, once for each piece of a body, and once at the end. An earlier
+/// response would close the connection.
+MHD_Result on_scrape(void* server, MHD_Connection* connection, const char* target, const char* method,
+                     const char* /*version*/, const char* /*body*/, std::size_t* size, void** state) {
+  MHD_set_connection_option(connection, MHD_CONNECTION_OPTION_TIMEOUT, kSilentSeconds);
+  if (!std::exchange(*state, server) || std::exchange(*size, 0) > 0) return MHD_YES;
+  const std::string_view path = target;
+  const std::string_view verb = method;
+  if (path != "/metrics" && path != "/health")
+    return send_text(connection, 404, "not found: use /metrics or /health\n");
+  if (verb != "GET" && verb != "HEAD") return send_text(connection, 405, "method not allowed: use GET\n");
+  const auto readings = static_cast<MetricsServer*>(server)->wait_for_readings();
+  if (!readings) return send_text(connection, 503, "the node is busy and did not respond in time\n");
+  if (path == "/metrics")
+    return send_text(connection, 200, readings->metrics, "text/plain; version=0.0.4; charset=utf-8");
+  // The value is ignored, because some clients rewrite `?ready` as `?ready=`.
+  const bool asks_ready =
+      MHD_lookup_connection_value_n(connection, MHD_GET_ARGUMENT_KIND, "ready", 5, nullptr, nullptr) == MHD_YES;
+  const std::string& problem = asks_ready ? readings->unready_reason : readings->ailment;
+  return problem.empty() ? send_text(connection, 200, "ok\n") : send_text(connection, 503, problem + "\n");
+}
+
+void on_scrape_done(void* /*unused*/, MHD_Connection* connection, void** /*state*/, MHD_RequestTerminationCode why) {
+  if (why == MHD_REQUEST_TERMINATED_COMPLETED_OK)
+    MHD_set_connection_option(connection, MHD_CONNECTION_OPTION_TIMEOUT, kKeepAliveSeconds);
+}
 
 }  // namespace
 
-/// Reads a request, waits for the readings, writes the response, and starts again.
-struct ScrapeConnection {
-  int fd = -1;  ///< -1: this place is free
-  TimePoint deadline = kNever;
-  std::string input = {};
-  std::optional<Scrape> request = {};  ///< from its last byte to the last byte of its response
-  std::string output = {};
-  std::size_t sent = 0;
+MetricsServer::MetricsServer(std::function<std::string()> own)
+    : own_(std::move(own)), asked_(::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)) {
+  GAVEL_CHECK(asked_ >= 0, "the kernel gives an eventfd");
+}
 
-  void close() {
-    if (fd >= 0) ::close(fd);
-    *this = {};
-  }
-};
-
-/// Only the constructor, the destructor, listen() and answer() run outside the server's thread.
-class MetricsServer::Impl {
- public:
-  explicit Impl(std::function<std::string()> own) : own_(std::move(own)) {
-    GAVEL_CHECK(asked >= 0 && wake_ >= 0, "the kernel gives an eventfd");
-  }
-  ~Impl() {
-    stopping_ = true;
-    ::eventfd_write(wake_, 1);
-    if (thread_.joinable()) thread_.join();
-    for (auto& connection : connections_) connection.close();
-    for (const int fd : {asked, wake_, listener_})
-      if (fd >= 0) ::close(fd);
-  }
-
-  Result<void> listen(const bus::Address& at) {
-    const auto failure = [&at](const std::string& why) {
-      return fail("cannot serve metrics at " + to_text(at) + ": " + why +
-                  " (choose another address with --metrics ADDRESS:PORT)");
-    };
-    addrinfo hints{};
-    hints.ai_flags = AI_NUMERICHOST;
-    hints.ai_socktype = SOCK_STREAM;
-    addrinfo* found = nullptr;
-    if (const int error = ::getaddrinfo(at.host.c_str(), std::to_string(at.port).c_str(), &hints, &found))
-      return failure(::gai_strerror(error));
-    const std::unique_ptr<addrinfo, void (*)(addrinfo*)> address(found, ::freeaddrinfo);
-    const int on = 1;
-    sockaddr_in6 bound{};  // An IPv4 address has its port at the same offset.
-    socklen_t size = sizeof bound;
-    listener_ = ::socket(address->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    if (listener_ < 0 || ::setsockopt(listener_, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
-        ::bind(listener_, address->ai_addr, address->ai_addrlen) != 0 || ::listen(listener_, SOMAXCONN) != 0 ||
-        ::getsockname(listener_, reinterpret_cast<sockaddr*>(&bound), &size) != 0)
-      return failure(std::generic_category().message(errno));
-    url = "http://" + bus::to_text({at.host, ntohs(bound.sin6_port)}) + "/metrics";
-    thread_ = std::thread([this] {
-      while (!stopping_) turn();
-    });
-    return {};
-  }
-
-  void answer(Readings readings) {
+MetricsServer::~MetricsServer() {
+  {
     const std::lock_guard lock(mutex_);
-    delivered_ = std::move(readings);
-    ::eventfd_write(wake_, 1);
+    stopping_ = true;
   }
-
-  const int asked = ::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-  std::string url;
-
- private:
-  void turn() {
-    now_ = bus::steady_now();
-    const bool accepts = now_ >= accept_at_;
-    TimePoint deadline = std::min(reactor_deadline_, accepts ? now_ + 1h : accept_at_);
-    std::array<pollfd, kMostConnections + 2> polled{{{wake_, POLLIN, 0}, {accepts ? listener_ : -1, POLLIN, 0}}};
-    nfds_t count = 2;
-    for (const auto& connection : connections_) {
-      deadline = std::min(deadline, connection.deadline);
-      if (connection.fd >= 0 && !connection.request) polled[count++] = {connection.fd, POLLIN, 0};
-      if (!connection.output.empty()) polled[count++] = {connection.fd, POLLOUT, 0};
-    }
-    ::poll(polled.data(), count, static_cast<int>(std::max(deadline - now_, Duration()) / 1ms + 1));
-    now_ = bus::steady_now();
-    if (polled[0].revents != 0) take_readings();
-    if (now_ >= reactor_deadline_) respond_to_waiting(nullptr);
-    for (auto& connection : connections_)
-      if (connection.fd >= 0 && (!advance(connection) || now_ >= connection.deadline)) connection.close();
-    if (polled[1].revents != 0) accept();
-  }
-
-  void accept() {
-    const int fd = ::accept4(listener_, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
-    if (fd < 0) {  // Without the pause, a process that is out of descriptors would spin here.
-      if (errno != EAGAIN && errno != ECONNABORTED) accept_at_ = now_ + kAcceptPause;
-      return;
-    }
-    for (auto& connection : connections_)
-      if (connection.fd < 0) {
-        connection = {fd, now_ + kTransferTimeout};
-        return;
-      }
-    ::close(fd);
-  }
-
-  /// Sends once and receives once at most, so that no client can delay the others. False: close the connection.
-  bool advance(ScrapeConnection& connection) {
-    if (!connection.output.empty()) {
-      const auto rest = std::string_view(connection.output).substr(connection.sent);
-      const auto count = ::send(connection.fd, rest.data(), rest.size(), MSG_NOSIGNAL);
-      if (count < 0) return errno == EAGAIN;
-      connection.sent += static_cast<std::size_t>(count);
-      if (connection.sent < connection.output.size()) return true;
-      if (!connection.request || !connection.request->keep_alive) return false;
-      connection = {connection.fd, now_ + kIdleTimeout, std::move(connection.input)};
-      take_request(connection);
-    }
-    if (connection.request) return true;
-    std::array<char, kMostScrapeBytes> buffer;
-    const auto count = ::recv(connection.fd, buffer.data(), buffer.size() - connection.input.size(), 0);
-    if (count <= 0) return count < 0 && errno == EAGAIN;
-    connection.input.append(buffer.data(), static_cast<std::size_t>(count));
-    take_request(connection);
-    return true;
-  }
-
-  void take_request(ScrapeConnection& connection) {
-    connection.request = take_scrape(connection.input);
-    if (!connection.request) return;
-    if (!connection.request->error_status.empty() || now_ < valid_until_) return respond(connection, &readings_);
-    connection.deadline = kNever;
-    if (reactor_deadline_ != kNever) return;
-    reactor_deadline_ = now_ + kReactorTimeout;
-    ::eventfd_write(asked, 1);
-  }
-
-  void take_readings() {
-    std::unique_lock lock(mutex_);
-    eventfd_t count = 0;
-    ::eventfd_read(wake_, &count);
-    auto delivered = std::exchange(delivered_, std::nullopt);
-    lock.unlock();
-    if (!delivered) return;
-    readings_ = *std::move(delivered);
-    readings_.metrics += own_();
-    valid_until_ = now_ + kReadingsValid;
-    respond_to_waiting(&readings_);
-  }
-
-  void respond_to_waiting(const Readings* readings) {
-    reactor_deadline_ = kNever;
-    for (auto& connection : connections_) respond(connection, readings);
-  }
-
-  void respond(ScrapeConnection& connection, const Readings* readings) const {
-    if (!connection.request || !connection.output.empty()) return;
-    connection.output = response_to(*connection.request, readings);
-    connection.deadline = now_ + kTransferTimeout;
-  }
-
-  const std::function<std::string()> own_;
-  const int wake_ = ::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-  int listener_ = -1;
-  std::atomic<bool> stopping_ = false;
-  std::mutex mutex_;
-  std::optional<Readings> delivered_;  ///< guarded by the mutex
-
-  std::array<ScrapeConnection, kMostConnections> connections_;
-  Readings readings_;
-  TimePoint now_;
-  TimePoint valid_until_ = kLongAgo;
-  TimePoint reactor_deadline_ = kNever;  ///< never, unless the reactor has been asked
-  TimePoint accept_at_ = kLongAgo;
-  std::thread thread_;
-};
-
-MetricsServer::MetricsServer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
-MetricsServer::~MetricsServer() = default;
+  answered_.notify_all();
+  if (daemon_) MHD_stop_daemon(daemon_);
+  ::close(asked_);
+}
 
 Result<std::unique_ptr<MetricsServer>> MetricsServer::open(const std::string& address,
                                                            std::function<std::string()> own) {
   const auto at = bus::parse_address(address);
   if (!at) return fail("--metrics: " + at.error().message);
-  auto impl = std::make_unique<Impl>(std::move(own));
-  if (auto listening = impl->listen(*at); !listening) return tl::unexpected<Error>(listening.error());
-  return std::unique_ptr<MetricsServer>(new MetricsServer(std::move(impl)));
+  const auto failure = [&at](const std::string& why) {
+    return fail("cannot serve metrics at " + to_text(*at) + ": " + why +
+                " (choose another address with --metrics ADDRESS:PORT)");
+  };
+  addrinfo hints{};
+  hints.ai_flags = AI_NUMERICHOST;
+  addrinfo* found = nullptr;
+  if (const int error = ::getaddrinfo(at->host.c_str(), std::to_string(at->port).c_str(), &hints, &found))
+    return failure(::gai_strerror(error));
+  const std::unique_ptr<addrinfo, void (*)(addrinfo*)> local(found, ::freeaddrinfo);
+  std::unique_ptr<MetricsServer> server(new MetricsServer(std::move(own)));
+  // A request blocks while it waits for the reactor, so each connection has a thread.
+  unsigned flags = unsigned{MHD_USE_POLL_INTERNAL_THREAD} | MHD_USE_THREAD_PER_CONNECTION | MHD_USE_ITC;
+  if (local->ai_family == AF_INET6) flags |= MHD_USE_DUAL_STACK;
+  server->daemon_ =
+      MHD_start_daemon(flags, at->port, nullptr, nullptr, on_scrape, server.get(), MHD_OPTION_SOCK_ADDR, local->ai_addr,
+                       MHD_OPTION_CONNECTION_LIMIT, kMostConnections, MHD_OPTION_CONNECTION_MEMORY_LIMIT,
+                       kConnectionMemory, MHD_OPTION_CONNECTION_TIMEOUT, kSilentSeconds, MHD_OPTION_NOTIFY_COMPLETED,
+                       on_scrape_done, nullptr, MHD_OPTION_END);
+  if (!server->daemon_) return failure(std::generic_category().message(errno));
+  const std::uint16_t port = MHD_get_daemon_info(server->daemon_, MHD_DAEMON_INFO_BIND_PORT)->port;
+  server->url_ = "http://" + bus::to_text({at->host, port}) + "/metrics";
+  return server;
 }
-
-const std::string& MetricsServer::url() const { return impl_->url; }
-int MetricsServer::asked_fd() const { return impl_->asked; }
-void MetricsServer::answer(Readings readings) { impl_->answer(std::move(readings)); }
 
 bool MetricsServer::take_question() {
   eventfd_t count = 0;
-  return ::eventfd_read(impl_->asked, &count) == 0;
+  return ::eventfd_read(asked_, &count) == 0;
+}
+
+void MetricsServer::answer(Readings readings) {
+  const std::lock_guard lock(mutex_);
+  readings.metrics += own_text_;
+  readings_ = std::make_shared<const Readings>(std::move(readings));
+  valid_until_ = bus::steady_now() + kReadingsValid;
+  is_asking_ = false;
+  answered_.notify_all();
+}
+
+std::shared_ptr<const Readings> MetricsServer::wait_for_readings() {
+  std::unique_lock lock(mutex_);
+  if (bus::steady_now() < valid_until_) return readings_;
+  if (!std::exchange(is_asking_, true)) {
+    own_text_ = own_();
+    ::eventfd_write(asked_, 1);
+  }
+  const auto stale = readings_;
+  answered_.wait_for(lock, kReactorTimeout, [&] { return stopping_ || readings_ != stale; });
+  return readings_ == stale ? nullptr : readings_;
 }
 
 }  // namespace gavel::node

@@ -1,15 +1,18 @@
-// Serves the metrics over HTTP, in a thread of its own that exists only if somebody wants them (--metrics). The thread
-// never looks at the node: it asks for a text by an eventfd that the reactor watches, the reactor renders it and hands
-// it over, and one text serves all who ask within a moment. So whoever scrapes, however often, slowly or malformed,
-// costs the reactor one rendering now and then. Connections, their number and their time are bounded.
+// Serves the metrics over HTTP with libmicrohttpd, in threads that exist only with --metrics. They never look at the
+// node. They ask for a text through an eventfd that the reactor watches, and that text serves all requests for a
+// moment. So no client can cost the reactor more than one rendering now and then.
 #pragma once
 
-#include <cstdint>
+#include <condition_variable>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <string>
 
 #include "common/base/result.hpp"
+#include "common/base/time.hpp"
+
+struct MHD_Daemon;
 
 namespace gavel::node {
 
@@ -22,26 +25,39 @@ struct Readings {
 
 class MetricsServer {
  public:
-  /// Binds to "a.b.c.d" (a free port) or "a.b.c.d:port", and starts the thread. `own` is called in that thread, for
+  /// Binds to "a.b.c.d" (a free port) or "a.b.c.d:port", and starts to serve. `own` is called outside the reactor, for
   /// what is appended to each text. The error is for the operator.
   static Result<std::unique_ptr<MetricsServer>> open(const std::string& address, std::function<std::string()> own);
-  /// Closes all connections and ends the thread.
+  /// Closes all connections and ends the threads.
   ~MetricsServer();
   MetricsServer(const MetricsServer&) = delete;
   MetricsServer& operator=(const MetricsServer&) = delete;
 
   /// "http://a.b.c.d:port/metrics"
-  const std::string& url() const;
+  const std::string& url() const { return url_; }
   /// Readable when an answer is wanted; for the reactor's poll.
-  int asked_fd() const;
+  int asked_fd() const { return asked_; }
   /// True, once, if an answer is wanted.
   bool take_question();
   void answer(Readings readings);
+  /// For the server's threads. Returns null if the reactor does not answer in time.
+  std::shared_ptr<const Readings> wait_for_readings();
 
  private:
-  class Impl;
-  explicit MetricsServer(std::unique_ptr<Impl> impl);
-  std::unique_ptr<Impl> impl_;
+  explicit MetricsServer(std::function<std::string()> own);
+
+  const std::function<std::string()> own_;
+  const int asked_;
+  MHD_Daemon* daemon_ = nullptr;
+  std::string url_;
+
+  std::mutex mutex_;  ///< Guards all of the following.
+  std::condition_variable answered_;
+  std::shared_ptr<const Readings> readings_;
+  std::string own_text_;
+  TimePoint valid_until_ = kLongAgo;
+  bool is_asking_ = false;
+  bool stopping_ = false;
 };
 
 }  // namespace gavel::node
