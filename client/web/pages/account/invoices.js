@@ -2,7 +2,14 @@
 // page show them.
 import { url } from '../all/config.js';
 import { $, button, el, fill, link } from '../all/dom.js';
-import { goToCheckout, hadNoCheckout, isBackFromCheckout, showProvider, testNotice } from '../all/payment.js';
+import {
+  goToCheckout,
+  hadNoCheckout,
+  isBackFromCheckout,
+  showProvider,
+  testNotice,
+  waitingForCheckout,
+} from '../all/payment.js';
 import { ifThere } from '../all/person.js';
 import { account, complain, confirmed, gavel, notice, whole } from '../all/site.js';
 import { dayIn, fromServer, money, t } from '../all/words.js';
@@ -180,6 +187,7 @@ function articleOf(one, isFirstDue) {
       hadNoCheckout(last.reason) &&
       isPayable(one) &&
       el('p.wrong.small', `${t('Card payment unavailable')}. ${t('Reason: {0}', fromServer('decline', last.reason))}`),
+    one.number === awaited && isUnderWay(one) && provider?.checkout && el('p.small', waitingForCheckout()),
     isBackFromCheckout &&
       isUnderWay(one) &&
       el('p.small', t('If you have paid, the confirmation will appear here. Do not pay again.')),

@@ -2,7 +2,7 @@
 import { config, houseName, url } from './config.js';
 import { $, button, el, fill, link, set } from './dom.js';
 import { logIn } from './login.js';
-import { account, become, gavel, inform, isStaff, recognise } from './site.js';
+import { account, become, gavel, inform, isStaff, recognise, tellNotLoaded } from './site.js';
 import { t, translatePage } from './words.js';
 
 const { house } = config;
@@ -158,6 +158,14 @@ export async function offerClusterPage() {
   $('house').hidden = audience !== 'everybody' && !(audience === 'staff' && isStaff());
 }
 
+/** Some e-mails link to `#email=ADDRESS`. The address must not stay in a URL that the reader may share. */
+function offerLoginLink() {
+  const email = new URLSearchParams(location.hash.slice(1)).get('email');
+  if (!email) return;
+  history.replaceState(history.state, '', location.pathname + location.search);
+  import('./login_link.js').then(links => links.offerLinkTo(email)).catch(tellNotLoaded);
+}
+
 /**
  * Translates the page, draws its frame and finds out who is logged in.
  * @param {() => unknown} onaccount runs once that is known, and after each login and logout
@@ -177,4 +185,6 @@ export function startPage(onaccount, current = '') {
     return onaccount();
   };
   void recognise();
+  offerLoginLink();
+  addEventListener('hashchange', offerLoginLink);
 }

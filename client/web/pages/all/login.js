@@ -1,6 +1,7 @@
 // The dialogs for logging in and creating an account.
 import { Refusal } from '../../../../client/js/src/gavel.js';
-import { button, checkbox, el, field, fill, set } from './dom.js';
+import { config } from './config.js';
+import { button, checkbox, el, field, fill, link, set } from './dom.js';
 import {
   account,
   ask,
@@ -223,7 +224,8 @@ export function askForLogin(note, name = '') {
 }
 
 /**
- * Asks for the password of the account that requested a verification link, and logs in to it.
+ * Asks for the password of the account that requested a verification link, and logs in to it. It offers no login link,
+ * because the address may be a typing error, and its reader a stranger.
  * @param {string} token @returns {Promise<boolean>} false if the visitor cancels
  */
 export async function logInByLink(token) {
@@ -237,7 +239,14 @@ export async function logInByLink(token) {
       passwordField(),
       secondFactor,
       rememberBox(),
-      linkOffer({ onlogin: become }),
+      el(
+        'p.small',
+        t(
+          'If you do not know the password, open the link in a browser in which you are logged in, or contact the auction house.',
+        ),
+        ' ',
+        config.house.email ? link('a', config.house.email, `mailto:${config.house.email}`) : config.house.phone,
+      ),
     ],
     t('Confirm'),
     async ({ password, code = '', remember }) => {
@@ -253,13 +262,7 @@ export async function logInByLink(token) {
         );
       } catch (error) {
         showCodeIfNeeded(secondFactor, error);
-        if (verdictOf(error) === 'wrong_password')
-          throw new Error(
-            t(
-              'Incorrect password. If you have forgotten the password of a new account, sign up again with this address.',
-            ),
-            { cause: error },
-          );
+        if (verdictOf(error) === 'wrong_password') throw new Error(t('Incorrect password.'), { cause: error });
         if (verdictOf(error) !== 'link_invalid') throw error;
         refusal = error;
       }
@@ -270,7 +273,14 @@ export async function logInByLink(token) {
 
 /** @param {(label: string, step: Step) => HTMLElement} goTo */
 function askForAccount(goTo) {
-  let isCreated = false;
+  /** The password of the account, once it exists. */
+  let saved = '';
+  const nameField = field(t('User name (optional)'), {
+    name: 'name',
+    autocomplete: 'username',
+    ...verbatim,
+    required: false,
+  });
   const progress = set(el('p.small'), { role: 'status', hidden: '' });
   /** When many guests sign up at once, they wait their turn. @template T @param {Promise<T>} request */
   const withProgress = request => {
@@ -291,7 +301,7 @@ function askForAccount(goTo) {
     t('Create an account'),
     [
       emailField(false),
-      field(t('User name (optional)'), { name: 'name', autocomplete: 'username', ...verbatim, required: false }),
+      nameField,
       newPasswordField(t('Password'), 'password'),
       rememberBox(),
       el('p', goTo(t('I already have an account'), 'login')),
@@ -302,11 +312,13 @@ function askForAccount(goTo) {
       const [name, email, { password }] = [values.name.trim(), values.email.trim(), values];
       if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.'));
       // If the address is refused, the next attempt must not create a second account.
-      if (!isCreated)
+      if (!saved)
         await become(
           await withProgress(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() })),
         );
-      isCreated = true;
+      else if (password !== saved) await gavel.command('/api/account/password', { password: saved, next: password });
+      saved = password;
+      nameField.querySelector('input')?.toggleAttribute('readonly', true);
       if (!email) return;
       await gavel.command('/api/person', { details: { email, language } });
       tellLinkSent(email);

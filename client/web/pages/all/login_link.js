@@ -46,7 +46,13 @@ async function requestLink(title, about, address, note) {
     inform(t('Check your e-mail'), [
       el(
         'p',
-        t('If this address has an account or an invitation, we have sent it a link. Use the link within one hour.'),
+        t('If this address has an account or an invitation, we will send it a link. Use the link within one hour.'),
+      ),
+      el(
+        'p',
+        t(
+          'We send at most five links an hour. If no new one arrives, use an earlier one, or contact the auction house.',
+        ),
       ),
     ]);
   return isSent ? entered : '';
@@ -55,7 +61,9 @@ async function requestLink(title, about, address, note) {
 export const askForReset = (address = '') =>
   requestLink(
     t('Reset your password'),
-    t('Enter your account’s address. If it is not verified yet, you get a new verification link instead.'),
+    t(
+      'Enter your account’s address. If you have never verified it, you get a verification link instead, which needs your password. Without that, contact the auction house.',
+    ),
     address,
   );
 
@@ -64,15 +72,16 @@ export const askForLoginLink = (address = '', note) =>
   requestLink(
     t('E-mail me a link'),
     t(
-      'With the link, you can log in without a password, or choose one. It logs in only the browser in which you use it.',
+      'With the link, you can log in without a password, or choose one. It logs in only the browser in which you use it. If you have never verified your address and do not know your password, contact the auction house.',
     ),
     address,
     note,
   );
 
-/** Opens the dialog for a returning guest, whose message names their address. @param {string} email */
+/** Opens the login for the reader of a message that names their address. @param {string} email */
 export async function offerLinkTo(email) {
-  if (((await hasLogin()) && (await ownsAddress(email))) || !(await hasLoginLinks())) return;
+  if ((await hasLogin()) && (await ownsAddress(email))) return;
+  if (!(await hasLoginLinks())) return void logIn(false, email);
   const withPassword = button('button.link', t('Log in with a password'), () => {
     withPassword.closest('dialog')?.close();
     void logIn(false, email);

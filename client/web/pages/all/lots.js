@@ -1,6 +1,6 @@
 // How a lot's price, time and state are worded, on every page that shows lots.
 import { el } from './dom.js';
-import { countdown, money, moneyRange, number, t } from './words.js';
+import { countdown, money, moneyRange, number, rate, t } from './words.js';
 
 /** @import { Api } from './words.js' */
 /**
@@ -102,4 +102,27 @@ export function standingOf({ fate, view, highest }, isCurrent) {
     lost: ['done', t('Not won')],
   }[fate];
   return el(`span.st.${shape}`, word);
+}
+
+/** @param {Api['Band'][]} bands @param {string} currency */
+export const bandsText = (bands, currency) =>
+  bands
+    .map(({ from, rate: share }) =>
+      from ? t('{0} on the portion above {1}', rate(share), money({ minor: from, currency })) : rate(share),
+    )
+    .join(', ');
+
+/**
+ * Says what a sale adds to the hammer price. It is empty if nothing is added.
+ * @param {Api['SaleView']['terms']} terms @param {Api['LotTerms'][]} lots
+ */
+export function chargesText({ premium, tax, tax_treatment, limit }, lots) {
+  const varies = tax_treatment || lots.some(({ billing }) => billing.premium || billing.tax_treatment);
+  return [
+    premium.length > 0 && t('Buyer’s premium: {0}.', bandsText(premium, limit.currency)),
+    tax > 0 && !tax_treatment && t('Tax: {0} of the premium, unless the lot states otherwise.', rate(tax)),
+    varies && t('Each lot states its own premium and tax.'),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

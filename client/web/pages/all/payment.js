@@ -32,6 +32,12 @@ export async function showProvider(path) {
   return provider;
 }
 
+/** For a visitor who has asked to pay, and whose checkout does not exist yet. */
+export const waitingForCheckout = () =>
+  t(
+    'Waiting for the card provider’s page. Nothing has been charged. If it does not open, come back later or pay by bank transfer.',
+  );
+
 /** The address comes from another program, so it must not be able to run a script. @param {string} address */
 export function goToCheckout(address) {
   if (/^https?:\/\//i.test(address)) location.assign(address);

@@ -62,7 +62,7 @@ export async function missingFor() {
     rules.email &&
       email &&
       !person?.email_verified &&
-      el('li', t('Verify your e-mail address with the link that we sent to {0}.', email), ' ', resendButton(email)),
+      el('li', t('Verify your e-mail address with the link in our e-mail to {0}.', email), ' ', resendButton(email)),
     rules.address && !name && !company && el('li', settings(t('Add your name'))),
     rules.address &&
       !(billing?.street && billing.city && billing.country) &&

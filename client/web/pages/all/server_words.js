@@ -181,7 +181,6 @@ const meanings = {
   sale_paused: phrase('The sale is paused. Try again after it has resumed.'),
   schedule_invalid: phrase('These times are not possible. They must be in the future, in order, and within a year.'),
   staff_required: phrase('Your account is not allowed to do this. Ask an admin.'),
-  terms_changed: phrase('The terms of the sale have just changed. Read them and register again.'),
   too_long: phrase('The text is too long. Shorten it.'),
   undo_outdated: phrase('The lot has changed since that step, so you cannot undo it.'),
   unknown_lot: phrase('There is no such lot. Check its number.'),

@@ -120,9 +120,18 @@ export function notice(standing, word, rest = '') {
   if (standing === 'lead') fading = setTimeout(() => fill($('notice')), 6000);
 }
 
-/** The cluster sends the link by itself when an account saves a new address. @param {string} email */
-export const tellLinkSent = email =>
-  notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email));
+/** The cluster queues the link by itself when an account saves a new address. @param {string} email */
+export function tellLinkSent(email) {
+  notice(
+    'watch',
+    t('Check your e-mail'),
+    t('We are sending a link to {0}. If it does not arrive, contact the auction house.', email),
+  );
+  // The notice has served its purpose once the visitor has left for their inbox.
+  const text = $('notice').textContent;
+  const clear = () => $('notice').textContent === text && fill($('notice'));
+  document.addEventListener('visibilitychange', clear, { once: true });
+}
 
 /** The latest notice about a request that failed in an outage. */
 let outage = { text: '', at: 0 };
@@ -212,7 +221,8 @@ export function confirmed(title, content, action, refusal = t('Cancel')) {
   );
   yes.disabled = true;
   no.textContent = refusal;
-  no.focus();
+  no.focus({ preventScroll: true });
+  no.closest('dialog')?.scrollTo(0, 0);
   setTimeout(() => (yes.disabled = false), reactionTime);
   return answer;
 }

@@ -277,6 +277,7 @@ export function wordsFor(error) {
     bidding_against_self: t(
       'You already have a bid on this lot with another paddle. To change it, contact the auction house.',
     ),
+    terms_changed: t('The terms of the sale have just changed. Read them, and accept them again.'),
     bidder_blocked: t('This paddle is blocked. Contact the auction house.'),
     role_required: t('Your account is not approved for this. Contact the auction house.'),
     no_payment_service: t('Online payment is not available. Pay by bank transfer or in cash.'),

@@ -30,21 +30,24 @@ const lotCount = (/** @type {Sale} */ sale) => (sale.lots === 1 ? t('1 lot') : t
 function statusOf(sale) {
   if (!sale.available) return el('span.st.out', t('Temporarily unavailable'));
   if (sale.draft) return el('span.st.watch', t('Draft'));
+  if (sale.paused) return el('span.st.out', t('Paused'));
   if (isRunning(sale)) return el('span.st.move', sale.live ? t('Live now') : t('Open for bidding'));
   return el('span.st.watch', !sale.start ? t('Not yet open') : sale.live ? t('Live sale') : t('Timed sale'));
 }
 
 /** @param {Sale} sale */
 function scheduleOf(sale) {
+  if (sale.paused) return '';
   if (isRunning(sale)) return sale.closes > 0 && closesFrom(sale.closes, now());
   return sale.start > 0 && opensAt(sale.start, now());
 }
 
 function drawCountdown() {
   if (!featured) return;
-  const [label, when] = isRunning(featured)
+  const [label, planned] = isRunning(featured)
     ? [t('Next lot closes in'), featured.closes]
     : [t('Opens in'), featured.start];
+  const when = featured.paused ? 0 : planned;
   const figure = (/** @type {string} */ caption, /** @type {string} */ value) =>
     el('div', el('dt.cap', caption), el('dd.fig', value));
   fill(
@@ -55,7 +58,14 @@ function drawCountdown() {
 
 /** @param {Sale} sale */
 function drawHero(sale) {
-  const key = JSON.stringify([sale.sale, sale.title, sale.description, sale.cover, sale.lots, isRunning(sale)]);
+  const key = JSON.stringify([
+    sale.sale,
+    sale.title,
+    sale.description,
+    sale.cover,
+    sale.lots,
+    statusOf(sale).textContent,
+  ]);
   if ($('featured').dataset.key === key) return;
   $('featured').dataset.key = key;
   fill(
@@ -87,7 +97,9 @@ async function drawRegistration(sale, reading) {
 function drawPreview() {
   arrange(
     $('first-lots'),
-    preview.map(({ sale, terms, view }, i) => (cards[i] ??= new Card()).draw({ sale, terms, view, now: now() }, false)),
+    preview.map(({ sale, terms, view, paused }, i) =>
+      (cards[i] ??= new Card()).draw({ sale, terms, view, now: paused || now(), paused: paused > 0 }, false),
+    ),
   );
   $('preview').hidden = !preview.length;
 }

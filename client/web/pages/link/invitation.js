@@ -3,6 +3,7 @@ import { Refusal } from '../../../../client/js/src/gavel.js';
 import { el } from '../all/dom.js';
 import { askForLogin, device, logInByLink } from '../all/login.js';
 import { hasLoginLinks, hasReturnedByLink, ownsAddress } from '../all/login_link.js';
+import { askForRequiredDetails, readRequirements } from '../all/own_details.js';
 import { become, confirmed, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 import { randomSecret } from './secret.js';
@@ -26,13 +27,28 @@ async function acceptTerms(api, revision) {
     try {
       if ((await gavel.get(`${api}/mine`)).paddle) return void (await gavel.command(`${api}/register`, { revision }));
     } catch (error) {
-      // Staff have registered the guest, who can therefore bid without the address that others need.
-      if (!(error instanceof Refusal)) throw error;
-      if (['sender_not_allowed', 'terms_changed', 'sale_archived'].includes(error.code ?? '')) return;
+      if (!(error instanceof Refusal) || ['sender_not_allowed', 'terms_changed'].includes(error.code ?? ''))
+        throw error;
+      if (error.code === 'sale_archived') return;
     }
     await new Promise(resolve => setTimeout(resolve, 250));
   }
   throw new Error(t('Your login is ready, but your paddle is not. Try again in a moment.'));
+}
+
+/**
+ * Staff have registered the guest, who can therefore bid without the address that others need. The invoice needs it.
+ * @param {SalePath} api @param {number} revision
+ */
+async function finishRegistration(api, revision) {
+  // During an upgrade, an older node records the acceptance only once the guest has entered the address.
+  const isRefused = await acceptTerms(api, revision).catch(
+    error => error.code === 'sender_not_allowed' || Promise.reject(error),
+  );
+  const [rules, person] = await readRequirements();
+  const note = el('p', t('The auction house needs these details for your invoice.'));
+  await askForRequiredDetails(rules, person?.details, note);
+  if (isRefused) await acceptTerms(api, revision);
 }
 
 /**
@@ -174,6 +190,6 @@ export async function acceptInvitation(token, way, password, { terms, revision }
       { cause: error },
     );
   });
-  if (isAccepted) await acceptTerms(`/api/sales/${terms.sale}`, revision);
+  if (isAccepted) await finishRegistration(`/api/sales/${terms.sale}`, revision);
   return isAccepted;
 }

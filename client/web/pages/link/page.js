@@ -6,15 +6,17 @@ import { $, button, el, field, fill, link, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
 import { device, logIn, logInByLink, logOut, newPasswordField, passwordField } from '../all/login.js';
 import { askForLoginLink, askForReset, hasLoginLinks, returnToKeptPage } from '../all/login_link.js';
+import { chargesText } from '../all/lots.js';
 import { readOwnName } from '../all/person.js';
 import { keptBid } from '../all/resume.js';
 import { account, become, explain, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
-import { rate, t } from '../all/words.js';
+import { t } from '../all/words.js';
 import { acceptInvitation, findWay, readInvitation, useOtherAccount } from './invitation.js';
 import { randomSecret } from './secret.js';
 
 /** @import { Child } from '../all/dom.js' */
+/** @import { Api } from '../all/words.js' */
 /** @import { Way } from './invitation.js' */
 
 const token = new URLSearchParams(location.search).get('token') ?? '';
@@ -160,7 +162,7 @@ async function offerLogin() {
 
 /** @param {boolean} all */
 async function unsubscribe(all) {
-  /** @type {import('../all/words.js').Api['MailPreferences']} */
+  /** @type {Api['MailPreferences']} */
   const { on } = await gavel.post('/api/person/unsubscribe', { token, all });
   const stopAll = () => unsubscribe(true).catch(error => fill($('about'), explain(error)));
   show(
@@ -251,22 +253,45 @@ async function showTwoPeople(guest) {
   );
 }
 
+/** @param {string} id */
+const readSale = async id => /** @type {Api['SaleView']} */ ((await gavel.get(`/api/sales/${id}`)).sale);
+
+/** @param {Api['SaleView']} sale */
+function termsOf({ terms }) {
+  const charges = chargesText(terms, []);
+  return [
+    el(
+      'p.small',
+      t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.'),
+    ),
+    charges && el('p.small', charges),
+    terms.conditions && el('details', el('summary', t('Conditions of sale')), el('p.serif.lines', terms.conditions)),
+  ];
+}
+
 /** @param {Way} [wanted] */
 async function offerInvitation(wanted) {
   const remedy = await remedyForInvitation();
   try {
     const guest = await readInvitation(token);
     const way = wanted ?? (await findWay(token));
-    const sale = /** @type {import('../all/words.js').Api['SaleView']} */ (
-      (await gavel.get(`/api/sales/${guest.sale}`)).sale
-    );
-    const { title, premium, conditions } = sale.terms;
+    let sale = await readSale(guest.sale);
+    const shownTerms = el('div.stack', ...termsOf(sale));
+    /** The guest must read changed terms before the next attempt. @param {any} error */
+    const redrawTerms = async error => {
+      if (error.code !== 'terms_changed') throw error;
+      sale = await readSale(guest.sale);
+      fill(shownTerms, ...termsOf(sale))
+        .querySelector('details')
+        ?.toggleAttribute('open', true);
+      throw error;
+    };
     const progress = set(el('p.small'), { role: 'status' });
     const withOtherAccount = async () => {
       if (await useOtherAccount(guest.name)) form.dispatchEvent(new SubmitEvent('submit', { cancelable: true }));
     };
     offer(
-      title,
+      sale.terms.title,
       way === 'password' && !sale.closed
         ? t('Welcome, {0}. Choose a password, and you are ready to bid.', guest.name)
         : t('Welcome, {0}.', guest.name),
@@ -274,22 +299,16 @@ async function offerInvitation(wanted) {
         Boolean(sale.closed) && el('p', t('This sale has ended.')),
         field(t('E-mail address'), { value: guest.email, readonly: '', autocomplete: 'username' }),
         ...(await loginFields(way, guest.name)),
-        el(
-          'p.small',
-          t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.'),
-        ),
-        premium.length > 0 &&
-          el('p.small', t('Buyer’s premium: {0}.', premium.map(band => rate(band.rate)).join(', '))),
-        conditions && el('details', el('summary', t('Conditions of sale')), el('p.serif.lines', conditions)),
+        shownTerms,
         progress,
       ],
       sale.closed ? t('Accept') : t('Accept the terms and start bidding'),
       async values => {
         if (way !== 'owner' && way !== 'chosen')
           fill(progress, t('Creating your account. This can take up to a minute, so keep this page open.'));
-        const isAccepted = await acceptInvitation(token, way, String(values.get('password')), sale).finally(() =>
-          fill(progress),
-        );
+        const isAccepted = await acceptInvitation(token, way, String(values.get('password')), sale)
+          .catch(redrawTerms)
+          .finally(() => fill(progress));
         if (isAccepted) return location.replace(saleUrl(guest.sale));
         await showTwoPeople(guest.name);
       },

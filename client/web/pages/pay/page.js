@@ -2,7 +2,7 @@
 // Mail scanners open links, so no payment starts until the visitor presses the button.
 import { $, button, el, fill } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
-import { goToCheckout, showProvider } from '../all/payment.js';
+import { goToCheckout, showProvider, waitingForCheckout } from '../all/payment.js';
 import { swapPaymentLink } from '../all/resume.js';
 import { complain, gavel, verdictOf } from '../all/site.js';
 import { money, t } from '../all/words.js';
@@ -12,7 +12,8 @@ import { money, t } from '../all/words.js';
 const token = new URLSearchParams(location.search).get('token') ?? '';
 /** @type {Invoice} */
 let invoice;
-let takesCards = false;
+/** @type {import('../all/words.js').Api['ProviderInfo'] | undefined} */
+let provider;
 let awaitsCheckout = false;
 let isSending = false;
 /** Whether the notice is about a failed read, which the next successful read outdates. */
@@ -21,6 +22,8 @@ let hasReadFailed = false;
 let pause = 500;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let nextRead;
+
+const offersCards = () => !['', 'none'].includes(provider?.name ?? '');
 
 /** @param {string} heading @param {import('../all/dom.js').Child[]} state */
 function show(heading, ...state) {
@@ -38,6 +41,7 @@ function leaveForCheckout() {
 function draw() {
   const { number, balance, paying, failed, cancelled, checkout } = invoice;
   const isDue = balance.minor > 0;
+  const takesCards = offersCards();
   show(
     t('Invoice {0}', number),
     isDue && el('p.figure.fig', money(balance, true)),
@@ -49,7 +53,9 @@ function draw() {
         'p',
         el('span.st.watch', t('Payment in progress')),
         ' ',
-        t('If you have paid, the confirmation will appear here. Do not pay again.'),
+        awaitsCheckout && provider?.checkout
+          ? waitingForCheckout()
+          : t('If you have paid, the confirmation will appear here. Do not pay again.'),
       ),
     isDue && failed && el('p.wrong', t('The last card payment was not completed. Try again, or pay by bank transfer.')),
     isDue && !takesCards && el('p', t('Online payment is not available. Pay by bank transfer or in cash.')),
@@ -70,7 +76,7 @@ function readLater() {
 async function read() {
   try {
     invoice = await gavel.get('/api/ledger/link', { token });
-    takesCards ||= !['', 'none'].includes((await showProvider('/api/ledger/provider'))?.name ?? '');
+    if (!offersCards()) provider = await showProvider('/api/ledger/provider');
     if (hasReadFailed || invoice.balance.minor <= 0) fill($('notice'));
     hasReadFailed = false;
     draw();

@@ -62,12 +62,21 @@ let refused;
 let staysUntil = 0;
 /** The lot for which the page has looked for an amount from before the registration. */
 let resumed = '';
-/** A request that got no response. @type {{lot: string, isBid: boolean, highest: number, since: number} | undefined} */
+/**
+ * A request that got no response.
+ * @type {{lot: string, isBid: boolean, buys: boolean, highest: number, since: number} | undefined}
+ */
 let unanswered;
+/** What the visitor was entering when the lot closed. @type {{minor: number, buys: boolean, since: number} | undefined} */
+let unsent;
+/** The lot that the form's message is about. */
+let subject = '';
+/** The account that was last logged in. What it has typed is secret. */
+let owner = '';
 
 /** @param {string} words */
-function say(words) {
-  unanswered = undefined;
+function say(words, about = lot) {
+  [unanswered, unsent, subject] = [undefined, undefined, about];
   fill($('wrong'), words);
 }
 
@@ -119,6 +128,19 @@ const buyNowPrice = (minor, { terms }) => (terms.buy_now > 0 && minor >= terms.b
 
 /** Whether one bid can buy the lot now. @param {Situation} now */
 const canBuyNow = ({ terms, view }) => view.state === 'open' && terms.buy_now > 0 && !hasReachedBuyNow(view);
+
+/** Whether the amount is meant to buy the lot outright. @param {number} minor @param {Situation} now */
+const isPurchase = (minor, now) => now.terms.kind === 'dutch' || buyNowPrice(minor, now) > 0;
+
+/** For a visitor who wanted to buy the lot. It is empty unless a rival has bought it. @param {Api['LotView']} [view] */
+const rivalBought = view =>
+  view?.state === 'sold' && !isOwnPaddle(view.leader)
+    ? t('Another bidder bought this lot first. You owe nothing for it.')
+    : '';
+
+/** @param {Api['LotView']} view */
+const tellBought = ({ number, price }) =>
+  notice('lead', t('Bought'), t('You bought lot {0} for {1}.', number, amount(price.minor)));
 
 /** Explains why the amount cannot be bid, or returns nothing. @param {number} minor @param {Situation} now */
 function problemWith(minor, now) {
@@ -174,12 +196,13 @@ async function send(what, fields) {
   // The form's own message would not survive a bid on another lot.
   const tell = (/** @type {string} */ words) => {
     if (at !== lot) notice('out', t('Lot {0}', at), words);
-    if (lot) say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`);
+    if (lot) say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`, at);
   };
   const wasConfirmed = !$('confirm').hidden;
   const highest = mine.lots.get(at)?.highest ?? 0;
   const before = situation();
   const expectsPurchase = canBuyNow(before) && buyNowPrice(fields.amount?.minor ?? 0, before) > 0;
+  const buys = what === 'bids' && isPurchase(fields.amount?.minor ?? 0, before);
   sending.add(at);
   if ($('notice').textContent?.includes(t('You are registered. Registering does not place a bid.'))) fill($('notice'));
   say('');
@@ -199,7 +222,7 @@ async function send(what, fields) {
     else if (expectsPurchase && !purchase)
       tell(t('Your bid was placed, but it did not buy the lot. It counts as your maximum bid.'));
     else if (at === lot && wasConfirmed) bidForm.ondone();
-    if (purchase) notice('lead', t('Bought'), t('You bought lot {0} for {1}.', at, amount(purchase.price.minor)));
+    if (purchase) tellBought(purchase);
   } catch (error) {
     if (verdictOf(error) === 'limit_exceeded') await refresh(at);
     if (at === lot && isTooLow(error)) refused = /** @type {any} */ (error).body.lot;
@@ -208,9 +231,9 @@ async function send(what, fields) {
     // Following the auctioneer to the next lot would erase the message.
     if (at === lot && (verdictOf(error) === 'closed' || !situation().takesBids))
       staysUntil = performance.now() + readingTime;
-    tell(whyNot(error));
+    tell((buys && rivalBought(/** @type {any} */ (error).body?.lot)) || whyNot(error));
     if (verdictOf(error) === 'unknown') {
-      unanswered = { lot: at, isBid: what === 'bids', highest, since: performance.now() };
+      unanswered = { lot: at, isBid: what === 'bids', buys, highest, since: performance.now() };
       mine.unansweredAt.set(at, unanswered.since);
       void readMine(undefined, () => {});
     }
@@ -520,33 +543,57 @@ function resumeBid() {
 /** Replaces "may have gone through" with the outcome, once the visitor's bids have been read again. */
 function drawOutcome() {
   if (!unanswered || mine.readSince < unanswered.since || !account.me) return;
-  const { lot: at, isBid, highest } = unanswered;
+  const { lot: at, isBid, buys, highest } = unanswered;
+  const own = mine.lots.get(at);
   if (!isBid) return say('');
   // The request may still arrive, so the next draw checks again.
-  if ([0, highest].includes(mine.lots.get(at)?.highest ?? 0))
-    return void fill($('wrong'), t('We have not received your last bid on lot {0}.', at));
+  if (own?.fate !== 'won' && [0, highest].includes(own?.highest ?? 0)) {
+    const lost = buys && at === lot && rivalBought(board.views[at]);
+    return void fill($('wrong'), lost || t('We have not received your last bid on lot {0}.', at));
+  }
   if (at === lot) reset();
   say('');
-  notice('lead', t('Bid placed'), t('Lot {0}', at));
+  if (own?.fate === 'won') tellBought(own.view);
+  else notice('lead', t('Bid placed'), t('Lot {0}', at));
+}
+
+/** Ends the visitor's entry because the lot has closed. @param {Situation} now */
+function closeEntry(now) {
+  // If a bid was sent, the message about its outcome stays.
+  const [outcome, about, pending] = [$('wrong').textContent ?? '', subject, unanswered];
+  const minor = reviewed || readAmount(field.value, currency);
+  reset();
+  say(outcome, about);
+  [unanswered, staysUntil] = [pending, performance.now() + readingTime];
+  if (outcome) return;
+  unsent = { minor, buys: isPurchase(minor, now), since: performance.now() };
+  if (account.me) void readMine(undefined, () => {});
+}
+
+/** The visitor may have bid the amount in another browser, so this waits until their bids have been read again. */
+function drawUnsent() {
+  if (!unsent || (account.me && mine.readSince < unsent.since)) return;
+  const { minor, buys } = unsent;
+  const wasBid = (mine.lots.get(lot)?.highest ?? 0) >= minor;
+  const notBid = wasBid ? '' : t('Bidding on this lot has closed. The amount that you entered was not bid.');
+  say((buys && rivalBought(board.views[lot])) || notBid);
 }
 
 /** @param {string} shown */
 export function drawBid(shown) {
-  if (shown !== lot) reset();
-  lot = shown;
+  // A login that has merely expired keeps its amount.
+  const user = account.hasEnded ? owner : (account.me?.account ?? '');
+  if (shown !== lot || (owner && user !== owner)) reset();
+  [lot, owner] = [shown, user];
   if (account.me && resumed !== lot) resumeBid();
   drawOutcome();
   const now = situation();
   const isOffered = now.offered !== undefined;
   const isOver = !now.takesBids && !isPaused(lotOf(lot));
-  if (isOver && isEditing() && !sending.has(lot)) {
-    // If a bid was sent, the message about its outcome stays.
-    const [outcome, pending] = [$('wrong').textContent, unanswered];
-    reset();
-    say(outcome || t('Bidding on this lot has closed. The amount that you entered was not bid.'));
-    unanswered = pending;
-    staysUntil = performance.now() + readingTime;
-  }
+  if (isOver && isEditing() && !sending.has(lot)) closeEntry(now);
+  drawUnsent();
+  // Whatever happened to a later request, one of the winner's bids has counted.
+  if (now.fate === 'won' && subject === lot && !unanswered) say('');
   // A message about an earlier phase is stale once the lot reopens or is offered to the visitor.
   const phase = `${now.takesBids} ${isOffered}`;
   if (phase !== $('bid').dataset.phase && (now.takesBids || isOffered)) say('');

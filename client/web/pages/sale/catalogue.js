@@ -1,14 +1,14 @@
 // The catalogue: the sale's heading, categories, search, filters and sorting. The address keeps the visitor's choices.
 import { config, saleUrl } from '../all/config.js';
 import { $, arrange, button, el, fill, input, link, set } from '../all/dom.js';
-import { hasEnded, isSealed } from '../all/lots.js';
-import { amount, api, board, id, isCurrent, now, priceOf, views, watch } from '../all/sale.js';
+import { bandsText, hasEnded, isSealed } from '../all/lots.js';
+import { amount, api, board, currency, id, isCurrent, now, priceOf, views, watch } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
 import { complain, gavel, inform, isStaff } from '../all/site.js';
 import { isWatched } from '../all/watchlist.js';
 import { closesFrom, number, opensAt, t } from '../all/words.js';
 import { drawGrid, focusCard, grid } from './grid.js';
-import { bandsText, fateAt, isVoided, mine, ownTotal, register, showTerms, softClose } from './mine.js';
+import { fateAt, isVoided, mine, ownTotal, register, showTerms, softClose } from './mine.js';
 import { scrollToList } from './place.js';
 import { route } from './route.js';
 
@@ -176,7 +176,7 @@ const showVisiting = () => inform(t('Viewing and collection'), [el('p.lines', $(
 /** @param {Api['LotView'][]} all */
 function drawHeading(all) {
   const { title, tax } = board.sale.terms;
-  const rates = bandsText(board.sale.terms.premium);
+  const rates = bandsText(board.sale.terms.premium, currency);
   const premium =
     rates &&
     (tax > 0 && !board.sale.terms.tax_treatment

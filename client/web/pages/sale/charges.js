@@ -1,9 +1,10 @@
 // The premium, the tax and the royalty that are added to a lot's hammer price, as amounts and as sentences.
-import { amount, api, board } from '../all/sale.js';
+import { bandsText } from '../all/lots.js';
+import { amount, api, board, currency } from '../all/sale.js';
 import { gavel } from '../all/site.js';
 import { language, rate, t } from '../all/words.js';
 import { costsOf, premiumOf, singleRate, taxRatesOf } from './costs.js';
-import { bandsText, mine } from './mine.js';
+import { mine } from './mine.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -43,7 +44,7 @@ export function totalOf(lot, price) {
   return rates && costsOf(price, board.lots[lot], board.sale.terms, rates).total;
 }
 
-const premiumText = (/** @type {string} */ lot) => bandsText(premiumOf(board.lots[lot], board.sale.terms));
+const premiumText = (/** @type {string} */ lot) => bandsText(premiumOf(board.lots[lot], board.sale.terms), currency);
 
 /** @param {Api['LotRates']} rates */
 function taxLabel(rates) {

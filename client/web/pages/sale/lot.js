@@ -1,7 +1,7 @@
 // One lot: its pictures, price, time, description and terms. The bid form, the history and the chat have their own
 // files.
-import { config, lotUrl, saleUrl } from '../all/config.js';
-import { $, el, fill, percent, roundStep, set, svg } from '../all/dom.js';
+import { config, lotUrl, saleUrl, url } from '../all/config.js';
+import { $, el, fill, link, percent, roundStep, set, svg } from '../all/dom.js';
 import {
   endsSoon,
   estimate,
@@ -105,6 +105,7 @@ function timing(lot) {
 function afterStanding({ terms, view }) {
   const fate = fateAt(view);
   const highest = mine.lots.get(view.number)?.highest;
+  if (fate === 'won') return link('a.tap', t('Your invoices'), url('/account#invoices'));
   if (!highest || !fate || hasEnded(view)) return '';
   if (fate === 'outbid') return t('Your highest bid was {0}.', amount(highest));
   if (terms.kind !== 'english') return t('Your bid is {0}.', amount(highest));

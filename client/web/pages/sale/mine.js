@@ -1,10 +1,10 @@
 // The visitor's paddle and bids in this sale.
 import { el } from '../all/dom.js';
-import { hasEnded, isSealed, standingOf } from '../all/lots.js';
-import { amount, api, board, isCurrent, watch } from '../all/sale.js';
+import { chargesText, hasEnded, isSealed, standingOf } from '../all/lots.js';
+import { api, board, isCurrent, watch } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
 import { account, complain, explain, inform, tellNotLoaded, whole } from '../all/site.js';
-import { duration, rate, t } from '../all/words.js';
+import { duration, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -146,31 +146,13 @@ export const softClose = () =>
   (board.sale.last_end > 0 || !board.sale.start) &&
   t('A bid in the last {0} extends the lot’s closing time.', duration(board.sale.terms.window));
 
-export const bandsText = (/** @type {Api['Band'][]} */ bands) =>
-  bands
-    .map(band => (band.from ? t('{0} on the portion above {1}', rate(band.rate), amount(band.from)) : rate(band.rate)))
-    .join(', ');
-
-/** Says what is added to the hammer price. It is empty if nothing is. */
-function charges() {
-  const { premium, tax, tax_treatment } = board.sale.terms;
-  const varies =
-    tax_treatment || Object.values(board.lots).some(({ billing }) => billing.premium || billing.tax_treatment);
-  return [
-    premium.length > 0 && t('Buyer’s premium: {0}.', bandsText(premium)),
-    tax > 0 && !tax_treatment && t('Tax: {0} of the premium, unless the lot states otherwise.', rate(tax)),
-    varies && t('Each lot states its own premium and tax.'),
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
 export function saleTerms() {
   const { conditions } = board.sale.terms;
+  const charges = chargesText(board.sale.terms, Object.values(board.lots));
   return [
     el('p', t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.')),
     softClose() && el('p', softClose()),
-    charges() && el('p', charges()),
+    charges && el('p', charges),
     conditions && el('p.serif.lines', conditions),
   ];
 }

@@ -182,14 +182,6 @@ document.addEventListener(
 // No event announces a new paddle or limit, or a bid that staff enter for the visitor.
 setInterval(() => !document.hidden && account.me && isCurrent() && readMine(undefined, () => {}), 30000);
 
-/** A returning guest's message links to `#email=ADDRESS`. The address must not stay in a URL that the guest may share. */
-function offerLoginLink() {
-  const email = new URLSearchParams(location.hash.slice(1)).get('email');
-  if (!email) return;
-  history.replaceState(history.state, '', location.pathname + location.search);
-  import('../all/login_link.js').then(links => links.offerLinkTo(email)).catch(tellNotLoaded);
-}
-
 startPage(async () => {
   await Promise.all([readMine(), refreshWatchlist()]);
   forgetOwnRows();
@@ -197,8 +189,6 @@ startPage(async () => {
   history.replaceState(null, '', location.pathname);
   void register();
 }, '/');
-offerLoginLink();
-addEventListener('hashchange', offerLoginLink);
 set($('onward'), { href: saleUrl(id) });
 noteAddress();
 if (!currentLot()) readChoices();

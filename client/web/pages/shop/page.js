@@ -15,6 +15,9 @@ import { drawOwnItems } from './selling.js';
 /** @type {Api['CartLine'][]} */
 let inCart = [];
 
+/** Each change of the cart waits for the previous one, so that a double tap cannot exceed the stock. */
+let changing = Promise.resolve();
+
 /** Keys of the purchases under way. */
 const followed = new Set();
 /** Keys of the purchases whose items are back in the cart. */
@@ -90,7 +93,11 @@ async function drawShelves() {
 
 /** @param {'add' | 'remove'} how @param {Api['ShopItem']} item */
 async function changeCart(how, item) {
-  if (!(await loggedIn())) return;
+  if (await loggedIn()) await (changing = changing.catch(() => {}).then(() => sendCartChange(how, item)));
+}
+
+/** @param {'add' | 'remove'} how @param {Api['ShopItem']} item */
+async function sendCartChange(how, item) {
   if (how === 'add' && inCart.some(line => line.item === item.id && line.units >= item.units))
     return notice('out', t('Not enough in stock.'), item.name);
   await gavel.command(`/api/account/cart/${how}`, { line: { item: item.id, units: 1 } });
