@@ -16,6 +16,8 @@ constexpr Duration kSoon = 100ms;
 constexpr Duration kLater = 1s;
 /// The sockets to an address are closed after this long without use.
 constexpr Duration kUnusedAddress = 10s;
+/// A new or restored group has a leader for its empty members within this time.
+constexpr Duration kFirstLeader = 5s;
 
 }  // namespace
 
@@ -33,9 +35,19 @@ void Attendance::announce(const order::Options& options) {
   session_options_ = std::to_string(options.session_ttl.count()) + "-" + std::to_string(options.sessions);
 }
 
-bool Attendance::sessions_agree() const {
-  return seats_.everybody() &&
-         std::ranges::none_of(linked_, [](const auto& link) { return link.second.sessions_differ; });
+bool Attendance::sessions_agree() const { return seats_.everybody() && !sessions_differ(); }
+
+bool Attendance::sessions_differ() const {
+  return std::ranges::any_of(linked_, [](const auto& link) { return link.second.sessions_differ; });
+}
+
+hosting::MajorityClock::Peers Attendance::clock_peers(TimePoint now) const {
+  hosting::MajorityClock::Peers peers;
+  for (const auto& [uid, link] : linked_)
+    if (now < link.heard + Seat::kGone)
+      peers.push_back(
+          {.uid = uid, .tells_time = link.shares_clock, .uses_own_clock = !link.shares_clock, .heard = link.heard});
+  return peers;
 }
 
 void Attendance::set_seats(Seats seats) {
@@ -114,10 +126,17 @@ Result<void> Attendance::hear(const wire::Beacon& beacon, const order::Replica* 
   const bus::Endpoints at{.client = beacon.client, .peer = beacon.peer, .pub = beacon.pub};
   // Either member may have moved without a restart. Otherwise this does nothing.
   if (heard == Seats::Heard::again) (void)bus_->connect(beacon.uid, at);
-  if (heard != Seats::Heard::anew && !(leaving && later)) return {};
-  link(beacon, at);
-  unlink(replica);
-  look_at_ = kLongAgo;  // it may not know this one
+  if (heard == Seats::Heard::anew || (leaving && later)) {
+    link(beacon, at);
+    unlink(replica);
+    look_at_ = kLongAgo;  // it may not know this one
+  }
+  if (knows({beacon.uid, beacon.incarnation})) {
+    Link& link = linked_.at(beacon.uid);
+    link.shares_clock = other.level >= kSharesClock;
+    link.has_data = beacon.member;
+    link.heard = bus::steady_now();
+  }
   return {};
 }
 
@@ -214,9 +233,39 @@ void Attendance::look_around(const order::Replica* replica) {
     if (unused) bus_->forget_seed(told.first);
     return unused;
   });
+  check_for_lost_data(replica);
   const auto everybody = seats_.everybody();
   const bool settled = everybody && replica && !replica->held() && replica->config() == *everybody;
   look_at_ = bus::steady_now() + (settled ? kLater : kSoon);
+}
+
+/// Names the members without data, if all members respond, and those with data are too few to elect a leader.
+std::string Attendance::members_lacking_quorum(const order::Replica* replica) const {
+  const TimePoint now = bus::steady_now();
+  if (replica && replica->leader(now)) return {};
+  std::size_t with_data = 0;
+  std::string names;
+  for (const Seat& seat : seats_.all()) {
+    const bool is_own = &seat == &seats_.own();
+    if (!is_own && !(seat.responds(now) && knows(seat.member))) return {};
+    if (is_own ? replica && !replica->blank() : linked_.at(seat.member.uid).has_data)
+      ++with_data;
+    else
+      names += (names.empty() ? "" : ", ") + seat.name;
+  }
+  return with_data > 0 && with_data < seats_.majority() ? names : "";
+}
+
+void Attendance::check_for_lost_data(const order::Replica* replica) {
+  const std::string names = members_lacking_quorum(replica);
+  lacks_data_since_ = names.empty() ? kNever : std::min(lacks_data_since_, bus::steady_now());
+  if (lacks_data_since_ > bus::steady_now() - kFirstLeader) return lost_data_.clear();
+  const std::string text =
+      "the group cannot elect a leader, because too few members have its data. The data directory is empty at " +
+      names +
+      ". If their former directories still exist, start the members on them. Otherwise restore the group from a backup "
+      "(group::restore_backup), which you can also take from a surviving member (group::backup_stopped_member)";
+  if (std::exchange(lost_data_, text) != text) log_(text);
 }
 
 Attendance::Verdict Attendance::verdict() {
@@ -238,6 +287,7 @@ std::string Attendance::doubt_of_data() const {
 }
 
 std::string Attendance::trouble() const {
+  if (!lost_data_.empty()) return lost_data_;
   if (auto doubt = admission_ ? doubt_of_data() : std::string(); !doubt.empty()) return doubt;
   if (!founding_) return {};
   const std::string missing = seats_.missing();

@@ -14,6 +14,7 @@
 #include "common/group/seats.hpp"
 #include "common/group/standing.hpp"
 #include "common/group/status.hpp"
+#include "common/hosting/majority_clock.hpp"
 #include "common/order/admission.hpp"
 
 namespace gavel::group {
@@ -30,6 +31,8 @@ class Attendance {
   void announce(const order::Options& options);
   /// Whether all members have responded, and none has announced other options for sessions than this one.
   bool sessions_agree() const;
+  /// Whether a member has announced other options for sessions than this one.
+  bool sessions_differ() const;
   /// The list or an address on it has changed.
   void set_seats(Seats seats);
   /// The group that this member belongs to from now on. Whoever kept nothing learns it from one that takes part.
@@ -71,6 +74,8 @@ class Attendance {
     const auto link = linked_.find(member.uid);
     return link != linked_.end() && link->second.incarnation == member.incarnation;
   }
+  /// The other members that have responded lately.
+  hosting::MajorityClock::Peers clock_peers(TimePoint now) const;
   /// Why this member takes no part yet, or who doubts that it should; empty: it does, and nobody objects.
   std::string trouble() const;
   /// Names a member that does not respond, with the likely causes. Empty if all respond.
@@ -83,6 +88,9 @@ class Attendance {
     std::string address;
     std::string peer;
     bool sessions_differ = false;
+    bool shares_clock = false;
+    bool has_data = false;
+    TimePoint heard = kLongAgo;
   };
 
   void ask(const std::string& peer, wire::Returning question);
@@ -101,6 +109,8 @@ class Attendance {
   void answer(const wire::Member& from, const wire::Returning& question, const order::Replica* replica);
   Result<void> hear(const wire::Member& from, const wire::Remembered& answer);
   std::string doubt_of_data() const;
+  std::string members_lacking_quorum(const order::Replica* replica) const;
+  void check_for_lost_data(const order::Replica* replica);
 
   Seats seats_;
   const wire::Member self_;
@@ -120,6 +130,8 @@ class Attendance {
   std::map<Uid, Link> linked_;
   std::map<std::string, TimePoint> told_;  ///< When tell() last used each endpoint.
   TimePoint look_at_ = kLongAgo;
+  TimePoint lacks_data_since_ = kNever;
+  std::string lost_data_;  ///< Set while too few members have data to form a quorum.
 };
 
 }  // namespace gavel::group

@@ -13,9 +13,11 @@
 #include "common/bus/plaintext.hpp"
 #include "common/group/attendance.hpp"
 #include "common/group/life.hpp"
+#include "common/group/member_clock.hpp"
 #include "common/group/names.hpp"
 #include "common/group/replica_options.hpp"
 #include "common/group/restored_directory.hpp"
+#include "common/hosting/deadlines.hpp"
 #include "common/hosting/records.hpp"
 #include "common/hosting/topics.hpp"
 #include "common/order/transfer.hpp"
@@ -83,6 +85,7 @@ class Host::Impl final : private bus::Sink {
         self_{identity_.uid(), identity_.incarnation()},
         attendance_(std::move(seats), self_, life_.former(), settings_.name,
                     [this](const std::string& note) { say(note); }),
+        clock_(settings_.name, self_, attendance_, [this](const std::string& note) { say(note); }),
         machine_(std::move(machine)),
         state_(machine_.get()),
         calls_(Calls::for_host(settings_.options)) {}
@@ -105,6 +108,7 @@ class Host::Impl final : private bus::Sink {
   Life life_;
   const wire::Member self_;
   Attendance attendance_;
+  MemberClock clock_;
   std::unique_ptr<order::StateMachine> machine_;  ///< until there is a replica
   const order::StateMachine* state_;
   Calls calls_;
@@ -136,9 +140,11 @@ class Host::Impl final : private bus::Sink {
   void on_storage();
 
   void step(order::Event event) {
-    if (replica_) replica_->step(bus::now(), std::move(event), effects_);
+    if (replica_) replica_->step(clock_.now(), std::move(event), effects_);
   }
+  bool may_submit();
   void submit_calls();
+  void propose_deadline();
   void take_part();
   void carry_out();
   void write();
@@ -151,6 +157,7 @@ class Host::Impl final : private bus::Sink {
 
   std::unique_ptr<store::Storage> storage_;
   std::unique_ptr<order::Replica> replica_;
+  std::optional<hosting::DeadlineProposer> deadlines_;  ///< Set if the replica's state machine has timers.
   std::vector<Uid> lost_;
   order::Effects effects_;
   std::vector<store::Operation> unwritten_;
@@ -232,7 +239,9 @@ void Host::Impl::begin(order::Recovered recovered, bool held) {
   setup.self = self_;
   setup.seed = bus::random_seed();
   setup.held = held;
-  replica_ = std::make_unique<order::Replica>(setup, std::move(recovered), std::move(machine_), bus::now());
+  replica_ = std::make_unique<order::Replica>(setup, std::move(recovered), std::move(machine_), clock_.now());
+  clock_.begin(*replica_, *bus_);
+  if (const auto* timed = dynamic_cast<const order::TimedStateMachine*>(state_)) deadlines_.emplace(*replica_, *timed);
 }
 
 /// It kept nothing, and may have had data once: a copy that was made before there were any is an old one, too. That one
@@ -246,7 +255,8 @@ void Host::Impl::begin_again() {
 void Host::Impl::found() {
   attendance_.join({bus::random_seed() | 1U}, true);  // 0 would be none
   order::Recovered recovered;
-  recovered.snapshot = order::genesis({{self_.uid}, {}}, *machine_, kLevel, bus::wall_now(), settings_.order);
+  // The genesis has no time, because this member's clock may be wrong, and the log's time never goes back.
+  recovered.snapshot = order::genesis({{self_.uid}, {}}, *machine_, kLevel, WallTime{}, settings_.order);
   unwritten_.push_back(hosting::operation_for_genesis(attendance_.group(), *recovered.snapshot));
   begin(std::move(recovered), false);
   say("bootstrapping the group");
@@ -332,6 +342,7 @@ void Host::Impl::back_up(const BackupThen& then) {
 std::string Host::Impl::trouble() const {
   if (failure_) return failure_->message;
   if (!oversize_.empty()) return oversize_;
+  if (deadlines_ && !deadlines_->trouble().empty()) return deadlines_->trouble();
   const std::string what = obstacle();
   const std::string cause = what.empty() ? "" : attendance_.absence();
   return cause.empty() ? what : what + "; " + cause;
@@ -398,6 +409,7 @@ bool Host::Impl::advance() {
   guarded([this] {
     calls_.on_time(bus::steady_now());
     submit_calls();
+    propose_deadline();
     carry_out();
   });
   return deliver() || ran;
@@ -419,13 +431,15 @@ bool Host::Impl::deliver() {
 
 void Host::Impl::wait(TimePoint until) {
   until = std::min({until, attendance_.next_deadline(), calls_.next_deadline()});
-  if (replica_) until = std::min(until, replica_->next_deadline());
+  if (replica_) until = std::min({until, replica_->next_deadline(), clock_.next_deadline()});
+  if (deadlines_ && may_submit()) until = std::min(until, deadlines_->next_deadline(clock_.now()));
   bus_->poll(until, *this);
   if (!lost_.empty()) bus_->poll(kLongAgo, *this);  // what a dead member said last would count as a sign of life
   for (const Uid peer : std::exchange(lost_, {})) step(order::PeerLost{peer});
   if (resolver_ && readable_.erase(resolver_->fd()) > 0) on_addresses();
   if (resolve_again_at_ <= bus::steady_now()) restart_resolver();
   take_part();
+  if (replica_) clock_.run(*replica_, *bus_);
   if (replica_ && replica_->next_deadline() <= bus::steady_now()) step(order::Tick{});
 }
 
@@ -450,6 +464,7 @@ void Host::Impl::on_frame(BytesView frame) {
   const wire::Member from{opened->envelope.from, opened->envelope.incarnation};
   if (!opened->envelope.group) {
     const auto word = opened->body<wire::Discovery>();
+    if (word) clock_.hear(from, *word, *bus_);
     const auto heard = word ? attendance_.hear(from, *word, replica_.get()) : Result<void>();
     if (heard) return;
     failure_ = Error{settings_.data + ": " + heard.error().message};
@@ -475,13 +490,24 @@ void Host::Impl::on_frame(BytesView frame) {
 
 /// Not before a majority of all members keeps what is answered. A group that is new is to survive a death from its
 /// first answer on, so there it waits for all.
-void Host::Impl::submit_calls() {
-  if (!replica_ || replica_->held() || !replica_->accepts_requests()) return;
+bool Host::Impl::may_submit() {
+  if (!replica_ || replica_->held() || !replica_->accepts_requests()) return false;
   const std::size_t voters = replica_->config().voters.size();
   const auto& seats = attendance_.seats();
   if (voters >= seats.all().size()) attendance_.has_formed();
-  if (attendance_.forms() || voters < seats.majority()) return;
+  return !attendance_.forms() && voters >= seats.majority();
+}
+
+void Host::Impl::submit_calls() {
+  if (!may_submit()) return;
   if (auto calls = calls_.take(); !calls.empty()) step(order::Submit{std::move(calls)});
+}
+
+void Host::Impl::propose_deadline() {
+  if (!deadlines_ || !may_submit()) return;
+  const bool had_trouble = !deadlines_->trouble().empty();
+  if (auto due = deadlines_->take(clock_.now())) step(order::Submit{{*std::move(due)}});
+  if (!had_trouble && !deadlines_->trouble().empty()) say(deadlines_->trouble());
 }
 
 void Host::Impl::take_part() {
@@ -530,7 +556,12 @@ void Host::Impl::collect() {
   if (std::ranges::count(effects_.answers, wire::AnswerStatus::expired, &order::Answered::status) > 0 &&
       !attendance_.sessions_agree())
     calls_.covered();
-  for (auto& answer : effects_.answers) calls_.record(std::move(answer));
+  for (auto& answer : effects_.answers) {
+    if (deadlines_ && answer.id == hosting::DeadlineProposer::kId)
+      deadlines_->on_answer();
+    else
+      calls_.record(std::move(answer));
+  }
   effects_.answers.clear();
 
   if (!settings_.on_leader || !replica_) return;

@@ -28,7 +28,7 @@
 #include "common/group/inbox.hpp"
 #include "common/group/status.hpp"
 #include "common/order/options.hpp"
-#include "common/order/state_machine.hpp"
+#include "common/order/timed_state_machine.hpp"
 
 namespace gavel::group {
 
@@ -72,7 +72,8 @@ struct Settings {
 /// call any function but poll() and run().
 class Host {
  public:
-  /// Error, for the operator: the data are damaged or in use, a port is taken, a name is not known.
+  /// Error, for the operator: the data are damaged or in use, a port is taken, a name is not known. If the machine
+  /// is an order::TimedStateMachine, the host runs its timers.
   static Result<std::unique_ptr<Host>> open(Settings settings, std::unique_ptr<order::StateMachine> machine);
   /// What was asked of the disk gets there.
   ~Host();

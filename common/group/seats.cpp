@@ -10,9 +10,6 @@
 namespace gavel::group {
 namespace {
 
-/// Who was silent for longer may have moved to another address.
-constexpr Duration kGone = 3s;
-
 const std::string& address_of(const Seat& seat) { return seat.resolved() ? seat.at.client : seat.name; }
 
 }  // namespace

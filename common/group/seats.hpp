@@ -14,6 +14,9 @@
 namespace gavel::group {
 
 struct Seat {
+  /// A member that was silent for longer may have moved to another address.
+  static constexpr Duration kGone = 3s;
+
   bus::Endpoints at;
   wire::Member member = {};  ///< who said last that it is there; nobody yet if its uid is 0
   ClusterId list = {};       ///< as it knows it, see Seats::list()

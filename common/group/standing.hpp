@@ -6,6 +6,9 @@
 
 namespace gavel::group {
 
+/// A member whose program has a lower Standing::level stamps entries with its own system clock, and ignores AskTime.
+inline constexpr Level kSharesClock = 10;
+
 struct Standing {
   Level level = kLevel;
   ClusterId list;          ///< Seats::list()

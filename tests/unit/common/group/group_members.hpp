@@ -66,6 +66,7 @@ class Members {
     settings.on_event = [this, i](const order::Happened& event) { events_[i].push_back(event); };
     if (!events_[i].empty()) settings.events_seen = events_[i].back().slot;
     if (adjust) adjust(settings);
+    before_turn(i);
     auto host = Host::open(settings, make_machine());
     if (!host) return tl::unexpected<Error>(host.error());
     hosts_[i] = *std::move(host);
@@ -97,9 +98,11 @@ class Members {
     const TimePoint end = bus::steady_now() + 20s;
     while (!done()) {
       if (bus::steady_now() > end) return false;
-      for (auto& host : hosts_)
-        if (host)
-          if (const auto polled = host->poll(500us); !polled) failure = polled.error().message;
+      for (std::size_t i = 0; i < hosts_.size(); ++i) {
+        if (!hosts_[i]) continue;
+        before_turn(i);
+        if (const auto polled = hosts_[i]->poll(500us); !polled) failure = polled.error().message;
+      }
     }
     return true;
   }
@@ -131,6 +134,8 @@ class Members {
 
   std::string failure;
   std::function<void(Settings&)> adjust;
+  /// Is called before that member is opened or polled.
+  std::function<void(std::size_t)> before_turn = [](std::size_t /*member*/) {};
   std::function<std::unique_ptr<order::StateMachine>()> make_machine = [] {
     return std::make_unique<order::ListMachine>();
   };

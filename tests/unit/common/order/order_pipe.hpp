@@ -71,7 +71,10 @@ class Pipe {
     }
   };
 
-  explicit Pipe(Options options = {});
+  using MakeMachine = std::function<std::unique_ptr<StateMachine>()>;
+
+  /// Without `make_machine`, the replicas have a ListMachine.
+  explicit Pipe(Options options = {}, MakeMachine make_machine = {});
   ~Pipe();
 
   /// A group's founding members, uids as given.
@@ -127,6 +130,7 @@ class Pipe {
   void sync(std::uint64_t uid, Seat& seat);
 
   Options options_;
+  MakeMachine make_machine_;
   Now now_{TimePoint(1s), WallTime{1'000'000'000}};
   std::map<std::uint64_t, Seat> seats_;
   std::vector<Flying> wires_;
