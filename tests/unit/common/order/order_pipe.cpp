@@ -34,14 +34,16 @@ void apply(Recovered& disk, const Persist& persist) {
 
 }  // namespace
 
-Pipe::Pipe(Options options) : options_(options) {}
+Pipe::Pipe(Options options, MakeMachine make_machine) : options_(options), make_machine_(std::move(make_machine)) {
+  if (!make_machine_) make_machine_ = [] { return std::make_unique<ListMachine>(); };
+}
 Pipe::~Pipe() = default;
 
 void Pipe::found(const std::vector<std::uint64_t>& uids, wire::Policy policy, Level level) {
   wire::Config config;
   for (const auto uid : uids) config.voters.push_back(Uid{uid});
   for (const auto uid : uids) {
-    seats_[uid].disk.snapshot = genesis(config, ListMachine{}, level, {}, policy);
+    seats_[uid].disk.snapshot = genesis(config, *make_machine_(), level, {}, policy);
     start(uid);
   }
 }
@@ -49,8 +51,8 @@ void Pipe::found(const std::vector<std::uint64_t>& uids, wire::Policy policy, Le
 void Pipe::start(std::uint64_t uid, Participation participation) {
   auto& seat = seats_[uid];
   seat.self = {Uid{uid}, Incarnation{++incarnations_}};
-  auto machine = std::make_unique<ListMachine>();
-  seat.machine = machine.get();
+  auto machine = make_machine_();
+  seat.machine = dynamic_cast<ListMachine*>(machine.get());
   seat.replica = std::make_unique<Replica>(Setup{options_, GroupId{7}, seat.self, participation, uid}, seat.disk,
                                            std::move(machine), now_);
 }
