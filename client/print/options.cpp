@@ -175,7 +175,6 @@ std::vector<std::string> commands_meant(const args::Command& parent, const std::
   std::vector<std::string> all = own;
   for (const std::string& noun : own)
     for (const std::string& verb : names_of_commands(*parent.find_subcommand(noun))) all.push_back(verb);
-  for (const args::Command* command : parent.subcommands()) all.push_back(command->get_name());
   const std::string word = std::ranges::find(all, typed) != all.end() ? typed : likely_meant(typed, all);
   if (word.empty()) return {};
   if (std::ranges::find(own, word) != own.end()) return {word};
@@ -183,7 +182,7 @@ std::vector<std::string> commands_meant(const args::Command& parent, const std::
   for (const std::string& noun : own)
     if (std::ranges::count(names_of_commands(*parent.find_subcommand(noun)), word) > 0)
       meant.push_back(std::string(noun).append(" ").append(word));
-  return meant.empty() ? std::vector{word} : meant;
+  return meant;
 }
 
 /// "; did you mean --follow?" for the first word that is a misspelled option of the command.

@@ -160,7 +160,17 @@ Command::Command(string_view description, string_view name)
 Command::Command(std::shared_ptr<CLI::App> app, Command* parent) : app_(std::move(app)), parent_(parent) {}
 Command::~Command() = default;
 
-void* Command::own(void* object, void (*destroy)(void*)) { return kept_.emplace_back(object, destroy).get(); }
+void Command::remember_defaults() {
+  for (const Kept& kept : kept_) kept.assign(kept.initial.get(), kept.value.get());
+  required_ = app_->get_options([](CLI::Option* option) { return option->get_required(); });
+  for (Command* command : subcommands_) command->remember_defaults();
+}
+
+void Command::restore_defaults() {
+  for (const Kept& kept : kept_) kept.assign(kept.value.get(), kept.initial.get());
+  for (CLI::Option* option : required_) option->required();
+  for (Command* command : subcommands_) command->restore_defaults();
+}
 
 Option* Command::wrap(CLI::Option* option) const {
   return option == nullptr ? nullptr : &options_.try_emplace(option, option).first->second;
@@ -168,14 +178,7 @@ Option* Command::wrap(CLI::Option* option) const {
 
 Command* Command::add_subcommand(string_view name, string_view description) {
   const auto added = app_->get_subcommand_ptr(app_->add_subcommand(string(name), string(description)));
-  return subcommands_.emplace_back(keep<Command>(added, this));
-}
-
-void Command::adopt(Command& command, string_view name) {
-  command.parent_->app_->remove_subcommand(command.app_.get());
-  std::erase(command.parent_->subcommands_, &command);
-  app_->add_subcommand(command.app_)->name(string(name));
-  subcommands_.emplace_back(&command)->parent_ = this;
+  return subcommands_.emplace_back(owned_.emplace_back(new Command(added, this)).get());
 }
 
 Option* Command::bind(string_view names, Variable variable, string_view help) {
@@ -223,8 +226,12 @@ std::optional<Stop> Command::parse(Words words) { return parse_reversed(words_to
 
 std::optional<Stop> Command::parse_reversed(Words words) {
   using enum Stop::Reason;
-  take_words_as_typed(*app_);
-  app_->parse_complete_callback([this] { check_environment(*app_); });
+  if (!std::exchange(has_parsed_, true)) {
+    take_words_as_typed(*app_);
+    app_->parse_complete_callback([this] { check_environment(*app_); });
+    remember_defaults();
+  }
+  restore_defaults();
   try {
     app_->parse(std::move(words));
     return {};

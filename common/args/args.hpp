@@ -112,15 +112,16 @@ class Command {
   Command& operator=(const Command&) = delete;
   ~Command();
 
-  /// Creates an object that lives as long as this command, such as the values of its options.
+  /// Creates an object that lives as long as this command, such as the values of its options. Each parse starts with
+  /// the value that the object had before the first one.
   template <class T, class... Arguments>
   T* keep(Arguments... arguments) {
-    return static_cast<T*>(own(new T(arguments...), [](void* kept) { delete static_cast<T*>(kept); }));
+    auto* value = new T(arguments...);
+    kept_.push_back({{value, destroy<T>}, {new T(*value), destroy<T>}, assign<T>});
+    return value;
   }
 
   Command* add_subcommand(std::string_view name, std::string_view description);
-  /// Moves a command here under a new name. The command that declared it must outlive its use.
-  void adopt(Command& command, std::string_view name);
   template <class T>
   Option* add_option(std::string_view names, T& variable, std::string_view help = {}) {
     return bind(names, &variable, help);
@@ -169,8 +170,23 @@ class Command {
   Option* find_option(std::string_view name) const;
 
  private:
+  struct Kept {
+    std::unique_ptr<void, void (*)(void*)> value;
+    std::unique_ptr<void, void (*)(void*)> initial;
+    void (*assign)(void* to, const void* from);
+  };
+  template <class T>
+  static void destroy(void* object) {
+    delete static_cast<T*>(object);
+  }
+  template <class T>
+  static void assign(void* to, const void* from) {
+    *static_cast<T*>(to) = *static_cast<const T*>(from);
+  }
+
   Command(std::shared_ptr<CLI::App> app, Command* parent);
-  void* own(void* object, void (*destroy)(void*));
+  void remember_defaults();
+  void restore_defaults();
   Option* bind(std::string_view names, Variable variable, std::string_view help);
   Option* wrap(CLI::Option* option) const;
   std::optional<Stop> parse_reversed(Words words);
@@ -178,8 +194,11 @@ class Command {
   std::shared_ptr<CLI::App> app_;
   Command* parent_ = nullptr;
   std::vector<Command*> subcommands_;
+  std::vector<std::unique_ptr<Command>> owned_;
   mutable std::map<CLI::Option*, Option> options_;
-  std::vector<std::unique_ptr<void, void (*)(void*)>> kept_;
+  std::vector<Kept> kept_;
+  std::vector<CLI::Option*> required_;  ///< One option can make another optional, but only for its own line.
+  bool has_parsed_ = false;
   Formatter format_ = nullptr;
 };
 

@@ -14,9 +14,9 @@ add_test(NAME "terminal: the shell at a terminal and at a pipe"
 set_tests_properties("terminal: what is typed wrong is named, with what would be right"
                      "terminal: the shell at a terminal and at a pipe" PROPERTIES LABELS unit TIMEOUT 120)
 
-add_test(NAME "terminal: commands are NOUN VERB, and every released spelling still works"
+add_test(NAME "terminal: commands are NOUN VERB, and every released option still works"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py $<TARGET_FILE:gavel>)
-set_tests_properties("terminal: commands are NOUN VERB, and every released spelling still works" PROPERTIES LABELS unit TIMEOUT 300)
+set_tests_properties("terminal: commands are NOUN VERB, and every released option still works" PROPERTIES LABELS unit TIMEOUT 300)
 
 if(TARGET gavel-node)
   add_test(NAME "terminal: a node answers at its console, and needs none"

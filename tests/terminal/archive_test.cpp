@@ -132,7 +132,7 @@ TEST_CASE("terminal: what a backup of one auction is good for can be asked, and 
   Context context;
   args::Command app;
   add_commands(app, context);
-  REQUIRE_FALSE(app.parse({"restore", place.file()}));
+  REQUIRE_FALSE(app.parse({"cluster", "restore", place.file()}));
   std::ostringstream said;
   auto* const standard_output = std::cout.rdbuf(said.rdbuf());
   const auto put_back = std::shared_ptr<void>(nullptr, [&](void*) { std::cout.rdbuf(standard_output); });
@@ -161,7 +161,7 @@ TEST_CASE("terminal: a restore does not blame the backup when the cluster does n
   context.settings.timeout = 200ms;
   args::Command app;
   add_commands(app, context);
-  REQUIRE_FALSE(app.parse({"restore", place.file(), "lot-7"}));
+  REQUIRE_FALSE(app.parse({"cluster", "restore", place.file(), "lot-7"}));
   try {
     context.action();
     FAIL("the restore succeeded without a cluster");

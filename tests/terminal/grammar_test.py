@@ -1,4 +1,4 @@
-"""grammar_test.py GAVEL: the grammar NOUN VERB, its help and completion, and the spellings of 1.0.0. No node runs."""
+"""grammar_test.py GAVEL: the grammar NOUN VERB, its help and completion, and the options of 1.0.0. No node runs."""
 
 import functools
 import json
@@ -57,42 +57,30 @@ class Grammar(unittest.TestCase):
     def assert_parses(self, *words: str) -> None:
         self.assertIn(f"gavel: not expected: {END};", gavel(*words, END).stderr, shlex.join(words))
 
-    def test_every_released_command_and_option_works_under_both_spellings(self) -> None:
-        self.assertEqual(len([command for command in RELEASED if len(command) == 2]), 55)
+    def test_every_released_command_and_option_works_under_its_noun(self) -> None:
         for command, parameters in RELEASED.items():
-            page = gavel("help", *command[1:])
-            self.assertEqual(page.returncode, 0, command)
-            if is_group(command):
-                continue
-            current = re.findall(r"The current spelling is: gavel (.*)", page.stdout)
-            for spelling in (command[1:], *map(str.split, current)):
+            self.assertEqual(gavel("help", *command[1:]).returncode, 0, command)
+            if not is_group(command):
                 for line in lines_of(parameters):
-                    self.assert_parses(*spelling, *line)
+                    self.assert_parses(*command[1:], *line)
 
     def test_released_global_options_and_short_aliases_work(self) -> None:
         for line in lines_of([one for one in RELEASED["gavel", ] if one.names() != ["--version"]]):
-            self.assert_parses(*line, "auctions")
+            self.assert_parses(*line, "auction", "list")
             self.assert_parses("auction", "item", "list", *line)
-        for words in ("items ls", "seller payout"):
+        for words in ("auction item ls", "shop payout"):
             self.assert_parses(*words.split())
 
     def test_the_check_notices_a_missing_command_option_or_argument(self) -> None:
-        for words in ("auctionz", "auctions --runing", "show a b", "show"):
+        for words in ("auctions", "auction list --runing", "auction show a b", "auction show", "auction start a --for 1s"):
             self.assertRaises(AssertionError, self.assert_parses, *words.split())
 
-    def test_duration_and_bidder_replace_for_everywhere(self) -> None:
-        for command, parameters in RELEASED.items():
-            for option in (one for one in parameters if one.names() == ["--for"]):
-                name = "--bidder" if option.shown.startswith("--for NAME") else "--duration"
-                self.assertRegex(gavel(*command[1:], "--help").stdout, rf"(?m)^  {name} ")
-                for line in (line for line in lines_of(parameters) if "--for" in line):
-                    self.assert_parses(*command[1:], *(name if word == "--for" else word for word in line))
-
     def test_yes_and_follow_have_the_same_names_everywhere(self) -> None:
-        for words in ("sale notices w -f", "sale register w --yes", "bid a 1 -y", "shop buy -y", "bidders a --yes", "remove n1 --yes"):
+        for words in ("sale notices w -f", "sale register w --yes", "bid a 1 -y", "shop buy -y", "load bids a --yes",
+                      "cluster remove n1 --yes"):
             self.assert_parses(*words.split())
 
-    def test_the_overview_fits_one_screen_and_hides_the_aliases(self) -> None:
+    def test_the_overview_fits_one_screen(self) -> None:
         lines = gavel("--help").stdout.splitlines()
         self.assertLessEqual(len(lines), 60)
         self.assertLessEqual(max(map(len, lines)), 80)
@@ -121,7 +109,9 @@ class Grammar(unittest.TestCase):
         self.assertEqual(json.loads(gavel("version", "-o", "json").stdout)["version"], gavel("version").stdout.split()[1])
 
     def test_a_mistake_names_what_was_meant(self) -> None:
-        for typed, meant in (("stauts", "mean status?"), ("nodes", "mean cluster nodes?"), ("sale imprt", "mean import?"),
+        for typed, meant in (("backup --to x", "mean cluster backup?"), ("start lot-7", "mean auction start or sale start?"),
+                             ("items add x", "mean auction item?"), ("auctions", "mean auction?"),
+                             ("stauts", "mean status?"), ("nodes", "mean cluster nodes?"), ("sale imprt", "mean import?"),
                              ("help stauts", "mean status?"), ("watch --folow", "mean --follow?"),
                              ("bid 30 lot-7", "gavel bid lot-7 30"), ("bid 30 winter/1", "gavel bid winter/1 30"),
                              ("bid lot-7 1 000", "not expected: 000"), ("bid lot-7 30 all", "not expected: all"),
@@ -133,14 +123,14 @@ class Grammar(unittest.TestCase):
             self.assertEqual(run.returncode, 2, typed)
             self.assertIn(meant, run.stderr)
 
-    def test_completion_offers_current_spellings_and_understands_released_ones(self) -> None:
+    def test_completion_offers_commands_and_their_arguments(self) -> None:
         script = gavel("completion", "bash").stdout + """
             gavel() { case "$*" in *"sale list"*) echo '{"sale":"winter"}';; *"cluster nodes"*) echo '{"node":"n1"}';; esac; }
             COMP_WORDS=(gavel "$@"); COMP_CWORD=$#; _gavel; echo "${COMPREPLY[*]}"
         """
-        for typed, offered in (("s", "serve status sale shop shell"), ("server", "servers"),
+        for typed, offered in (("s", "serve status sale shop shell"), ("server", ""),
                                ("cluster dr", "drain"), ("cluster drain n", "n1"),
-                               ("drain n", "n1"), ("sale clerk w", "winter"), ("clerk w", "winter"), ("lot list w", "winter"),
+                               ("sale clerk w", "winter"), ("lot list w", "winter"),
                                ("lot receipt get w", "winter/"), ("auction item a", "add"), ("auction start x --d", "--duration")):
             run = subprocess.run(["bash", "-c", script, "-", *typed.split()], capture_output=True, text=True, check=True)
             self.assertEqual(set(run.stdout.split()), set(offered.split()), typed)

@@ -153,13 +153,13 @@ TEST_CASE("terminal: a sale whose lookup times out is not reported as missing") 
 
 TEST_CASE("terminal: a replica whose check times out neither agrees nor differs") {
   const ScriptedGateway gateway(replica_times_out, report_of_only_replica());
-  for (const char* command : {"verify lot-7", "verify shop/products"}) {
+  for (const char* command : {"cluster verify lot-7", "cluster verify shop/products"}) {
     INFO(command);
     const Failure failure = run_command(settings_for(gateway), command);
     CHECK(failure.code == Exit::no_quorum);
     CHECK_THAT(failure.message, Catch::Contains("only 0 of 1 voters could be checked"));
   }
-  CHECK_THAT(run_command(settings_for(gateway), "replicas lot-7").message,
+  CHECK_THAT(run_command(settings_for(gateway), "cluster replicas lot-7").message,
              Catch::Contains("no complete history came from n1"));
 }
 

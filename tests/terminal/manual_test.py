@@ -9,8 +9,6 @@ import sys
 import unittest
 from typing import Iterator
 
-from released_commands import released_commands
-
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools/package"))
 from from_help import helps, output  # noqa: E402
@@ -22,13 +20,8 @@ if "--tools" in sys.argv:
     sys.argv.remove("--tools")
     PROGRAMS += ["gavel-bench", "gavel-sim"]
 HELPS = {tuple(page.words): page for program in PROGRAMS for page in helps(BIN / program)}
-RELEASED = released_commands()
-HELPS.update({tuple(page.words): page for words in RELEASED if len(words) == 2 and words not in HELPS
-              for page in helps(BIN / "gavel", words[1])})
 FLAG = re.compile(r"(?<![\w=-])--[a-z][\w-]*")
 FLAGS = {words: set(FLAG.findall(output(BIN / words[0], *words[1:], "--help"))) for words in HELPS}
-for released, parameters in RELEASED.items():
-    FLAGS[released].update(name for parameter in parameters for name in parameter.names())
 TARGETS = " ".join(re.findall(r"(?m)^([a-z][a-z -]*):", (ROOT / "Makefile").read_text())).split()
 PAGES = [ROOT / "README.md", *(page for folder in ("common", "node", "client", "tools", "tests")
                                for page in sorted((ROOT / folder).rglob("*.md")) if "node_modules" not in page.parts)]

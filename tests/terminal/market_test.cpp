@@ -120,8 +120,8 @@ struct Market {
   /// sue sells three lamps at 25.00, ann is logged in as well, and later.
   void open() {
     enter("sue");
-    typed_well({"seller", "register", "A lamp", "--category", "Lamps", "--keywords", "red,brass", "--price", "25",
-                "--units", "3"});
+    typed_well(
+        {"shop", "add", "A lamp", "--category", "Lamps", "--keywords", "red,brass", "--price", "25", "--units", "3"});
     enter("ann");
   }
 };
@@ -131,27 +131,27 @@ struct Market {
 TEST_CASE("market: a seller's and a buyer's day") {
   Market market;
   market.open();
-  CHECK(market.typed_well({"seller", "price", "1", "22,50", "--as", "sue"}).out.find("22.50 EUR") != std::string::npos);
-  CHECK(market.data({"seller", "units", "1", "+5", "--as", "sue"})["units"] == 8);
-  CHECK(market.data({"seller", "units", "1", "-2", "--as", "sue"})["units"] == 6);
-  CHECK(market.data({"seller", "units", "1", "10", "--as", "sue"})["units"] == 10);
+  CHECK(market.typed_well({"shop", "price", "1", "22,50", "--as", "sue"}).out.find("22.50 EUR") != std::string::npos);
+  CHECK(market.data({"shop", "units", "1", "+5", "--as", "sue"})["units"] == 8);
+  CHECK(market.data({"shop", "units", "1", "-2", "--as", "sue"})["units"] == 6);
+  CHECK(market.data({"shop", "units", "1", "10", "--as", "sue"})["units"] == 10);
 
-  CHECK(market.data({"buyer", "search"})[0]["category"] == "lamps");
-  const auto found = market.data({"buyer", "search", "lamps", "red", "blue"});
+  CHECK(market.data({"shop", "search"})[0]["category"] == "lamps");
+  const auto found = market.data({"shop", "search", "lamps", "red", "blue"});
   REQUIRE(found.size() == 1);
   CHECK(found[0]["matches"] == 1);
   CHECK(found[0]["price_minor"] == 2250);
-  CHECK(market.data({"buyer", "cart", "add", "1", "2"})[0]["available"] == true);
-  const auto bought = market.data({"buyer", "purchase"});
+  CHECK(market.data({"shop", "cart", "add", "1", "2"})[0]["available"] == true);
+  const auto bought = market.data({"shop", "buy"});
   CHECK(bought["state"] == "done");
   CHECK(bought["total"] == "45.00 EUR");
-  CHECK(market.data({"buyer", "cart"}).empty());
-  CHECK(market.data({"buyer", "purchases"}).size() == 1);
+  CHECK(market.data({"shop", "cart"}).empty());
+  CHECK(market.data({"shop", "purchases"}).size() == 1);
 
-  market.typed_well({"buyer", "feedback", "1", "up"});
-  CHECK(market.type({"buyer", "feedback", "1", "up"}).code == Exit::rejected);
-  CHECK(market.data({"buyer", "rating", "sue"})["thumbs_up"] == 1);
-  const auto sold = market.typed_well({"seller", "sales", "--as", "sue"}).out;
+  market.typed_well({"shop", "feedback", "1", "up"});
+  CHECK(market.type({"shop", "feedback", "1", "up"}).code == Exit::rejected);
+  CHECK(market.data({"shop", "rating", "sue"})["thumbs_up"] == 1);
+  const auto sold = market.typed_well({"shop", "sales", "--as", "sue"}).out;
   CHECK(sold.find("buyers paid for your items: 45.00 EUR") != std::string::npos);
 }
 
@@ -164,49 +164,49 @@ TEST_CASE("market: what is refused has its exit code, and says what would be rig
     CHECK(said.code == code);
     CHECK(said.err.find(says) != std::string::npos);
   };
-  refused({"buyer", "cart"}, Exit::not_authorised, "gavel login NAME");
+  refused({"shop", "cart"}, Exit::not_authorised, "gavel login NAME");
   refused({"account", "create", "ann"}, Exit::usage, "8 to 256 bytes", "short");
   refused({"account", "create", "ann"}, Exit::usage, "standard input");
   market.open();
   refused({"account", "create", "ann"}, Exit::rejected, "already", "another password");
   refused({"account", "login", "ann"}, Exit::not_authorised, "gavel account create", "a wrong password");
-  refused({"buyer", "cart", "--as", "bob"}, Exit::not_authorised, "gavel login bob");
-  refused({"buyer", "item", "9"}, Exit::not_found, "no item 9");
-  refused({"buyer", "cart", "add", "1", "4"}, Exit::rejected, "3 units left");
-  refused({"buyer", "purchase"}, Exit::not_found, "cart is empty");
-  refused({"buyer", "search", "lamps", std::string(33, 'w')}, Exit::usage, "1 to 32");
-  refused({"buyer", "feedback", "1", "down"}, Exit::rejected, "did not buy item 1");
-  refused({"seller", "price", "1", "20"}, Exit::not_authorised, "1");
-  refused({"seller", "price", "1", "1,234"}, Exit::usage, "1,234");
-  refused({"seller", "units", "1", "many"}, Exit::usage, "+5 for five more");
-  refused({"buyer", "purchase", "1", "--as", "sue"}, Exit::rejected, "own");
+  refused({"shop", "cart", "--as", "bob"}, Exit::not_authorised, "gavel login bob");
+  refused({"shop", "show", "9"}, Exit::not_found, "no item 9");
+  refused({"shop", "cart", "add", "1", "4"}, Exit::rejected, "3 units left");
+  refused({"shop", "buy"}, Exit::not_found, "cart is empty");
+  refused({"shop", "search", "lamps", std::string(33, 'w')}, Exit::usage, "1 to 32");
+  refused({"shop", "feedback", "1", "down"}, Exit::rejected, "did not buy item 1");
+  refused({"shop", "price", "1", "20"}, Exit::not_authorised, "1");
+  refused({"shop", "price", "1", "1,234"}, Exit::usage, "1,234");
+  refused({"shop", "units", "1", "many"}, Exit::usage, "+5 for five more");
+  refused({"shop", "buy", "1", "--as", "sue"}, Exit::rejected, "own");
 }
 
 TEST_CASE("market: a declined payment is said, buys nothing, and the next try is a new purchase") {
   Market market;
   market.open();
   market.gateway.declines = true;
-  const auto said = market.type({"buyer", "purchase", "1"});
+  const auto said = market.type({"shop", "buy", "1"});
   CHECK(said.code == Exit::rejected);
   CHECK(said.err.find(": nothing was charged") != std::string::npos);
-  CHECK(market.data({"buyer", "item", "1"})["units"] == 3);
+  CHECK(market.data({"shop", "show", "1"})["units"] == 3);
   market.gateway.declines = false;
-  CHECK(market.data({"buyer", "purchase", "1"})["purchase"] == 2);
+  CHECK(market.data({"shop", "buy", "1"})["purchase"] == 2);
 }
 
 TEST_CASE("market: a purchase whose end nobody heard goes on when it is said again, and is paid once") {
   Market market;
   market.open();
-  market.typed_well({"buyer", "cart", "add", "1", "2"});
+  market.typed_well({"shop", "cart", "add", "1", "2"});
   const shop::Caller ann = (*ShopMemory(shop::FakeShop::kCluster, state_file("")).logged_in("ann")).value();
   market.gateway.swallows = true;
-  const auto cut_off = market.type({"buyer", "purchase", "--timeout", "0.3"});
+  const auto cut_off = market.type({"shop", "buy", "--timeout", "0.3"});
   CHECK(cut_off.code == Exit::unknown);
   CHECK(cut_off.err.find("to find out: gavel shop purchases") != std::string::npos);
-  const auto again = market.typed_well({"buyer", "purchase"});
+  const auto again = market.typed_well({"shop", "buy"});
   CHECK(again.err.find("resuming your interrupted purchase") != std::string::npos);
-  CHECK(market.data({"buyer", "purchases"}).size() == 1);
-  CHECK(market.data({"buyer", "item", "1"})["units"] == 1);
+  CHECK(market.data({"shop", "purchases"}).size() == 1);
+  CHECK(market.data({"shop", "show", "1"})["units"] == 1);
   CHECK_FALSE(need(ShopMemory(shop::FakeShop::kCluster, state_file("")).begun(ann.account, {})));
 }
 
@@ -214,97 +214,95 @@ TEST_CASE("market: a purchase whose end nobody heard goes on after others were m
   Market market;
   market.open();
   for (const char* name : {"A desk", "A vase"})
-    market.typed_well(
-        {"seller", "register", name, "--category", "Lamps", "--price", "9", "--units", "3", "--as", "sue"});
+    market.typed_well({"shop", "add", name, "--category", "Lamps", "--price", "9", "--units", "3", "--as", "sue"});
   market.gateway.swallows = true;
-  CHECK(market.type({"buyer", "purchase", "1", "2", "--timeout", "0.3"}).code == Exit::unknown);
-  market.typed_well({"buyer", "purchase", "3"});
-  CHECK(market.typed_well({"buyer", "purchase", "2", "1"}).err.find("resuming your interrupted purchase") !=
+  CHECK(market.type({"shop", "buy", "1", "2", "--timeout", "0.3"}).code == Exit::unknown);
+  market.typed_well({"shop", "buy", "3"});
+  CHECK(market.typed_well({"shop", "buy", "2", "1"}).err.find("resuming your interrupted purchase") !=
         std::string::npos);
-  CHECK(market.data({"buyer", "purchases"}).size() == 2);
-  CHECK(market.data({"buyer", "item", "1"})["units"] == 2);
+  CHECK(market.data({"shop", "purchases"}).size() == 2);
+  CHECK(market.data({"shop", "show", "1"})["units"] == 2);
 }
 
 TEST_CASE("market: a whole cart whose end nobody heard goes on when one of its items is bought, and is paid once") {
   Market market;
   market.open();
-  market.typed_well({"seller", "register", "A desk", "--category", "Desks", "--price", "9", "--as", "sue"});
-  market.typed_well({"buyer", "cart", "add", "1"});
-  market.typed_well({"buyer", "cart", "add", "2"});
+  market.typed_well({"shop", "add", "A desk", "--category", "Desks", "--price", "9", "--as", "sue"});
+  market.typed_well({"shop", "cart", "add", "1"});
+  market.typed_well({"shop", "cart", "add", "2"});
   market.gateway.swallows = true;
-  CHECK(market.type({"buyer", "purchase", "--timeout", "0.3"}).code == Exit::unknown);
-  const auto again = market.typed_well({"buyer", "purchase", "1"});
+  CHECK(market.type({"shop", "buy", "--timeout", "0.3"}).code == Exit::unknown);
+  const auto again = market.typed_well({"shop", "buy", "1"});
   CHECK(again.err.find("resuming your interrupted purchase") != std::string::npos);
-  CHECK(market.data({"buyer", "purchases"}).size() == 1);
-  CHECK(market.data({"buyer", "cart"}).empty());
-  CHECK(market.typed_well({"buyer", "purchase", "1"}).err.empty());
-  CHECK(market.data({"buyer", "purchases"}).size() == 2);
+  CHECK(market.data({"shop", "purchases"}).size() == 1);
+  CHECK(market.data({"shop", "cart"}).empty());
+  CHECK(market.typed_well({"shop", "buy", "1"}).err.empty());
+  CHECK(market.data({"shop", "purchases"}).size() == 2);
 }
 
 TEST_CASE("market: one item whose purchase nobody heard the end of is not bought again with the whole cart") {
   Market market;
   market.open();
-  market.typed_well({"seller", "register", "A desk", "--category", "Desks", "--price", "9", "--as", "sue"});
-  market.typed_well({"buyer", "cart", "add", "1"});
-  market.typed_well({"buyer", "cart", "add", "2"});
+  market.typed_well({"shop", "add", "A desk", "--category", "Desks", "--price", "9", "--as", "sue"});
+  market.typed_well({"shop", "cart", "add", "1"});
+  market.typed_well({"shop", "cart", "add", "2"});
   market.gateway.swallows = true;
-  CHECK(market.type({"buyer", "purchase", "1", "--timeout", "0.3"}).code == Exit::unknown);
-  CHECK(market.typed_well({"buyer", "purchase"}).err.find("resuming your interrupted purchase") != std::string::npos);
-  CHECK(market.data({"buyer", "item", "1"})["units"] == 2);
-  CHECK(market.data({"buyer", "cart"}).size() == 1);
-  market.typed_well({"buyer", "purchase"});
-  CHECK(market.data({"buyer", "item", "1"})["units"] == 2);
-  CHECK(market.data({"buyer", "item", "2"})["units"] == 0);
+  CHECK(market.type({"shop", "buy", "1", "--timeout", "0.3"}).code == Exit::unknown);
+  CHECK(market.typed_well({"shop", "buy"}).err.find("resuming your interrupted purchase") != std::string::npos);
+  CHECK(market.data({"shop", "show", "1"})["units"] == 2);
+  CHECK(market.data({"shop", "cart"}).size() == 1);
+  market.typed_well({"shop", "buy"});
+  CHECK(market.data({"shop", "show", "1"})["units"] == 2);
+  CHECK(market.data({"shop", "show", "2"})["units"] == 0);
 }
 
 TEST_CASE("market: a purchase that had not arrived buys nothing when it does, once another has taken its place") {
   Market market;
   market.open();
-  market.typed_well({"seller", "register", "A desk", "--category", "Desks", "--price", "9", "--as", "sue"});
-  market.typed_well({"buyer", "cart", "add", "1"});
-  market.typed_well({"buyer", "cart", "add", "2"});
+  market.typed_well({"shop", "add", "A desk", "--category", "Desks", "--price", "9", "--as", "sue"});
+  market.typed_well({"shop", "cart", "add", "1"});
+  market.typed_well({"shop", "cart", "add", "2"});
   market.gateway.delays = true;
-  CHECK(market.type({"buyer", "purchase", "--timeout", "0.3"}).code == Exit::unknown);
-  CHECK(market.data({"buyer", "purchase", "1"})["total"] == "25.00 EUR");
-  CHECK(market.data({"buyer", "purchases"}).size() == 1);
-  CHECK(market.data({"buyer", "item", "2"})["units"] == 1);
+  CHECK(market.type({"shop", "buy", "--timeout", "0.3"}).code == Exit::unknown);
+  CHECK(market.data({"shop", "buy", "1"})["total"] == "25.00 EUR");
+  CHECK(market.data({"shop", "purchases"}).size() == 1);
+  CHECK(market.data({"shop", "show", "2"})["units"] == 1);
 }
 
 TEST_CASE("market: a damaged record of a purchase is said with what finds out, and nothing is bought before") {
   Market market;
   market.open();
-  market.typed_well({"buyer", "cart", "add", "1"});
+  market.typed_well({"shop", "cart", "add", "1"});
   market.gateway.swallows = true;
-  CHECK(market.type({"buyer", "purchase", "--timeout", "0.3"}).code == Exit::unknown);
+  CHECK(market.type({"shop", "buy", "--timeout", "0.3"}).code == Exit::unknown);
   for (const auto& entry : std::filesystem::directory_iterator(market.home.place()))
     if (entry.path().filename().string().starts_with("purchase-")) std::ofstream(entry.path()) << "torn";
-  const auto said = market.type({"buyer", "purchase", "1"});
+  const auto said = market.type({"shop", "buy", "1"});
   INFO(said.err);
   CHECK(said.code == Exit::unknown);
   CHECK(said.err.find("damaged") != std::string::npos);
   CHECK(said.err.find("to find out: gavel shop purchases") != std::string::npos);
-  CHECK(market.data({"buyer", "purchases"}).size() == 1);
-  market.typed_well({"buyer", "purchase", "1"});  // whoever has looked may want one more
-  CHECK(market.data({"buyer", "purchases"}).size() == 2);
+  CHECK(market.data({"shop", "purchases"}).size() == 1);
+  market.typed_well({"shop", "buy", "1"});  // whoever has looked may want one more
+  CHECK(market.data({"shop", "purchases"}).size() == 2);
 }
 
 TEST_CASE("market: a purchase goes on when it is said again after an answer that nobody could read") {
   Market market;
   market.open();
   market.gateway.garbles = true;
-  const auto said = market.type({"buyer", "purchase", "1"});
+  const auto said = market.type({"shop", "buy", "1"});
   CHECK(said.code == Exit::unknown);
   CHECK(said.err.find("to find out: gavel shop purchases") != std::string::npos);
-  CHECK(market.typed_well({"buyer", "purchase", "1"}).err.find("resuming your interrupted purchase") !=
-        std::string::npos);
-  CHECK(market.data({"buyer", "purchases"}).size() == 1);
+  CHECK(market.typed_well({"shop", "buy", "1"}).err.find("resuming your interrupted purchase") != std::string::npos);
+  CHECK(market.data({"shop", "purchases"}).size() == 1);
 }
 
 TEST_CASE("market: once a purchase has begun, whatever fails leaves its outcome unknown") {
   Market market;
   market.open();
   market.gateway.hides_ends = true;
-  const auto said = market.type({"buyer", "purchase", "1"});
+  const auto said = market.type({"shop", "buy", "1"});
   INFO(said.err);
   CHECK(said.code == Exit::unknown);
   CHECK(said.err.find("outcome unknown: purchase 1 ") != std::string::npos);
@@ -313,10 +311,10 @@ TEST_CASE("market: once a purchase has begun, whatever fails leaves its outcome 
   market.gateway.hides_ends = false;
   market.typed_well({"account", "login", "ann"}, "a good password");
   market.gateway.silent_minutes = 6;
-  CHECK(market.type({"buyer", "purchase", "1"}).code == Exit::unknown);
+  CHECK(market.type({"shop", "buy", "1"}).code == Exit::unknown);
   market.typed_well({"account", "login", "ann"}, "a good password");
-  market.typed_well({"buyer", "purchase", "1"});
-  CHECK(market.data({"buyer", "purchases"}).size() == 1);
+  market.typed_well({"shop", "buy", "1"});
+  CHECK(market.data({"shop", "purchases"}).size() == 1);
 }
 
 TEST_CASE("market: a cart that was changed is success, also when its items cannot be shown") {
@@ -325,7 +323,7 @@ TEST_CASE("market: a cart that was changed is success, also when its items canno
   market.gateway.hides_items = true;
   for (const std::vector<std::string>& words :
        {std::vector<std::string>{"add", "1", "3"}, {"remove", "1", "1"}, {"save"}}) {
-    std::vector<std::string> command{"buyer", "cart"};
+    std::vector<std::string> command{"shop", "cart"};
     command.insert(command.end(), words.begin(), words.end());
     command.insert(command.end(), {"-o", "json"});
     const auto said = market.typed_well(command);
@@ -336,9 +334,9 @@ TEST_CASE("market: a cart that was changed is success, also when its items canno
     CHECK(cart[0]["units"] == (words[0] == "add" ? 3 : 2));
     CHECK(cart[0]["available"].is_null());
   }
-  market.typed_well({"buyer", "cart", "clear"});
+  market.typed_well({"shop", "cart", "clear"});
   market.gateway.hides_items = false;
-  CHECK(market.data({"buyer", "cart"}).empty());
+  CHECK(market.data({"shop", "cart"}).empty());
 }
 
 TEST_CASE("market: whoever pays for an item's auction means the newest that they won") {
@@ -347,10 +345,10 @@ TEST_CASE("market: whoever pays for an item's auction means the newest that they
   market.gateway.settle("lot-7", "ann");
   market.gateway.settle("lot-7.2", "ann");
   market.gateway.settle("lot-7.3", "sue");
-  CHECK(market.data({"buyer", "pay", "lot-7"})["key"] == "auction:lot-7.2");
-  CHECK(market.data({"buyer", "pay", "lot-7.1"})["key"] == "auction:lot-7");
-  CHECK(market.type({"buyer", "pay", "lot-7.3"}).code == Exit::not_found);
-  CHECK(market.type({"buyer", "pay", "lot-8"}).code == Exit::not_found);
+  CHECK(market.data({"shop", "pay", "lot-7"})["key"] == "auction:lot-7.2");
+  CHECK(market.data({"shop", "pay", "lot-7.1"})["key"] == "auction:lot-7");
+  CHECK(market.type({"shop", "pay", "lot-7.3"}).code == Exit::not_found);
+  CHECK(market.type({"shop", "pay", "lot-8"}).code == Exit::not_found);
 }
 
 TEST_CASE("market: what is kept is durable with its name, before anything is sent") {
@@ -366,11 +364,11 @@ TEST_CASE("market: the session ends with the log-out or in silence, and is forgo
   market.open();
   CHECK(market.data({"account"})["account"] == "ann");
   market.gateway.silent_minutes = 6;
-  CHECK(market.type({"buyer", "cart"}).err.find("gavel login ann") != std::string::npos);
-  market.typed_well({"buyer", "login", "ann"}, "a good password");
-  market.typed_well({"buyer", "login", "ann"}, "a good password");
-  CHECK(market.data({"buyer", "logout", "--everywhere"})["sessions"] == 2);
-  CHECK(market.type({"buyer", "cart", "--as", "ann"}).code == Exit::not_authorised);
+  CHECK(market.type({"shop", "cart"}).err.find("gavel login ann") != std::string::npos);
+  market.typed_well({"login", "ann"}, "a good password");
+  market.typed_well({"login", "ann"}, "a good password");
+  CHECK(market.data({"logout", "--everywhere"})["sessions"] == 2);
+  CHECK(market.type({"shop", "cart", "--as", "ann"}).code == Exit::not_authorised);
 }
 
 TEST_CASE("market: a session is kept where only its owner reads it, for each cluster and account") {
@@ -395,10 +393,13 @@ TEST_CASE("market: a session is kept where only its owner reads it, for each clu
 }
 
 TEST_CASE("market: the shell completes the commands below a command") {
-  CHECK(commands_under({"buyer", "cart"}) == std::vector<std::string>{"add", "remove", "save", "clear", "show"});
-  CHECK(commands_under({"items"}) == std::vector<std::string>{"add", "list", "show"});
-  CHECK(commands_under({"bid"}).empty());
-  CHECK(commands_under({"nothing"}).empty());
+  Context context;
+  args::Command app;
+  add_commands(app, context);
+  CHECK(commands_under(app, {"shop", "cart"}) == std::vector<std::string>{"add", "remove", "save", "clear", "show"});
+  CHECK(commands_under(app, {"auction", "item"}) == std::vector<std::string>{"add", "list", "show"});
+  CHECK(commands_under(app, {"bid"}).empty());
+  CHECK(commands_under(app, {"nothing"}).empty());
 }
 
 TEST_CASE("market: what a cart cannot have is said, and is not in its total") {

@@ -78,7 +78,7 @@ TEST_CASE("terminal: a shell's line is split at spaces, and quotes keep theirs")
         std::vector<std::string>{"items", "add", "A lamp", "--start", "20"});
   CHECK(*split_words("  a ''  b ") == std::vector<std::string>{"a", "", "b"});
   CHECK_FALSE(split_words("items add \"A lamp"));
-  CHECK(*split_words("say lobby it's Bob's") == std::vector<std::string>{"say", "lobby", "it's", "Bob's"});
+  CHECK(*split_words("room say lobby it's Bob's") == std::vector<std::string>{"room", "say", "lobby", "it's", "Bob's"});
   CHECK(*split_words("room say lobby 'a  b'") == std::vector<std::string>{"room", "say", "lobby", "a  b"});
   CHECK(*split_words("items add Bob's") == std::vector<std::string>{"items", "add", "Bob's"});
   CHECK(*split_words("items add A' 'lamp") == std::vector<std::string>{"items", "add", "A lamp"});
@@ -86,12 +86,16 @@ TEST_CASE("terminal: a shell's line is split at spaces, and quotes keep theirs")
 
 TEST_CASE("terminal: the shell knows the words that an option takes") {
   const std::vector<std::string> orders{"sequencer", "rotating", "raft"};
-  CHECK(words_after_option({"start", "lot-7", "--order"}) == orders);
-  CHECK(words_after_option({"items", "-o"}) == std::vector<std::string>{"json", "jsonl", "table"});
-  CHECK(words_after_option({"start", "lot-7", "--for"}).empty());
-  CHECK(words_after_option({"start", "lot-7"}).empty());
-  CHECK(words_after_option({"--nothing"}).empty());
-  CHECK(words_after_option({}).empty());
+  Context context;
+  args::Command app;
+  add_output_option(app, context.settings);
+  add_commands(app, context);
+  CHECK(words_after_option(app, {"auction", "start", "lot-7", "--order"}) == orders);
+  CHECK(words_after_option(app, {"auction", "item", "-o"}) == std::vector<std::string>{"json", "jsonl", "table"});
+  CHECK(words_after_option(app, {"auction", "start", "lot-7", "--duration"}).empty());
+  CHECK(words_after_option(app, {"auction", "start", "lot-7"}).empty());
+  CHECK(words_after_option(app, {"--nothing"}).empty());
+  CHECK(words_after_option(app, {}).empty());
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-"""The commands, arguments and options that version 1.0.0 released."""
+"""The commands, arguments and options that version 1.0.0 released, under today's names."""
 
 import pathlib
 import re
@@ -28,7 +28,7 @@ class Parameter(NamedTuple):
 
 
 def released_commands() -> dict[tuple[str, ...], list[Parameter]]:
-    """By the words of each command, such as ("gavel", "items", "add")."""
+    """By the words of each command, such as ("gavel", "auction", "item", "add")."""
     commands: dict[tuple[str, ...], list[Parameter]] = {}
     parameters: list[Parameter] = []
     for line in pathlib.Path(__file__).with_name("commands-1.0.0.txt").read_text().splitlines():

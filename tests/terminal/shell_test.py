@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The shell at a pseudo-terminal and at a pipe, with no node there.   shell_test.py GAVEL"""
 
+import re
 import shlex
 import socket
 import subprocess
@@ -134,6 +135,23 @@ class Shell(unittest.TestCase):
         t.wait_for("gavel> ")
         t.type("exit\r")
         self.assertEqual(t.wait_for_end(), 4)
+
+    def test_an_option_changes_nothing_for_the_next_line(self):
+        t = terminal(self.state.name)
+        for line, shown in (("load likes lot-7 --yes", "no node"), ("load likes lot-7", "start liking?"), ("n", "gavel> "),
+                            ("bid winter/1 --max 5", "no node"), ("bid winter/1", "AMOUNT is required"),
+                            ("report -o json", '"name"'), ("report", "you are ann")):
+            t.type(line + "\r")
+            t.wait_for(shown)
+        t.type("exit\r")
+        self.assertEqual(t.wait_for_end(), 0)
+
+    def test_short_commands_need_no_noun_only_in_the_shell(self):
+        for short in ("list", "join", "leave", "like", "history", "report", "find", "servers", "clients"):
+            run = subprocess.run([GAVEL, "--beacon-port", a_free_port(), "--timeout", "0.2", "shell"], capture_output=True, text=True,
+                                 input=f"help {short}\n{short} --help\n", timeout=30)
+            self.assertEqual(len(re.findall(r"Usage: (auction|cluster) \w", run.stdout)), 2, short)
+            self.assertIn("unknown command", subprocess.run([GAVEL, short], capture_output=True, text=True).stderr)
 
     def test_a_pipe_gets_no_prompt_and_the_last_exit_code(self):
         run = subprocess.run([GAVEL, "--beacon-port", a_free_port(), "--timeout", "0.2", "--as", "ann", "shell"],

@@ -80,31 +80,31 @@ bool says(const Failure& failure, const std::string& words) { return failure.mes
 TEST_CASE("terminal: data without a directory found no cluster, and their auctions can be taken out by name") {
   Data data;
   data.keep_auction();
-  const auto whole = data.outcome_of("backup --to " + data.file());
+  const auto whole = data.outcome_of("cluster backup --to " + data.file());
   CHECK(whole.code == Exit::rejected);
   CHECK(says(whole, "does not contain the cluster's metadata"));
   CHECK_FALSE(std::filesystem::exists(data.file()));
-  CHECK(data.outcome_of("backup lamp --to " + data.file()).code == Exit::ok);
+  CHECK(data.outcome_of("cluster backup lamp --to " + data.file()).code == Exit::ok);
   CHECK(read_archive(data.file()).groups.size() == 1);
-  CHECK(data.outcome_of("backup vase --to " + data.file()).code == Exit::not_found);
+  CHECK(data.outcome_of("cluster backup vase --to " + data.file()).code == Exit::not_found);
 }
 
 TEST_CASE("terminal: an auction that ran and is not in the data is named, with why and who has it") {
   Data data;
   data.keep_directory();
-  const auto never = data.outcome_of("history lamp");
+  const auto never = data.outcome_of("auction history lamp");
   CHECK(never.code == Exit::not_found);
   CHECK(says(never, "had no replica of it; it ran on node-1, node-2, node-3"));
   data.keep(data.auction.group, {});
-  CHECK(says(data.outcome_of("history lamp"), "had not finished receiving"));
-  CHECK(data.outcome_of("verify").code == Exit::ok);
-  CHECK(data.outcome_of("backup --to " + data.file()).code == Exit::ok);
+  CHECK(says(data.outcome_of("auction history lamp"), "had not finished receiving"));
+  CHECK(data.outcome_of("cluster verify").code == Exit::ok);
+  CHECK(data.outcome_of("cluster backup --to " + data.file()).code == Exit::ok);
 }
 
 TEST_CASE("terminal: a corrupt directory group is reported as corrupt, not as absent") {
   Data data;
   data.keep(kDirectoryGroup, "rubbish");
-  const auto failure = data.outcome_of("backup --to " + data.file());
+  const auto failure = data.outcome_of("cluster backup --to " + data.file());
   CHECK(failure.code == Exit::internal);
   CHECK(says(failure, "cannot be read"));
 }
@@ -113,13 +113,13 @@ TEST_CASE("terminal: a state that cannot be read is damage, and the others are r
   Data data;
   data.keep_directory();
   data.keep(data.auction.group, "rubbish");
-  const auto damaged = data.outcome_of("history lamp");
+  const auto damaged = data.outcome_of("auction history lamp");
   CHECK(damaged.code == Exit::not_found);
   CHECK(says(damaged, "cannot be read"));
-  CHECK(data.outcome_of("verify").code == Exit::internal);
+  CHECK(data.outcome_of("cluster verify").code == Exit::internal);
   data.keep_auction();
-  CHECK(data.outcome_of("history lamp").code == Exit::ok);
-  CHECK(data.outcome_of("verify").code == Exit::ok);
+  CHECK(data.outcome_of("auction history lamp").code == Exit::ok);
+  CHECK(data.outcome_of("cluster verify").code == Exit::ok);
 }
 
 TEST_CASE("terminal: a stopped node's data of a newer level needs an upgrade, and is neither intact nor corrupt") {
@@ -135,7 +135,7 @@ TEST_CASE("terminal: a stopped node's data of a newer level needs an upgrade, an
     is_readable = false;
   }
   SECTION("a level that rose after the last snapshot") { data.raise(kDirectoryGroup, level); }
-  for (const std::string& command : {std::string("verify"), "backup --to " + data.file()}) {
+  for (const std::string& command : {std::string("cluster verify"), "cluster backup --to " + data.file()}) {
     const Failure outcome = data.outcome_of(command);
     CAPTURE(level, command, outcome.message);
     CHECK(says(outcome, "upgrade gavel") == (level > kLevel));

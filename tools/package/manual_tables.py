@@ -1,4 +1,4 @@
-"""manual_tables.py BIN: rewrites the manual's tables of commands, filters, options and settings. `make generate` runs it."""
+"""manual_tables.py BIN: rewrites the manual's tables of filters and settings. `make generate` runs it."""
 
 import json
 import pathlib
@@ -6,7 +6,7 @@ import re
 import sys
 from typing import Iterable, Sequence
 
-from from_help import helps, output
+from from_help import output
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BEGIN = "<!-- make generate writes everything from here to the end marker. -->\n"
@@ -54,33 +54,10 @@ def table(header: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
     return "".join("| " + " | ".join(cell.replace("|", r"\|") for cell in line) + " |\n" for line in lines)
 
 
-def command_tables(program: pathlib.Path) -> str:
-    """One table for the commands without subcommands, and one for each group."""
-    pages = {tuple(page.words): page for page in helps(program)}
-    sections: dict[str, list[tuple[str, str]]] = {}
-    for words in list(pages)[1:]:
-        summaries = dict(entry for entries in pages[words[:-1]].lists.values() for entry in entries)
-        heading = " ".join(words[:2]) if pages[words[:2]].commands() else "Common commands"
-        sections.setdefault(heading, []).append((code(" ".join(words)), summaries[words[-1]]))
-    return "\n".join(f"## {heading}\n\n{table(['Command', 'Purpose'], rows)}" for heading, rows in sections.items())
-
-
 def filter_table(program: pathlib.Path) -> str:
     passage = output(program, "--help").split("\nA filter is ")[1].split("\n\n")[0]
     entries = re.findall(r"(?m)^  (\w+(?:, \w+)*) +(.*(?:\n   .*)*)", passage)
     return table(["Key", "Value"], ((", ".join(map(code, keys.split(", "))), " ".join(value.split())) for keys, value in entries))
-
-
-def option_row(typed: str, meaning: str) -> list[str]:
-    """`typed` is CLI11's notation, as in "--slots N=16 (from 1 to 10000) (Env:GAVEL_SLOTS)"."""
-    option, _, default = re.split(r" \(| Needs:| Excludes:| \.\.\.", typed)[0].partition("=")
-    return [code(option), code(default), meaning]
-
-
-def option_tables(program: pathlib.Path) -> str:
-    return "\n".join(f"### {'General' if heading == 'Options' else heading.split(' (')[0]}\n\n"
-                     + table(["Option", "Default", "Purpose"], (option_row(*entry) for entry in entries))
-                     for heading, entries in next(helps(program)).lists.items())
 
 
 def setting_table(source: str) -> str:
@@ -106,9 +83,7 @@ def with_generated_part(text: str, part: str) -> str:
 def current_pages(programs: pathlib.Path) -> dict[pathlib.Path, str]:
     """Returns the text that each page with a generated part should have."""
     folder = ROOT / "tools/docs/reference"
-    parts = {folder / "commands.md": command_tables(programs / "gavel"),
-             folder / "sniffer.md": filter_table(programs / "gavel-sniff"),
-             folder / "node.md": option_tables(programs / "gavel-node"),
+    parts = {folder / "sniffer.md": filter_table(programs / "gavel-sniff"),
              folder / "serve.md": setting_table((ROOT / "client/serve/config.cpp").read_text())}
     return {page: with_generated_part(page.read_text(), part) for page, part in parts.items()}
 

@@ -30,10 +30,10 @@ std::string bash_completion(const std::vector<std::string>& options) {
          cli::joined(types, " ") +
          "\" ;;\n"
          "    node|from|to) words=\"" +
-         asked("servers", "node") +
+         asked("cluster nodes", "node") +
          "\" ;;\n"
          "    group|auction) words=\"directory " +
-         asked("auctions", "id") +
+         asked("auction list", "id") +
          "\" ;;\n"
          "    sale) words=\"" +
          asked("sale list", "sale") +

@@ -228,21 +228,19 @@ void add_alias_command(args::Command& account, Context& context) {
   });
 }
 
-}  // namespace
-
-void add_log_in_commands(args::Command& under, Context& context, const std::string& create) {
-  const std::string path = "  gavel " + under.get_name() + " ";
-  auto* name = under.keep<std::string>();
-  auto* open = under.add_subcommand(create,
-                                    "Create your own account\n\n"
-                                    "Examples:\n" +
-                                        path + create + " ann\n" + path + create +
-                                        " ann < password.txt\n\n"
-                                        "Gavel prompts for the password, or reads one line from standard input.");
+void add_create_command(args::Command& account, Context& context) {
+  auto* name = account.keep<std::string>();
+  auto* open = account.add_subcommand("create",
+                                      "Create your own account\n\n"
+                                      "Examples:\n"
+                                      "  gavel account create ann\n"
+                                      "  gavel account create ann < password.txt\n\n"
+                                      "Gavel prompts for the password, or reads one line from standard input.");
   open->add_option("NAME", *name, "The account name, up to 32 characters")->required()->check(given);
   open->callback(context.deferred([&context, name] { create_account(context, *name); }));
-  add_login_and_logout(under, context, path);
 }
+
+}  // namespace
 
 void add_account_commands(args::Command& app, Context& context) {
   auto* account = app.add_subcommand("account",
@@ -255,7 +253,8 @@ void add_account_commands(args::Command& app, Context& context) {
                                      "  gavel account set ann --role bidder --limit 5000");
   account->require_subcommand(0, 1);
   account->callback(context.deferred([&context] { show_account(context); }));
-  add_log_in_commands(*account, context, "create");
+  add_create_command(*account, context);
+  add_login_and_logout(*account, context, "  gavel account ");
   account
       ->add_subcommand("show",
                        "Show your account and when the login expires\n\nExamples:\n  gavel account show -o json")

@@ -36,11 +36,7 @@ std::optional<shop::AccountRole> typed_role(const std::string& text) {
   return {};
 }
 
-bool is_clerk(Context& context, const HouseOptions& options) {
-  if (options.role == "clerk") need(context.cluster().require_level(desk::SignIn::kSince));
-  if (options.role == "cashier") need(context.cluster().require_level(level_of(Feature::sale_day)));
-  return options.role == "clerk" || options.role == "cashier";
-}
+bool is_clerk(const HouseOptions& options) { return options.role == "clerk" || options.role == "cashier"; }
 
 /// Adds the chosen numbers of replicas to the settings.
 void describe_replicas(const directory::Placement& placement, Row& all, std::string& text) {
@@ -65,7 +61,7 @@ std::optional<Duration> typed_archive_delay(const std::string& text) {
 }
 
 void describe_archiving(Cluster& cluster, Row& all, std::string& text) {
-  const Duration after = need(empty_before_upgrade(cluster.call(directory::AskArchiving{}))).after;
+  const Duration after = need(cluster.call(directory::AskArchiving{})).after;
   all["archive_after_ms"] = after == Duration() ? Row() : Row(after / 1ms);
   const std::string delay = after % 24h == Duration() ? std::to_string(after / 24h) + 'd' : print(after);
   if (after != Duration()) text += "\narchive   settled sales " + delay + " after they close";
@@ -115,7 +111,7 @@ Row account_row(const customers::Account& account, const directory::HouseRules& 
 
 void add_account(Context& context, const HouseOptions& options) {
   const auto role = typed_role(options.role).value();
-  const bool clerk = is_clerk(context, options);
+  const bool clerk = is_clerk(options);
   const auto password = ask_new_password(context, options.name, {.role = role, .clerk = clerk});
   need(context.cluster().call(desk::AddAccount{options.name, password, role, clerk}, {Remedy::see_accounts}));
   if (options.role == "cashier")
@@ -128,7 +124,7 @@ void add_account(Context& context, const HouseOptions& options) {
 
 void set_rights(Context& context, const HouseOptions& options) {
   const customers::SetRights rights{options.name, typed_role(options.role), typed_limit(options.limit, "usual"),
-                                    is_clerk(context, options), options.role == "cashier"};
+                                    is_clerk(options), options.role == "cashier"};
   if (!rights.role && !rights.limit) fail_with(Exit::usage, "nothing to change; give --role, --limit or both");
   const auto rules = need(context.cluster().house_rules());
   const auto account = need(context.cluster().call(rights, {Remedy::see_accounts})).account;
@@ -193,8 +189,8 @@ struct HouseCommand {
 
 }  // namespace
 
-void add_house_command(args::Command& app, Context& context) {
-  const HouseCommand house(app, context, house_rules, "house",
+void add_house_command(args::Command& cluster, Context& context) {
+  const HouseCommand house(cluster, context, house_rules, "settings",
                            "Show or change who may bid, how much, and the number of replicas\n\n"
                            "Examples:\n"
                            "  gavel cluster settings\n"

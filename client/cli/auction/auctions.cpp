@@ -148,22 +148,22 @@ void result(Context& context, const std::string& id) {
 }
 
 /// A command whose only argument is an auction.
-void add_simple(args::Command& app, Context& context, const std::string& name, const std::string& about,
+void add_simple(args::Command& auction, Context& context, const std::string& name, const std::string& about,
                 void (*run)(Context&, const std::string&)) {
-  auto* command = app.add_subcommand(name, about + "\n\nExamples:\n  gavel auction " + name + " lot-7");
-  auto* id = app.keep<std::string>();
+  auto* command = auction.add_subcommand(name, about + "\n\nExamples:\n  gavel auction " + name + " lot-7");
+  auto* id = auction.keep<std::string>();
   command->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
   command->callback(context.deferred([&context, id, run] { run(context, *id); }));
 }
 
 }  // namespace
 
-void add_auction_commands(args::Command& app, Context& context) {
-  auto* list = app.add_subcommand("auctions",
-                                  "List running and ended auctions\n\n"
-                                  "Examples:\n"
-                                  "  gavel auction list --running");
-  auto* which = app.keep<directory::Which>(directory::Which::all);
+void add_auction_commands(args::Command& auction, Context& context) {
+  auto* list = auction.add_subcommand("list",
+                                      "List running and ended auctions\n\n"
+                                      "Examples:\n"
+                                      "  gavel auction list --running");
+  auto* which = auction.keep<directory::Which>(directory::Which::all);
   auto* running = list->add_flag_callback(
       "--running", [which] { *which = directory::Which::running; }, "List only running auctions");
   list->add_flag_callback(
@@ -171,31 +171,31 @@ void add_auction_commands(args::Command& app, Context& context) {
       ->excludes(running);
   list->callback(context.deferred([&context, which] { list_auctions(context, *which); }));
 
-  auto* begin = app.add_subcommand("start",
-                                   "Start the auction of an item\n\n"
-                                   "Examples:\n"
-                                   "  gavel auction start lot-7\n"
-                                   "  gavel auction start lot-7 --duration 2m30s\n"
-                                   "  gavel auction start lot-7 --order raft");
-  auto* typed = app.keep<StartOptions>();
+  auto* begin = auction.add_subcommand("start",
+                                       "Start the auction of an item\n\n"
+                                       "Examples:\n"
+                                       "  gavel auction start lot-7\n"
+                                       "  gavel auction start lot-7 --duration 2m30s\n"
+                                       "  gavel auction start lot-7 --order raft");
+  auto* typed = auction.keep<StartOptions>();
   begin->add_option("ITEM", typed->item, "The item ID, such as lot-7")->required();
-  begin->add_option("--for", typed->duration, "Keep the auction open for this long")->capture_default_str();
+  begin->add_option("--duration", typed->duration, "Keep the auction open for this long")->capture_default_str();
   begin->add_option("--order", typed->order, "Order the bids with this protocol")
       ->check(args::IsMember(std::vector<std::string>(wire::kPolicyNames.begin(), wire::kPolicyNames.end())))
       ->capture_default_str();
   begin->callback(context.deferred([&context, typed] { start(context, *typed); }));
 
-  add_simple(app, context, "show", "Show the high bidder and the minimum bid", show);
-  add_simple(app, context, "result", "Show the winner and the final price", result);
+  add_simple(auction, context, "show", "Show the high bidder and the minimum bid", show);
+  add_simple(auction, context, "result", "Show the winner and the final price", result);
 
-  auto* past = app.add_subcommand("history",
-                                  "List the accepted bids in order\n\n"
-                                  "Examples:\n"
-                                  "  gavel auction history lot-7\n"
-                                  "  gavel auction history lot-7 --session 21 --number 1   check one bid\n"
-                                  "  gavel auction history --file n1/archive/lot-7.gavel   read an archive\n"
-                                  "  gavel auction history lot-7 --data-dir /var/lib/gavel");
-  auto* options = app.keep<HistoryOptions>();
+  auto* past = auction.add_subcommand("history",
+                                      "List the accepted bids in order\n\n"
+                                      "Examples:\n"
+                                      "  gavel auction history lot-7\n"
+                                      "  gavel auction history lot-7 --session 21 --number 1   check one bid\n"
+                                      "  gavel auction history --file n1/archive/lot-7.gavel   read an archive\n"
+                                      "  gavel auction history lot-7 --data-dir /var/lib/gavel");
+  auto* options = auction.keep<HistoryOptions>();
   past->add_option("AUCTION", options->auction, "The auction ID, such as lot-7");
   auto* file = past->add_option("--file", options->file, "Read from this backup or archive instead of the cluster");
   file->type_name("FILE");

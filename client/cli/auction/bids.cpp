@@ -205,7 +205,7 @@ void add_bid_commands(args::Command& app, Context& context) {
                       ->excludes(amount)
                       ->each([amount](const std::string& /*maximum*/) { amount->required(false); });
   auto* absentee =
-      make->add_option("--for", options->absentee, "Place an absentee bid for this bidder (clerk or admin)")
+      make->add_option("--bidder", options->absentee, "Place an absentee bid for this bidder (clerk or admin)")
           ->type_name("NAME")
           ->check(given);
   auto* yes = make->add_flag("--yes", options->meant,
@@ -224,38 +224,6 @@ void add_bid_commands(args::Command& app, Context& context) {
     *on_screen ? run_bid_screen(context, options->auction) : bid(context, *options);
   }));
 
-  auto* id = app.keep<std::string>();
-  auto* join = app.add_subcommand("join",
-                                  "Join an auction as a participant\n\n"
-                                  "Examples:\n"
-                                  "  gavel auction join lot-7 --as ann");
-  join->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
-  join->callback(context.deferred([&context, id] {
-    const auto auction = need(context.cluster().running(*id));
-    if (context.follower) need(context.follower->follow(auction, false));
-    skip_own_presence(context, auction, "joined");
-    tell_presence(context, auction, need(context.cluster().join(auction)));
-    if (!context.follower) return;
-    // A closed auction counts until now, so that a late `bid 25` cannot go to another one.
-    std::erase_if(context.joined_auctions, [&](const std::string& other) {
-      return context.follower->is_followed(other) && !context.follower->is_open(other);
-    });
-    context.joined_auctions.insert(auction.id);
-  }));
-  auto* leave = app.add_subcommand("leave",
-                                   "Leave an auction; your bids remain valid\n\n"
-                                   "Examples:\n"
-                                   "  gavel auction leave lot-7 --as ann");
-  leave->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
-  leave->callback(context.deferred([&context, id] {
-    const auto auction = need(context.cluster().running(*id));
-    skip_own_presence(context, auction, "left");
-    const auto presence = need(context.cluster().leave(auction));
-    context.joined_auctions.erase(auction.id);
-    tell_presence(context, auction, presence);
-    if (context.follower) context.follower->unfollow(auction.id);
-  }));
-
   auto* look = app.add_subcommand("watch",
                                   "Show the events of an auction, a sale or the whole cluster\n\n"
                                   "Examples:\n"
@@ -270,6 +238,40 @@ void add_bid_commands(args::Command& app, Context& context) {
   look->add_flag("--no-chat", watched->no_chat, "Omit chat messages and likes");
   look->add_flag("--mine", watched->mine, "Follow your notices in one sale, or in all sales");
   look->callback(context.deferred([&context, watched] { watch(context, *watched); }));
+}
+
+void add_presence_commands(args::Command& noun, Context& context) {
+  auto* id = noun.keep<std::string>();
+  auto* join = noun.add_subcommand("join",
+                                   "Join an auction as a participant\n\n"
+                                   "Examples:\n"
+                                   "  gavel auction join lot-7 --as ann");
+  join->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
+  join->callback(context.deferred([&context, id] {
+    const auto auction = need(context.cluster().running(*id));
+    if (context.follower) need(context.follower->follow(auction, false));
+    skip_own_presence(context, auction, "joined");
+    tell_presence(context, auction, need(context.cluster().join(auction)));
+    if (!context.follower) return;
+    // A closed auction counts until now, so that a late `bid 25` cannot go to another one.
+    std::erase_if(context.joined_auctions, [&](const std::string& other) {
+      return context.follower->is_followed(other) && !context.follower->is_open(other);
+    });
+    context.joined_auctions.insert(auction.id);
+  }));
+  auto* leave = noun.add_subcommand("leave",
+                                    "Leave an auction; your bids remain valid\n\n"
+                                    "Examples:\n"
+                                    "  gavel auction leave lot-7 --as ann");
+  leave->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
+  leave->callback(context.deferred([&context, id] {
+    const auto auction = need(context.cluster().running(*id));
+    skip_own_presence(context, auction, "left");
+    const auto presence = need(context.cluster().leave(auction));
+    context.joined_auctions.erase(auction.id);
+    tell_presence(context, auction, presence);
+    if (context.follower) context.follower->unfollow(auction.id);
+  }));
 }
 
 }  // namespace gavel::cli

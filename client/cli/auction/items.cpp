@@ -54,12 +54,12 @@ void show_item(Context& context, const std::string& id) {
 
 }  // namespace
 
-void add_item_commands(args::Command& app, Context& context) {
-  auto* items = app.add_subcommand("items",
-                                   "Add, list and show the items to be auctioned\n\n"
-                                   "Examples:\n"
-                                   "  gavel auction item list\n"
-                                   "  gavel auction item add \"A lamp\" --start 20.00");
+void add_item_commands(args::Command& auction, Context& context) {
+  auto* items = auction.add_subcommand("item",
+                                       "Add, list and show the items to be auctioned\n\n"
+                                       "Examples:\n"
+                                       "  gavel auction item list\n"
+                                       "  gavel auction item add \"A lamp\" --start 20.00");
   items->require_subcommand(0, 1);
   items->callback(context.deferred([&context] { list_items(context); }));
 
@@ -68,7 +68,7 @@ void add_item_commands(args::Command& app, Context& context) {
                                     "Examples:\n"
                                     "  gavel auction item add \"A lamp\" --start 20.00\n"
                                     "  gavel auction item add \"A lamp\" --start 20 --increment 0.50 --id lot-7");
-  auto* options = app.keep<AddOptions>();
+  auto* options = auction.keep<AddOptions>();
   add->add_option("TITLE", options->title, "The item's title")->required();
   add->add_option("--start", options->start, "Set the start price, such as 20.00 or \"20.00 USD\"")->required();
   add->add_option("--increment", options->increment, "Set the bid increment")->capture_default_str();
@@ -84,7 +84,7 @@ void add_item_commands(args::Command& app, Context& context) {
   list->alias("ls");
   list->callback(context.deferred([&context] { list_items(context); }));
 
-  auto* id = app.keep<std::string>();
+  auto* id = auction.keep<std::string>();
   auto* show = items->add_subcommand("show",
                                      "Show one item\n\n"
                                      "Examples:\n"

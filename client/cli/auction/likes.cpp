@@ -98,14 +98,14 @@ void follow_count(Context& context, const std::string& typed) {
 
 void send_like(Context& context, const std::string& thing) { like(context, thing, 1); }
 
-void add_like_commands(args::Command& app, Context& context) {
-  auto* give = app.add_subcommand("like",
-                                  "Like an item or an auction\n\n"
-                                  "Examples:\n"
-                                  "  gavel auction like lot-7\n"
-                                  "  gavel auction like lot-7 500");
-  auto* thing = app.keep<std::string>();
-  auto* count = app.keep<std::uint64_t>(1U);
+void add_like_commands(args::Command& auction, Context& context) {
+  auto* give = auction.add_subcommand("like",
+                                      "Like an item or an auction\n\n"
+                                      "Examples:\n"
+                                      "  gavel auction like lot-7\n"
+                                      "  gavel auction like lot-7 500");
+  auto* thing = auction.keep<std::string>();
+  auto* count = auction.keep<std::uint64_t>(1U);
   constexpr std::uint64_t kMost = 1'000'000'000'000;
   give->add_option("THING", *thing, "An item or auction ID, such as lot-7")->required();
   give->add_option("N", *count, "The number of likes")
@@ -113,13 +113,13 @@ void add_like_commands(args::Command& app, Context& context) {
       ->capture_default_str();
   give->callback(context.deferred([&context, thing, count] { like(context, *thing, *count); }));
 
-  auto* show = app.add_subcommand("likes",
-                                  "Show like counts\n\n"
-                                  "Examples:\n"
-                                  "  gavel auction likes\n"
-                                  "  gavel auction likes lot-7\n"
-                                  "  gavel auction likes lot-7 -f");
-  auto* follow = app.keep<bool>(false);
+  auto* show = auction.add_subcommand("likes",
+                                      "Show like counts\n\n"
+                                      "Examples:\n"
+                                      "  gavel auction likes\n"
+                                      "  gavel auction likes lot-7\n"
+                                      "  gavel auction likes lot-7 -f");
+  auto* follow = auction.keep<bool>(false);
   auto* which = show->add_option("THING", *thing, "An item or auction ID, such as lot-7");
   show->add_flag("-f,--follow", *follow, "Print each new count until you press Ctrl-C")->needs(which);
   show->callback(context.deferred(

@@ -218,24 +218,25 @@ void backup_survivor(Context& context, const BackupOptions& options) {
 
 }  // namespace
 
-void add_backup_commands(args::Command& app, Context& context) {
-  auto* make = app.add_subcommand("backup",
-                                  "Back up the cluster, or selected groups, to a file\n\n"
-                                  "Examples:\n"
-                                  "  gavel cluster backup --to backup.gavel\n"
-                                  "  gavel cluster backup lot-7 winter --to two-groups.gavel\n"
-                                  "  gavel cluster backup --to - | gzip > backup.gavel.gz\n"
-                                  "  gavel cluster backup --data-dir /var/lib/gavel --to rescued.gavel\n\n"
-                                  "A backup contains every request that was acknowledged before it started.\n"
-                                  "A full backup covers the cluster's metadata, running auctions, sales, chat,\n"
-                                  "likes, accounts, people, the ledger, the shop, photographs and archived sales.\n"
-                                  "Each database copy is verified.\n"
-                                  "A group without a quorum is copied from its best running replica. If no node\n"
-                                  "runs, use --data-dir to back up what one stopped node has.\n"
-                                  "Exit code 5: the backup of a running cluster is partial or was not written. The\n"
-                                  "message names each group that is uncertain or missing. A partial backup never\n"
-                                  "replaces a file: if FILE exists, the backup is written to FILE.partial.");
-  auto* options = app.keep<BackupOptions>();
+void add_backup_commands(args::Command& cluster, Context& context) {
+  auto* make =
+      cluster.add_subcommand("backup",
+                             "Back up the cluster, or selected groups, to a file\n\n"
+                             "Examples:\n"
+                             "  gavel cluster backup --to backup.gavel\n"
+                             "  gavel cluster backup lot-7 winter --to two-groups.gavel\n"
+                             "  gavel cluster backup --to - | gzip > backup.gavel.gz\n"
+                             "  gavel cluster backup --data-dir /var/lib/gavel --to rescued.gavel\n\n"
+                             "A backup contains every request that was acknowledged before it started.\n"
+                             "A full backup covers the cluster's metadata, running auctions, sales, chat,\n"
+                             "likes, accounts, people, the ledger, the shop, photographs and archived sales.\n"
+                             "Each database copy is verified.\n"
+                             "A group without a quorum is copied from its best running replica. If no node\n"
+                             "runs, use --data-dir to back up what one stopped node has.\n"
+                             "Exit code 5: the backup of a running cluster is partial or was not written. The\n"
+                             "message names each group that is uncertain or missing. A partial backup never\n"
+                             "replaces a file: if FILE exists, the backup is written to FILE.partial.");
+  auto* options = cluster.keep<BackupOptions>();
   make->add_option("GROUP", options->groups,
                    "Back up only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers, "
                    "house/people, house/ledger");

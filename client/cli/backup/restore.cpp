@@ -107,8 +107,6 @@ Listed listed_now(Cluster& cluster, const UnpackedGroup& filed) {
                                    ": this cluster has no such sale; check --cluster, or restore the whole cluster");
   Listed listed = seats(found.front());
   listed.archived = found.front().archived.has_value();
-  if (listed.archived && !has(need(cluster.level()), Feature::stored_archives))
-    fail_with(Exit::rejected, "cannot restore " + filed.title() + ": the sale is archived. Upgrade all nodes first");
   return listed;
 }
 
@@ -327,22 +325,22 @@ void restore(Context& context, RestoreOptions options) {
 
 }  // namespace
 
-void add_restore_command(args::Command& app, Context& context) {
-  auto* use = app.add_subcommand("restore",
-                                 "Restore an auction or a sale from a backup\n\n"
-                                 "Examples:\n"
-                                 "  gavel cluster restore backup.gavel         show contents and instructions\n"
-                                 "  gavel cluster restore backup.gavel lot-7   restore lot-7 into the cluster\n"
-                                 "  gavel cluster restore backup.gavel lot-7 --to n3\n"
-                                 "  gavel cluster restore backup.gavel --files restore the photographs\n\n"
-                                 "Use this command when no replica of an auction or a sale has survived. If one\n"
-                                 "has, `gavel cluster recover` loses less. Restoring an archived sale reopens it\n"
-                                 "for a correction.\n"
-                                 "The target node must run with --allow-restore. Bids that were acknowledged\n"
-                                 "after the backup are lost.\n"
-                                 "Exit code 1: the file is corrupt.\n"
-                                 "Exit code 3: the auction still has a leader, or has closed.");
-  auto* options = app.keep<RestoreOptions>();
+void add_restore_command(args::Command& cluster, Context& context) {
+  auto* use = cluster.add_subcommand("restore",
+                                     "Restore an auction or a sale from a backup\n\n"
+                                     "Examples:\n"
+                                     "  gavel cluster restore backup.gavel         show contents and instructions\n"
+                                     "  gavel cluster restore backup.gavel lot-7   restore lot-7 into the cluster\n"
+                                     "  gavel cluster restore backup.gavel lot-7 --to n3\n"
+                                     "  gavel cluster restore backup.gavel --files restore the photographs\n\n"
+                                     "Use this command when no replica of an auction or a sale has survived. If one\n"
+                                     "has, `gavel cluster recover` loses less. Restoring an archived sale reopens it\n"
+                                     "for a correction.\n"
+                                     "The target node must run with --allow-restore. Bids that were acknowledged\n"
+                                     "after the backup are lost.\n"
+                                     "Exit code 1: the file is corrupt.\n"
+                                     "Exit code 3: the auction still has a leader, or has closed.");
+  auto* options = cluster.keep<RestoreOptions>();
   use->add_option("FILE", options->file, "Read this backup file, or a backup folder of gavel serve")->required();
   use->add_option("AUCTION", options->auctions, "Restore these auctions or sales (default: none)");
   use->add_option("--to", options->to, "Restore onto this node (default: a surviving member, or the least busy node)")

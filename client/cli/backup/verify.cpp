@@ -191,23 +191,23 @@ void verify(Context& context, const std::string& title) {
 
 }  // namespace
 
-void add_verify_command(args::Command& app, Context& context) {
+void add_verify_command(args::Command& cluster, Context& context) {
   auto* command =
-      app.add_subcommand("verify",
-                         "Check that replicas agree and that stored data is intact\n\n"
-                         "Examples:\n"
-                         "  gavel cluster verify lot-7\n"
-                         "  gavel cluster verify directory\n"
-                         "  gavel cluster verify shop/products\n"
-                         "  gavel cluster verify --file backup.gavel\n"
-                         "  gavel cluster verify --data-dir /var/lib/gavel\n\n"
-                         "The command compares the state of every replica at one log index. It also checks\n"
-                         "an auction's hash chain and the rows of a shop database.\n"
-                         "Exit code 1: the replicas differ, or the data is corrupt.\n"
-                         "Exit code 5: too few replicas responded to form a quorum.");
-  auto* title = app.keep<std::string>();
-  auto* file = app.keep<std::string>();
-  auto* data_dir = app.keep<std::string>();
+      cluster.add_subcommand("verify",
+                             "Check that replicas agree and that stored data is intact\n\n"
+                             "Examples:\n"
+                             "  gavel cluster verify lot-7\n"
+                             "  gavel cluster verify directory\n"
+                             "  gavel cluster verify shop/products\n"
+                             "  gavel cluster verify --file backup.gavel\n"
+                             "  gavel cluster verify --data-dir /var/lib/gavel\n\n"
+                             "The command compares the state of every replica at one log index. It also checks\n"
+                             "an auction's hash chain and the rows of a shop database.\n"
+                             "Exit code 1: the replicas differ, or the data is corrupt.\n"
+                             "Exit code 5: too few replicas responded to form a quorum.");
+  auto* title = cluster.keep<std::string>();
+  auto* file = cluster.keep<std::string>();
+  auto* data_dir = cluster.keep<std::string>();
   auto* group = command->add_option("GROUP", *title, kNamesOfGroup);
   auto* from_file = command->add_option("--file", *file, "Check a backup or an archive file, or stdin with -");
   from_file->excludes(group)->type_name("FILE");

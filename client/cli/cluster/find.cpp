@@ -83,14 +83,14 @@ void find(Context& context, const std::string& duration) {
 
 }  // namespace
 
-void add_find_command(args::Command& app, Context& context) {
-  auto* look = app.add_subcommand("find",
-                                  "Discover nodes by listening for their UDP beacons\n\n"
-                                  "Examples:\n"
-                                  "  gavel cluster find\n"
-                                  "  gavel cluster find --duration 3s");
-  auto* duration = app.keep<std::string>("1s");
-  look->add_option("--duration,--for", *duration, "Listen for this long")->capture_default_str();
+void add_find_command(args::Command& cluster, Context& context) {
+  auto* look = cluster.add_subcommand("find",
+                                      "Discover nodes by listening for their UDP beacons\n\n"
+                                      "Examples:\n"
+                                      "  gavel cluster find\n"
+                                      "  gavel cluster find --duration 3s");
+  auto* duration = cluster.keep<std::string>("1s");
+  look->add_option("--duration", *duration, "Listen for this long")->capture_default_str();
   look->callback(context.deferred([&context, duration] { find(context, *duration); }));
 }
 

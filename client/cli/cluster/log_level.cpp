@@ -71,15 +71,15 @@ void set_level(Context& context, const std::string& whom, const std::string& lev
 
 }  // namespace
 
-void add_log_level_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("log-level",
-                                     "Change a running node's log level\n\n"
-                                     "Examples:\n"
-                                     "  gavel cluster log-level n3 debug\n"
-                                     "  gavel cluster log-level all info\n\n"
-                                     "The change lasts until the node restarts.");
-  auto* node = app.keep<std::string>();
-  auto* level = app.keep<std::string>();
+void add_log_level_command(args::Command& cluster, Context& context) {
+  auto* command = cluster.add_subcommand("log-level",
+                                         "Change a running node's log level\n\n"
+                                         "Examples:\n"
+                                         "  gavel cluster log-level n3 debug\n"
+                                         "  gavel cluster log-level all info\n\n"
+                                         "The change lasts until the node restarts.");
+  auto* node = cluster.keep<std::string>();
+  auto* level = cluster.keep<std::string>();
   command->add_option("NODE", *node, "Change this node (name or uid), or all")->required();
   command->add_option("LEVEL", *level, "Set the level: trace, debug, info, warn or error");
   command->callback(context.deferred([&context, node, level] { set_level(context, *node, *level); }));

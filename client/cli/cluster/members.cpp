@@ -79,16 +79,17 @@ void members(Context& context, const std::string& title) {
 
 }  // namespace
 
-void add_members_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("members",
-                                     "List a group's replicas with their role and progress\n\n"
-                                     "Examples:\n"
-                                     "  gavel cluster members             list the replicas of every active group\n"
-                                     "  gavel cluster members lot-7\n"
-                                     "  gavel cluster members directory\n\n"
-                                     "DURABLE and APPLIED are the last log indexes that a replica has written to disk\n"
-                                     "and applied. HEARD shows whether the leader receives its heartbeats.");
-  auto* title = app.keep<std::string>();
+void add_members_command(args::Command& cluster, Context& context) {
+  auto* command =
+      cluster.add_subcommand("members",
+                             "List a group's replicas with their role and progress\n\n"
+                             "Examples:\n"
+                             "  gavel cluster members             list the replicas of every active group\n"
+                             "  gavel cluster members lot-7\n"
+                             "  gavel cluster members directory\n\n"
+                             "DURABLE and APPLIED are the last log indexes that a replica has written to disk\n"
+                             "and applied. HEARD shows whether the leader receives its heartbeats.");
+  auto* title = cluster.keep<std::string>();
   command->add_option("GROUP", *title, kNamesOfGroup);
   command->callback(context.deferred([&context, title] { members(context, *title); }));
 }

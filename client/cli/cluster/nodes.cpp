@@ -250,38 +250,44 @@ void clients(Context& context, const ClientsOptions& options) {
 
 }  // namespace
 
-void add_node_commands(args::Command& app, Context& context) {
-  app.add_subcommand("whoami",
-                     "Show your name, role and bidding limit\n\n"
-                     "Examples:\n"
-                     "  gavel account whoami")
+void add_whoami_command(args::Command& account, Context& context) {
+  account
+      .add_subcommand("whoami",
+                      "Show your name, role and bidding limit\n\n"
+                      "Examples:\n"
+                      "  gavel account whoami")
       ->callback(context.deferred([&context] { report(context); }));
-  app.add_subcommand("report",
-                     "Show this client's identity, gateway node and sessions\n\n"
-                     "Examples:\n"
-                     "  gavel cluster report --as ann\n"
-                     "  gavel cluster report -o json")
-      ->callback(context.deferred([&context] { report(context); }));
-  app.add_subcommand("servers",
-                     "List the nodes with their state and load\n\n"
-                     "Examples:\n"
-                     "  gavel cluster nodes\n"
-                     "  gavel cluster nodes -o jsonl\n\n"
-                     "USED and SLOTS are the number of auctions that a node hosts and can host.\n"
-                     "ROOM is its client limit. MANAGER marks the metadata leader.\n"
-                     "DOMAIN is the node's failure domain, and appears if any node has one.")
+}
+
+void add_node_commands(args::Command& cluster, Context& context) {
+  cluster
+      .add_subcommand("nodes",
+                      "List the nodes with their state and load\n\n"
+                      "Examples:\n"
+                      "  gavel cluster nodes\n"
+                      "  gavel cluster nodes -o jsonl\n\n"
+                      "USED and SLOTS are the number of auctions that a node hosts and can host.\n"
+                      "ROOM is its client limit. MANAGER marks the metadata leader.\n"
+                      "DOMAIN is the node's failure domain, and appears if any node has one.")
       ->callback(context.deferred([&context] { servers(context); }));
-  auto* who = app.add_subcommand("clients",
-                                 "List the connected clients\n\n"
-                                 "Examples:\n"
-                                 "  gavel cluster clients\n"
-                                 "  gavel cluster clients --former-key\n"
-                                 "  gavel cluster clients n3 -o json");
-  auto* options = app.keep<ClientsOptions>();
+  auto* who = cluster.add_subcommand("clients",
+                                     "List the connected clients\n\n"
+                                     "Examples:\n"
+                                     "  gavel cluster clients\n"
+                                     "  gavel cluster clients --former-key\n"
+                                     "  gavel cluster clients n3 -o json");
+  auto* options = cluster.keep<ClientsOptions>();
   who->add_option("NODE", options->node, "List only this node's clients (name or uid)");
   auto* former = who->add_flag("--former-key", options->former_key, "List only clients that still use the former key");
   who->add_flag("--no-key", options->no_key, "List only clients that connected without a key")->excludes(former);
   who->callback(context.deferred([&context, options] { clients(context, *options); }));
+  cluster
+      .add_subcommand("report",
+                      "Show this client's identity, gateway node and sessions\n\n"
+                      "Examples:\n"
+                      "  gavel cluster report --as ann\n"
+                      "  gavel cluster report -o json")
+      ->callback(context.deferred([&context] { report(context); }));
 }
 
 }  // namespace gavel::cli

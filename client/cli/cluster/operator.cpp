@@ -199,43 +199,43 @@ void transfer(Context& context, const std::string& title, const std::string& tex
 
 }  // namespace
 
-void add_operator_commands(args::Command& app, Context& context) {
-  auto* node = app.keep<std::string>();
-  auto* flag = app.keep<bool>(false);
-  auto* away = app.add_subcommand("drain",
-                                  "Move a node's replicas and clients to other nodes\n\n"
-                                  "Examples:\n"
-                                  "  gavel cluster drain n3             wait until the node is drained\n"
-                                  "  gavel cluster drain n3 --no-wait\n\n"
-                                  "Exit code 3: some replicas stay, because no other node can take them over.");
+void add_operator_commands(args::Command& cluster, Context& context) {
+  auto* node = cluster.keep<std::string>();
+  auto* flag = cluster.keep<bool>(false);
+  auto* away = cluster.add_subcommand("drain",
+                                      "Move a node's replicas and clients to other nodes\n\n"
+                                      "Examples:\n"
+                                      "  gavel cluster drain n3             wait until the node is drained\n"
+                                      "  gavel cluster drain n3 --no-wait\n\n"
+                                      "Exit code 3: some replicas stay, because no other node can take them over.");
   away->add_option("NODE", *node, "Drain this node (name or uid)")->required();
   away->add_flag("--no-wait", *flag, "Return as soon as draining has started");
   away->callback(context.deferred([&context, node, flag] { drain(context, *node, !*flag); }));
 
-  auto* back = app.add_subcommand("undrain",
-                                  "Return a drained node to service\n\n"
-                                  "Examples:\n"
-                                  "  gavel cluster undrain n3");
+  auto* back = cluster.add_subcommand("undrain",
+                                      "Return a drained node to service\n\n"
+                                      "Examples:\n"
+                                      "  gavel cluster undrain n3");
   back->add_option("NODE", *node, "Undrain this node (name or uid)")->required();
   back->callback(context.deferred([&context, node] { undrain(context, *node); }));
 
-  auto* gone = app.add_subcommand("remove",
-                                  "Remove a stopped node from the cluster permanently\n\n"
-                                  "Examples:\n"
-                                  "  gavel cluster remove n3\n"
-                                  "  gavel cluster remove n3 --shrink\n\n"
-                                  "To remove a running node, drain it and stop it first.");
+  auto* gone = cluster.add_subcommand("remove",
+                                      "Remove a stopped node from the cluster permanently\n\n"
+                                      "Examples:\n"
+                                      "  gavel cluster remove n3\n"
+                                      "  gavel cluster remove n3 --shrink\n\n"
+                                      "To remove a running node, drain it and stop it first.");
   gone->add_option("NODE", *node, "Remove this node (name or uid)")->required();
   gone->add_flag("--shrink", *flag,
                  "Remove it even if no node can take over its replicas. Its groups then tolerate fewer failures");
   gone->callback(context.deferred([&context, node, flag] { remove(context, *node, *flag); }));
 
-  auto* lead = app.add_subcommand("transfer-leader",
-                                  "Transfer a group's leadership to another node\n\n"
-                                  "Examples:\n"
-                                  "  gavel cluster transfer-leader lot-7 n3\n"
-                                  "  gavel cluster transfer-leader directory n2");
-  auto* group = app.keep<std::string>();
+  auto* lead = cluster.add_subcommand("transfer-leader",
+                                      "Transfer a group's leadership to another node\n\n"
+                                      "Examples:\n"
+                                      "  gavel cluster transfer-leader lot-7 n3\n"
+                                      "  gavel cluster transfer-leader directory n2");
+  auto* group = cluster.keep<std::string>();
   lead->add_option("GROUP", *group, kNamesOfGroup)->required();
   lead->add_option("NODE", *node, "Make this node the leader (name or uid)")->required();
   lead->callback(context.deferred([&context, group, node] { transfer(context, *group, *node); }));

@@ -90,13 +90,13 @@ void replicas(Context& context, const std::string& id) {
 
 }  // namespace
 
-void add_replicas_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("replicas",
-                                     "Compare an auction's bid history across its replicas\n\n"
-                                     "Examples:\n"
-                                     "  gavel cluster replicas lot-7\n"
-                                     "  gavel cluster replicas lot-7 -o json   include every bid");
-  auto* id = app.keep<std::string>();
+void add_replicas_command(args::Command& cluster, Context& context) {
+  auto* command = cluster.add_subcommand("replicas",
+                                         "Compare an auction's bid history across its replicas\n\n"
+                                         "Examples:\n"
+                                         "  gavel cluster replicas lot-7\n"
+                                         "  gavel cluster replicas lot-7 -o json   include every bid");
+  auto* id = cluster.keep<std::string>();
   command->add_option("AUCTION", *id, "Compare this auction, e.g. lot-7")->required();
   command->callback(context.deferred([&context, id] { replicas(context, *id); }));
 }

@@ -97,16 +97,17 @@ void show_rings(Context& context, const std::vector<std::string>& titles) {
 
 }  // namespace
 
-void add_ring_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("ring",
-                                     "Draw each group's election ring\n\n"
-                                     "Examples:\n"
-                                     "  gavel cluster ring\n"
-                                     "  gavel cluster ring lot-7\n"
-                                     "  gavel cluster ring directory lot-7 -o json\n\n"
-                                     "[n5] marks the leader, and (n2) marks a node that is suspected to be down.\n"
-                                     "The numbers show the order in which the last election's token collected votes.");
-  auto* titles = app.keep<std::vector<std::string>>();
+void add_ring_command(args::Command& cluster, Context& context) {
+  auto* command =
+      cluster.add_subcommand("ring",
+                             "Draw each group's election ring\n\n"
+                             "Examples:\n"
+                             "  gavel cluster ring\n"
+                             "  gavel cluster ring lot-7\n"
+                             "  gavel cluster ring directory lot-7 -o json\n\n"
+                             "[n5] marks the leader, and (n2) marks a node that is suspected to be down.\n"
+                             "The numbers show the order in which the last election's token collected votes.");
+  auto* titles = cluster.keep<std::vector<std::string>>();
   command->add_option("GROUP", *titles,
                       "Draw only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers, "
                       "house/people, house/ledger");

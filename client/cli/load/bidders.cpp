@@ -141,17 +141,17 @@ void bidders(Context& context, const BiddersOptions& options) {
 
 }  // namespace
 
-void add_bidders_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("bidders",
-                                     "Run competing bidders and print every response\n\n"
-                                     "Examples:\n"
-                                     "  gavel load bids lot-7 --bidders 3 --duration 10s -o jsonl");
-  auto* options = app.keep<BiddersOptions>();
+void add_bidders_command(args::Command& load, Context& context) {
+  auto* command = load.add_subcommand("bids",
+                                      "Run competing bidders and print every response\n\n"
+                                      "Examples:\n"
+                                      "  gavel load bids lot-7 --bidders 3 --duration 10s -o jsonl");
+  auto* options = load.keep<BiddersOptions>();
   command->add_option("AUCTION", options->auction, "An auction, a sale or a lot")->required();
   command->add_option("--bidders", options->bidders, "Run this many bidders, at most 64")
       ->check(args::Range(1, 64))
       ->capture_default_str();
-  command->add_option("--for", options->duration, "Run for this long")->capture_default_str();
+  command->add_option("--duration", options->duration, "Run for this long")->capture_default_str();
   command->add_option("--pause", options->pause, "Pause for up to this long after each bid")->capture_default_str();
   command->add_option("--seed", options->seed, "Seed the random amounts and pauses")->capture_default_str();
   command->callback(context.deferred([&context, options] { bidders(context, *options); }));

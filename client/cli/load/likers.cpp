@@ -90,19 +90,19 @@ void likers(Context& context, LikersOptions options) {
 
 }  // namespace
 
-void add_likers_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("likers",
-                                     "Send likes and print every response\n\n"
-                                     "Examples:\n"
-                                     "  gavel load likes lot-7 --likers 3 --duration 10s -o jsonl\n"
-                                     "  gavel load likes lot-7 --rate 500");
-  auto* options = app.keep<LikersOptions>();
+void add_likers_command(args::Command& load, Context& context) {
+  auto* command = load.add_subcommand("likes",
+                                      "Send likes and print every response\n\n"
+                                      "Examples:\n"
+                                      "  gavel load likes lot-7 --likers 3 --duration 10s -o jsonl\n"
+                                      "  gavel load likes lot-7 --rate 500");
+  auto* options = load.keep<LikersOptions>();
   constexpr double kFastest = 1e6;
   command->add_option("THING", options->thing, "An item or auction ID, such as lot-7")->required();
   command->add_option("--likers", options->likers, "Run this many users, at most 64")
       ->check(args::Range(1, 64))
       ->capture_default_str();
-  command->add_option("--for", options->duration, "Run for this long")->capture_default_str();
+  command->add_option("--duration", options->duration, "Run for this long")->capture_default_str();
   command->add_option("--each", options->each, "Send this many likes each time")
       ->check(args::Range(1U, likes::kMostAtOnce).description(""))
       ->capture_default_str();

@@ -104,20 +104,20 @@ void talkers(Context& context, const TalkersOptions& options) {
 
 }  // namespace
 
-void add_talkers_command(args::Command& app, Context& context) {
+void add_talkers_command(args::Command& load, Context& context) {
   auto* command =
-      app.add_subcommand("talkers",
-                         "Send chat messages and print every result\n\n"
-                         "Examples:\n"
-                         "  gavel load chat lobby --talkers 3 --duration 10s -o jsonl\n"
-                         "  gavel load chat lobby --listen\n\n"
-                         "The room's rate limit applies. To lift it, run: gavel room rules lobby --pace 0s");
-  auto* options = app.keep<TalkersOptions>();
+      load.add_subcommand("chat",
+                          "Send chat messages and print every result\n\n"
+                          "Examples:\n"
+                          "  gavel load chat lobby --talkers 3 --duration 10s -o jsonl\n"
+                          "  gavel load chat lobby --listen\n\n"
+                          "The room's rate limit applies. To lift it, run: gavel room rules lobby --pace 0s");
+  auto* options = load.keep<TalkersOptions>();
   command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
   command->add_option("--talkers", options->talkers, "Run this many users, at most 64")
       ->check(args::Range(1, 64))
       ->capture_default_str();
-  command->add_option("--for", options->duration, "Run for this long")->capture_default_str();
+  command->add_option("--duration", options->duration, "Run for this long")->capture_default_str();
   command->add_option("--pause", options->pause, "Pause for at least this long between messages")
       ->capture_default_str();
   command->add_flag("--listen", options->listen, "Also print every message that each user receives");

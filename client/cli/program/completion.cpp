@@ -1,32 +1,19 @@
 // completion: a script that completes what is typed after `gavel`.
 #include "client/cli/commands.hpp"
-#include "client/cli/program/grammar.hpp"
 
 namespace gavel::cli {
 namespace {
 
-std::string top_level_names(const args::Command& app, bool hidden) {
-  std::vector<std::string> names;
-  for (const args::Command* command : app.subcommands())
-    if (command->is_hidden() == hidden) names.push_back(command->get_name());
-  return joined(names, " ");
-}
-
-/// Branches that set `whole` to the released spelling, by which the script decides what an argument may be.
-std::string cases_of_spellings() {
-  std::string cases = "    \"lot list\") whole=view ;;\n";
-  for (const auto& [current, released] : spellings()) {
-    cases.append("    \"").append(current).append("\"|\"").append(current).append(" \"*) whole=\"").append(released);
-    cases.append("${whole#\"").append(current).append("\"}\" ;;\n");
-  }
-  return cases;
+/// A pattern of `case` for these verbs of a noun.
+std::string verbs_of(const std::string& noun, std::vector<std::string> verbs) {
+  for (std::string& verb : verbs) verb.insert(0, '"' + noun + ' ').push_back('"');
+  return joined(verbs, "|");
 }
 
 std::vector<std::string> options_of(const args::Command& app) {
   std::vector<std::string> names;
   for (const args::Option* option : app.get_options())
-    for (const std::string& name : option->get_lnames())
-      if (name != kHiddenOptionName) names.push_back("--" + name);
+    for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
   return names;
 }
 
@@ -55,7 +42,7 @@ std::string options_with_value(const args::Command& app) {
   return joined(patterns, "|");
 }
 
-/// What a command takes, by its whole name: "buyer cart add".
+/// What a command takes, by its whole name: "shop cart add".
 struct Known {
   std::string commands;  ///< all names with a blank in them, as a pattern of `case`
   std::string words;     ///< branches that set `words`: options, and the commands under it
@@ -99,24 +86,29 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
     "ledger bank reopen") words+=" $(gavel --timeout 1 ledger bank lines --closed -o jsonl 2>/dev/null | cut -d, -f1 | cut -d: -f2)" ;;
     "ledger bank forget") words+=" $(gavel --timeout 1 ledger bank layouts -o jsonl 2>/dev/null | cut -d, -f1 | cut -d: -f2)" ;;
     "ledger report") words+=" takings tax open-items consignors" ;;
-    "ledger house"|"ledger close"|"ledger bank"*|"ledger tax"*|"ledger journal") ;;
-    "ledger "*|"sale "*|"lot "*|"receipt get"|view|clerk|mine|audit|bid|show|history|watch|result|bidders|members|verify|backup|transfer-leader|ring)
+    "ledger house"|"ledger close"|"ledger bank"*|"ledger tax"*|"ledger journal"|"lot receipt"|"lot receipt verify") ;;
+    "ledger "*|"sale "*|"lot "*|bid|watch|"auction show"|"auction history"|"auction result"|"load bids"|"cluster members"|"cluster verify"|"cluster backup"|"cluster transfer-leader"|"cluster ring")
       if [[ $word == */* ]]; then
         words+=" $(gavel --timeout 1 lot list "${word%%/*}" -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)","lot":"\([^"]*\)".*|\1/\2|p')"
-      elif [[ $command != sale && $command != lot || $before == "${whole#* }" ]]; then
-        local slash=; case $command in lot|receipt|bid|history) slash=/ ;; esac
+      elif [[ $command != sale && $command != lot || $before == "${whole##* }" ]]; then
+        local slash=; case $whole in "lot list") ;; "lot "*|bid|"auction history") slash=/ ;; esac
         values=$(gavel --timeout 1 sale list -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)".*|\1'$slash'|p')
         [[ -n $slash && -n $(compgen -W "$values" -- "$word") ]] && compopt -o nospace 2>/dev/null
         words+=" $values"
       fi ;;
   esac
-  case $command in sale|lot|ledger|receipt|audit|serve|cluster) compopt -o default 2>/dev/null ;; esac
+  case $command in sale|lot|ledger|serve|cluster) compopt -o default 2>/dev/null ;; esac
 )bash";
 
 /// Commands and options from their declarations; ids of items and auctions from the cluster, if one answers quickly.
 std::string bash_completion(args::Command& app) {
   Known known;
-  for (const args::Command* command : app.subcommands()) learn(*command, command->get_name(), known);
+  std::vector<std::string> first_words = options_of(app);
+  for (const args::Command* command : app.subcommands()) {
+    learn(*command, command->get_name(), known);
+    first_words.push_back(command->get_name());
+  }
+  const std::string of_groups = verbs_of("cluster", {"members", "verify", "transfer-leader", "ring"});
   return "# bash completion for gavel: source <(gavel completion bash)\n"
          "_gavel() {\n"
          "  local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]}\n"
@@ -144,44 +136,37 @@ std::string bash_completion(args::Command& app) {
          "  if [[ -n $values ]]; then COMPREPLY=($(compgen -W \"$values\" -- \"$word\")); return; fi\n"
          "  case $whole in\n"
          "    '') words=\"" +
-         top_level_names(app, false) + " " + joined(options_of(app), " ") +
-         "\"\n"
-         "      [[ -n $(compgen -W \"$words\" -- \"$word\") ]] || words=\"" +
-         top_level_names(app, true) + "\" ;;\n" + known.words +
+         joined(first_words, " ") + "\" ;;\n" + known.words +
          "  esac\n"
-         "  case $whole in\n" +
-         cases_of_spellings() +
-         "  esac\n"
-         "  command=${whole%% *}\n"
-         "  case $command in\n"
-         "    start) words+=\" $(gavel --timeout 1 auction item list -o jsonl 2>/dev/null | grep -E "
+         "  case $whole in\n"
+         "    \"auction start\") words+=\" $(gavel --timeout 1 auction item list -o jsonl 2>/dev/null | grep -E "
          "'\"state\":\"(on offer|unsold)\"' | sed -n 's/^{\"id\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
-         "    "
-         "bid|join|leave|show|history|watch|result|replicas|bidders|members|verify|backup|transfer-leader|ring|like|"
-         "likes|"
-         "likers)\n"
+         "    bid|watch|" +
+         verbs_of("auction", {"join", "leave", "show", "history", "result", "like", "likes"}) + "|" +
+         verbs_of("cluster", {"replicas", "backup"}) + "|" + verbs_of("load", {"bids", "likes"}) + "|" + of_groups +
+         ")\n"
          "      words+=\" $(gavel --timeout 1 auction list -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"id\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
-         "  esac\n"
-         "  case $command in\n"
-         "    members|verify|transfer-leader|ring) words+=\" " +
-         standing_groups(true) +
-         "\" ;;\n"
-         "    backup) words+=\" " +
-         standing_groups(false) +
-         "\" ;;\n"
-         "  esac\n"
-         "  case $command in\n"
-         "    chat|say|who|room|talkers)\n"
+         "    \"room list\") ;;\n"
+         "    \"room \"*|\"load chat\")\n"
          "      words+=\" $(gavel --timeout 1 room list -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"room\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
          "  esac\n"
-         "  case ${whole#cluster } in\n"
-         "    move-payment|drain|undrain|remove|clients|transfer-leader|log-level)\n"
+         "  case $whole in\n    " +
+         of_groups + ") words+=\" " + standing_groups(true) +
+         "\" ;;\n"
+         "    \"cluster backup\") words+=\" " +
+         standing_groups(false) +
+         "\" ;;\n"
+         "    \"cluster log-level\") words+=\" all trace debug info warn error\" ;;\n"
+         "  esac\n"
+         "  case $whole in\n    " +
+         verbs_of("cluster",
+                  {"move-payment", "drain", "undrain", "remove", "clients", "transfer-leader", "log-level"}) +
+         ")\n"
          "      words+=\" $(gavel --timeout 1 cluster nodes -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"node\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
-         "  esac\n"
-         "  case $command in log-level) words+=\" all trace debug info warn error\" ;; esac\n" +
+         "  esac\n" +
          kWordsOfSales +
          "  COMPREPLY=($(compgen -W \"$words\" -- \"$word\"))\n"
          "}\n"

@@ -75,7 +75,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
 });
 
 const Confirmation* confirmation_for(const args::Command& command) {
-  const auto* found = std::ranges::find(kConfirmations, current_spelling(path_of(command)), &Confirmation::command);
+  const auto* found = std::ranges::find(kConfirmations, path_of(command), &Confirmation::command);
   return found == kConfirmations.end() ? nullptr : found;
 }
 
@@ -105,7 +105,11 @@ void offer_yes(args::Command& command, Context& context) {
 }
 
 void confirm_before_running(args::Command& app, Context& context) {
-  context.assume_yes = false;  // a shell keeps its context from line to line
+  // A shell keeps its context from line to line.
+  app.preparse_callback([&context](std::size_t /*words*/) {
+    context.assume_yes = false;
+    context.action = nullptr;
+  });
   // The parser calls this after the callback of the command, which has set the action.
   app.callback([&app, &context] {
     const std::string question = question_for(app.chosen());

@@ -92,8 +92,7 @@ std::string wrapped_description(const std::string& description) {
 std::string option_entry(const args::Option& option) {
   std::vector<std::string> names;
   for (const std::string& name : option.get_snames()) names.push_back("-" + name);
-  for (const std::string& name : option.get_lnames())
-    if (name != kHiddenOptionName) names.push_back("--" + name);
+  for (const std::string& name : option.get_lnames()) names.push_back("--" + name);
   std::string typed = option.get_positional() ? option.get_name() : joined(names, ",");
   if (!option.get_positional() && option.takes_value()) {
     const std::string type = option.get_type_name();
@@ -119,15 +118,10 @@ std::set<std::string> relevant_global_options(const std::string& path) {
   if (path == "cluster find")
     return {"--cluster", "--key", "--output", "--beacon-port", "--beacon-address", "--beacon-interface"};
   std::set<std::string> names{"--cluster", "--node", "--key", "--output", "--timeout"};
-  const bool operates = path.starts_with("cluster ") && path != "cluster report" && path != "cluster settings";
+  const bool operates = path == "status" || path == "health" ||
+                        (path.starts_with("cluster ") && path != "cluster report" && path != "cluster settings");
   if (!operates && !path.starts_with("load ")) names.insert("--as");
   return names;
-}
-
-std::string alias_note(const args::Command& command) {
-  const std::string path = path_of(command);
-  const std::string current = path == "buyer" || path == "seller" ? "shop" : current_spelling(path);
-  return current == path || is_in_overview(path) ? "" : "\nThe current spelling is: gavel " + current + "\n";
 }
 
 std::string option_entries(const args::Command& command, bool positional) {
@@ -159,7 +153,7 @@ std::string global_options_of(const args::Command& command) {
   if (command.get_parent() == nullptr || !command.subcommands().empty()) return {};
   const args::Command* app = &command;
   while (app->get_parent() != nullptr) app = app->get_parent();
-  const auto relevant = relevant_global_options(current_spelling(path_of(command)));
+  const auto relevant = relevant_global_options(path_of(command));
   std::string entries;
   for (const args::Option* option : app->get_options())
     if (relevant.contains(option->get_name())) entries += option_entry(*option);
@@ -185,16 +179,12 @@ void print_help(const args::Command& app, const std::vector<std::string>& path) 
 }  // namespace
 
 std::string help_page(const args::Command& command, const std::string& path) {
-  std::string page = wrapped_description(command.get_description()) + alias_note(command) + "\n" + command.usage(path);
+  std::string page = wrapped_description(command.get_description()) + "\n" + command.usage(path);
   page += help_list("Positionals", option_entries(command, true));
   page += command.get_parent() == nullptr ? overview_entries(command) : help_list("Commands", command_entries(command));
   page += help_list("Options", option_entries(command, false));
   page += help_list("Global options", global_options_of(command));
   return command.get_footer().empty() ? page : page + "\n" + wrapped_description(command.get_footer());
-}
-
-bool is_in_overview(const std::string& name) {
-  return std::ranges::any_of(kOverview, [&](const OverviewLine& line) { return name == line.name; });
 }
 
 void add_help_command(args::Command& app, Context& context) {

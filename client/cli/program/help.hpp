@@ -8,7 +8,5 @@
 namespace gavel::cli {
 
 std::string help_page(const args::Command& command, const std::string& path);
-/// Whether the overview lists this top-level command. The others are hidden aliases.
-bool is_in_overview(const std::string& name);
 
 }  // namespace gavel::cli

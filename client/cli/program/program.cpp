@@ -89,7 +89,7 @@ int run_program(int argc, char** argv) {
   try {
     const auto cluster = wire::checked_cluster_name(context.settings.cluster);
     if (!cluster) fail_with(Exit::usage, "--cluster: " + cluster.error().message);
-    const std::string command = current_spelling(path_of(app.chosen()));
+    const std::string command = path_of(app.chosen());
     if (command == "cluster keygen" || command == "version" || command == "serve" || command == "cluster invite")
       context.settings.key.clear();  // GAVEL_KEY may name what it is to make
     else if (command != "help" && command != "completion" && command != "cluster use" &&

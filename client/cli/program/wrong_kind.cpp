@@ -16,7 +16,7 @@ class KindAdvice {
   KindAdvice(const args::Command& app, Context& context)
       : app_(app),
         context_(context),
-        path_(current_spelling(path_of(app.chosen()))),
+        path_(path_of(app.chosen())),
         verb_(path_.substr(path_.rfind(' ') + 1)),
         typed_(first_argument(app.chosen())) {}
 

@@ -55,7 +55,7 @@ void rules(Context& context, const RoomOptions& options) {
     changed.bytes = options.bytes.value_or(now.bytes);
     changed.burst = options.burst.value_or(now.burst);
     chat::SetRules set{place.room, who, changed};
-    if (has(need(context.cluster().level()), Feature::cluster_rules)) set.seen = now;
+    set.seen = now;
     const auto reply = need(do_within_room(context.cluster(), place, who, set)).value;
     if (reply.verdict != chat::Verdict::done) fail_with(refusal_of(reply.verdict, reply.message));
     now = changed;
@@ -70,7 +70,7 @@ void add_moderating(args::Command& room, Context& context, const std::string& na
   command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
   command->add_option("NAME", options->name, "The user")->required();
   if (name == "mute")
-    command->add_option("--for", options->length, "Mute the user for this long")->capture_default_str();
+    command->add_option("--duration", options->length, "Mute the user for this long")->capture_default_str();
   if (name == "moderator") command->add_flag("--off", options->off, "Remove the user as a moderator");
   command->callback(context.deferred([&context, options, make] { moderate(context, *options, make); }));
 }

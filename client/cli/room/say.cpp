@@ -82,29 +82,30 @@ void send_chat_message(Context& context, const std::string& room, const std::str
   say(context, room, {text});
 }
 
-void add_say_commands(args::Command& app, Context& context) {
-  auto* speak = app.add_subcommand("say",
-                                   "Send one message to a room\n\n"
-                                   "Examples:\n"
-                                   "  gavel room say lobby hello everybody\n"
-                                   "  gavel room say lot-7 \"is the lamp brass?\" --as ann");
-  auto* room = app.keep<std::string>();
-  auto* words = app.keep<std::vector<std::string>>();
+void add_say_commands(args::Command& rooms, Context& context) {
+  auto* speak = rooms.add_subcommand("say",
+                                     "Send one message to a room\n\n"
+                                     "Examples:\n"
+                                     "  gavel room say lobby hello everybody\n"
+                                     "  gavel room say lot-7 \"is the lamp brass?\" --as ann");
+  auto* room = rooms.keep<std::string>();
+  auto* words = rooms.keep<std::vector<std::string>>();
   speak->add_option("ROOM", *room, "lobby, an auction or sale ID, or @name")->required();
   speak->add_option("TEXT", *words, "The message")->required();
   speak->callback(context.deferred([&context, room, words] { say(context, *room, *words); }));
 
-  auto* present = app.add_subcommand("who",
-                                     "Show a room's members and replicas\n\n"
-                                     "Examples:\n"
-                                     "  gavel room show lobby");
+  auto* present = rooms.add_subcommand("show",
+                                       "Show a room's members and replicas\n\n"
+                                       "Examples:\n"
+                                       "  gavel room show lobby");
   present->add_option("ROOM", *room, "lobby, an auction or sale ID, or @name")->required();
   present->callback(context.deferred([&context, room] { who_is_in(context, *room); }));
 
-  app.add_subcommand("rooms",
-                     "List the rooms that you can join\n\n"
-                     "Examples:\n"
-                     "  gavel room list")
+  rooms
+      .add_subcommand("list",
+                      "List the rooms that you can join\n\n"
+                      "Examples:\n"
+                      "  gavel room list")
       ->callback(context.deferred([&context] { list_rooms(context); }));
 }
 

@@ -42,7 +42,7 @@ std::optional<sale::Amount> limit_in(const TypedWords& typed, const OpenedSale& 
 
 /// Marks a bidder who has no account, so that a later account of that name does not get the paddle without --link.
 void register_by_house(Context& context, OpenedSale& opened, const TypedWords& typed) {
-  sale::Register registration{typed["--for"]};
+  sale::Register registration{typed["--bidder"]};
   registration.limit = limit_in(typed, opened);
   registration.paddle = typed_paddle(typed);
   if (typed.has("--link")) registration.without_account = false;
@@ -56,21 +56,19 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
       std::cerr << "gavel: " << harmless(registration.bidder)
                 << " has no account: only an admin can bid with this paddle\n";
     if (has_none) registration.without_account = true;
-    if (!has(need(context.cluster().level()), Feature::cluster_rules))
-      registration.cover = has_none ? rules.limit : shop::in_effect(account->profile, rules).limit;
   }
   need(opened.sale.call(registration));
 }
 
 void register_bidder(Context& context, const TypedWords& typed) {
-  const bool by_staff = typed.has("--for") || typed.has("--person");
+  const bool by_staff = typed.has("--bidder") || typed.has("--person");
   if ((typed.has("--limit") || typed.has("--link")) && !by_staff)
     fail_with(Exit::usage, "--limit and --link require --bidder NAME and the admin role");
   if (typed.has("--paddle") && !by_staff) fail_with(Exit::usage, "--paddle requires --person ID or --bidder NAME");
-  if (typed.has("--for") && typed.has("--person")) fail_with(Exit::usage, "give either --person or --bidder");
+  if (typed.has("--bidder") && typed.has("--person")) fail_with(Exit::usage, "give either --person or --bidder");
   auto opened = open_sale(context, typed["SALE"]);
-  std::string name = by_staff ? typed["--for"] : own_bidder(context);
-  if (typed.has("--person") || people::id_in(typed["--for"]) != 0) {
+  std::string name = by_staff ? typed["--bidder"] : own_bidder(context);
+  if (typed.has("--person") || people::id_in(typed["--bidder"]) != 0) {
     const auto person = need(find_person(context.cluster(), person_named(name.empty() ? typed["--person"] : name)));
     name = need(registrar_for(context, opened).add(person, typed_paddle(typed), limit_in(typed, opened))).name;
   } else if (!by_staff) {
@@ -290,13 +288,13 @@ void add_sale_bidding(const SaleGroups& under, Context& context) {
               "sale register winter --person 17 --paddle 101")
       .of_sale()
       .flag("--accept", "Accept the terms without a prompt")
-      .takes("--for NAME", "Register this bidder, or change their limit (clerk or admin)")
+      .takes("--bidder NAME", "Register this bidder, or change their limit (clerk or admin)")
       .takes("--person ID", "Register this person, who needs no account (staff)")
       .takes("--paddle NUMBER", "With --person or --bidder, choose the paddle (default: the lowest free number)")
       .flag("--link", "With --bidder, link the paddle to an account of that name that was created later")
       .takes("--limit AMOUNT",
              "With --bidder, limit the total of their winning and high bids; 'usual' restores the default");
-  SaleCommand(under.top, context, show_mine, "mine", "Show your bids, wins and what you owe",
+  SaleCommand(under.sale, context, show_mine, "mine", "Show your bids, wins and what you owe",
               "sale mine\nsale mine winter")
       .takes("SALE", "The sale ID (default: all sales)");
 }

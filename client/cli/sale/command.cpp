@@ -46,8 +46,7 @@ sale::Amount TypedWords::amount(const std::string& name, Currency currency) cons
 }
 
 Duration TypedWords::duration(const std::string& name) const {
-  return has(name) && words.at(name) != "none" ? duration_option(name == "--for" ? "--duration" : name, words.at(name))
-                                               : Duration{};
+  return has(name) && words.at(name) != "none" ? duration_option(name, words.at(name)) : Duration{};
 }
 
 std::uint64_t TypedWords::number(const std::string& name, std::uint64_t most) const {
@@ -64,6 +63,9 @@ std::uint64_t TypedWords::number(const std::string& name, std::uint64_t most) co
 SaleCommand::SaleCommand(args::Command& under, Context& context, Run run, const char* name, const char* about,
                          const char* examples)
     : app_(under.add_subcommand(name, with_examples(about, examples))) {
+  app_->preparse_callback([typed = typed_](std::size_t /*words*/) {
+    for (auto& [option, word] : typed->words) word.clear();
+  });
   app_->callback([&context, run, typed = typed_] {
     context.action = [&context, run, typed] {
       warn_of_fractions(*typed);
@@ -90,10 +92,7 @@ SaleCommand& SaleCommand::needs(std::string_view name, std::string_view about) {
 
 SaleCommand& SaleCommand::takes_many(const char* name, const char* about) {
   last_ = app_->add_option(name, *app_->keep<args::Words>(), about)->check(given);
-  last_->each([&all = typed_->words[name], option = last_, seen = std::size_t{0}](const std::string& word) mutable {
-    if (seen++ == option->count()) all.clear();  // The command line is being parsed a second time.
-    all += word + '\n';
-  });
+  last_->each([&all = typed_->words[name]](const std::string& word) { all += word + '\n'; });
   return *this;
 }
 
@@ -194,7 +193,7 @@ void add_sale_commands(args::Command& app, Context& context) {
                          SaleCommand::group(app, "lot", "Show and manage the lots of a sale",
                                             "lot list winter\nlot add winter/12A --title \"A lamp\" --start 100\n"
                                             "lot void winter/12A 7 --reason \"typed 4000 for 400\""),
-                         app};
+                         *app.find_subcommand("sale")};
   for (const auto add : {add_sale_setup, add_sale_catalogue, add_sale_watching, add_sale_bidding, add_sale_corrections,
                          add_sale_invoices, add_sale_export, add_sale_view, add_sale_clerk, add_sale_results,
                          add_sale_guests, add_sale_cashier, add_sale_audit, add_sale_receipts})

@@ -28,9 +28,9 @@ void intervene_in_lot(Context& context, const TypedWords& typed, sale::Action ac
   const LotAddress address = lot_named(typed["LOT"]);
   constexpr const char* kHowItEnds = "give either --duration or --live to set how the lot ends";
   const bool reopens = action == sale::Action::reopen;
-  if (reopens && typed.has("--for") && typed.has("--live")) fail_with(Exit::usage, kHowItEnds);
-  const bool is_timed = action >= sale::Action::reopen && typed.has("--for");
-  const Duration length = is_timed ? typed.duration("--for") : Duration{};
+  if (reopens && typed.has("--duration") && typed.has("--live")) fail_with(Exit::usage, kHowItEnds);
+  const bool is_timed = action >= sale::Action::reopen && typed.has("--duration");
+  const Duration length = is_timed ? typed.duration("--duration") : Duration{};
   auto opened = open_sale(context, address.sale);
   if (reopens && !typed.has("--live")) {
     const bool is_live = need(opened.sale.call(sale::AskStory{address.lot})).lot.terms.is_live();
@@ -90,7 +90,7 @@ void respond_to_offer(Context& context, const TypedWords& typed) {
       confirm(context, "buy " + opened.id() + "/" + lot.number + " at a hammer price of " + format(lot.price) + "?");
   }
   tell_of_lot(context, opened,
-              sale::Respond{address.lot, typed.has("--for") ? typed["--for"] : own_bidder(context), Takes});
+              sale::Respond{address.lot, typed.has("--bidder") ? typed["--bidder"] : own_bidder(context), Takes});
 }
 
 }  // namespace
@@ -131,21 +131,21 @@ void add_sale_corrections(const SaleGroups& under, Context& context) {
       .takes("--since TIME", "Reopen the sale's unbilled English lots that closed by the clock since then")
       .takes("--until TIME", "With --since, close the first lot at this time")
       .flag("--dry-run", "With --since, only list the lots")
-      .takes("--for TIME", "Keep the lot, or the first of several, open for this long")
+      .takes("--duration TIME", "Keep the lot, or the first of several, open for this long")
       .flag("--live", "Keep the lot open until the clerk sells it (default for a live lot)");
   of_house(with_lot<Action::offer_next>, "offer",
            "Offer a lot to the next bidder at their highest bid, in place of its buyer (admin)",
            "lot offer winter/12A --duration 2d --reason \"the buyer does not pay\"")
-      .needs("--for TIME", "Keep the offer open for this long");
+      .needs("--duration TIME", "Keep the offer open for this long");
   add_block_commands(under.sale, context);
   SaleCommand(under.lot, context, respond_to_offer<true>, "accept", "Buy a lot that is offered to you",
               "lot accept winter/12A")
       .of_lot()
-      .takes("--for NAME", "Respond on behalf of this bidder (admin)");
+      .takes("--bidder NAME", "Respond on behalf of this bidder (admin)");
   SaleCommand(under.lot, context, respond_to_offer<false>, "decline", "Decline a lot that is offered to you",
               "lot decline winter/12A")
       .of_lot()
-      .takes("--for NAME", "Respond on behalf of this bidder (admin)");
+      .takes("--bidder NAME", "Respond on behalf of this bidder (admin)");
 }
 
 }  // namespace gavel::cli

@@ -14,7 +14,7 @@ namespace {
 void export_book(Context& context, const TypedWords& typed) {
   const std::string& what = typed["WHAT"];
   const BookFile file(typed["TO"], typed["--decimal"]);
-  need(staff::check_export({.name = what, .party = typed["--for"], .lots = typed["--lots"]}));
+  need(staff::check_export({.name = what, .party = typed["--bidder"], .lots = typed["--lots"]}));
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
   confirm_replacing(context, typed["TO"]);
   FileClient files(context.settings);
@@ -22,7 +22,7 @@ void export_book(Context& context, const TypedWords& typed) {
   const staff::Export made = need(staff::export_sale(source, opened.sale,
                                                      {.name = what,
                                                       .printed = file.is_printed(),
-                                                      .party = typed["--for"],
+                                                      .party = typed["--bidder"],
                                                       .lots = typed["--lots"],
                                                       .own_name = [&context] { return own_bidder(context); },
                                                       .progress = step_line()}));
@@ -70,7 +70,7 @@ void add_sale_export(const SaleGroups& under, Context& context) {
       .needs("WHAT", "What to export")
       .one_of(staff::export_names())
       .takes("TO", "The file to write: .csv, .tsv, .xlsx, .json, or .pdf or .html to print (default: show a table)")
-      .takes("--for NAME", "Export only this buyer or seller")
+      .takes("--bidder NAME", "Export only this buyer or seller")
       .takes("--lots NUMBERS", "Put only these lots, such as 1,2,12A, on the receipts for consignments or returns")
       .takes("--decimal MARK", "Decimal mark for CSV. With a comma, semicolons separate the cells")
       .one_of({"comma", "point"})

@@ -123,10 +123,10 @@ void check_for_lost_buyers(Context& context, OpenedSale& opened, const staff::Bi
 }
 
 void bill_sale(Context& context, const TypedWords& typed) {
-  if (typed.has("--for") && typed.has("--paddle")) fail_with(Exit::usage, "specify either --bidder or --paddle");
+  if (typed.has("--bidder") && typed.has("--paddle")) fail_with(Exit::usage, "specify either --bidder or --paddle");
   auto opened = open_sale(context, typed["SALE"]);
   const std::string buyer =
-      typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--for"];
+      typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--bidder"];
   const staff::BillRequest request{buyer, typed.has("--reissue"), typed.has("--preview")};
   check_for_lost_corrections(context, opened, request);
   check_for_lost_buyers(context, opened, request);
@@ -178,7 +178,8 @@ void list_invoices(Context& context, const TypedWords& typed) {
     lists_own = true;
     return own_bidder(context);
   };
-  Statements statements = statements_of(opened, need(staff::visible_invoices(opened.sale, typed["--for"], own_name)));
+  Statements statements =
+      statements_of(opened, need(staff::visible_invoices(opened.sale, typed["--bidder"], own_name)));
   const bool is_partial = lists_own && own_session(context.cluster()).value_or(customers::SessionNow()).profile.clerk;
   if (is_partial)
     std::cerr << "gavel: only an admin can list all invoices, so this shows your own. For a buyer's invoices, a "
@@ -313,7 +314,7 @@ void pay_invoice(Context& context, const TypedWords& typed) {
   const std::string id = opened.id();
   const std::string bidder = own_bidder(context);
   const std::string name = need(invoice_numbered(opened, bidder, number)).name;
-  if (opened.view.archived != WallTime{} && has(need(context.cluster().level()), Feature::customer_balances))
+  if (opened.view.archived != WallTime{})
     need(context.cluster().call(ledger::PayOwnInvoice{bidder, name}, {Remedy::see_invoices, id}));
   else
     need(opened.sale.call(sale::Pay{number, bidder}, Remedy::see_invoices));
@@ -346,14 +347,14 @@ void add_sale_invoices(const SaleGroups& under, Context& context) {
               "Issue invoices for sold lots, and credit notes for corrections (admin, or cashier for one buyer)",
               "sale bill winter --preview\nsale bill winter\nsale bill winter --paddle 218")
       .of_sale()
-      .takes("--for NAME", "Bill only this buyer")
+      .takes("--bidder NAME", "Bill only this buyer")
       .takes("--paddle N", "Bill only the buyer with this paddle")
       .flag("--reissue", "Also replace issued invoices whose tax rate, premium or ownership has changed")
       .flag("--preview", "Show the invoices without issuing them");
   SaleCommand(under.sale, context, list_invoices, "invoices",
               "List your invoices and their balances. Admins see all invoices", "sale invoices winter")
       .of_sale()
-      .takes("--for NAME", "List only this buyer's invoices")
+      .takes("--bidder NAME", "List only this buyer's invoices")
       .takes("--paddle N", "List only this paddle's invoices")
       .or_of_file();
   SaleCommand(under.sale, context, pay_invoice, "pay", "Pay your invoice through the payment service",

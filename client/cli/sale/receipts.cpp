@@ -47,7 +47,7 @@ void get_receipt(Context& context, const TypedWords& typed) {
   const auto ordinal = typed.number("BID");
   auto opened = open_sale(context, address.sale);
   const auto receipt = need(opened.sale.call(
-      sale::AskReceipt{address.lot, ordinal, typed.has("--for") ? typed["--for"] : own_bidder(context), {}}));
+      sale::AskReceipt{address.lot, ordinal, typed.has("--bidder") ? typed["--bidder"] : own_bidder(context), {}}));
   Output(std::cout, context.output().for_people() ? Format::json : context.settings.format)
       .record(receipt_row(receipt), {});
 }
@@ -123,14 +123,14 @@ sale::Receipt read_receipt(const std::string& file) {
 
 void add_sale_receipts(const SaleGroups& under, Context& context) {
   args::Command& receipt =
-      SaleCommand::group(under.top, "receipt", "Get and verify signed bid receipts",
+      SaleCommand::group(under.lot, "receipt", "Get and verify signed bid receipts",
                          "lot receipt get winter/12A > bid.json\nlot receipt verify bid.json --key cluster.pub");
   SaleCommand(receipt, context, get_receipt, "get",
               "Print the receipt of a bid. gavel bid also saves it in ~/.local/state/gavel/receipts",
               "lot receipt get winter/12A > bid.json")
       .of_lot()
       .takes("BID", "The bid's number (default: your last bid)")
-      .takes("--for NAME", "Get this bidder's receipt (admin)");
+      .takes("--bidder NAME", "Get this bidder's receipt (admin)");
   SaleCommand(receipt, context, verify_receipt, "verify", "Verify a receipt's signature offline",
               "lot receipt verify bid.json --key cluster.pub")
       .needs("FILE", "The receipt")

@@ -44,16 +44,15 @@ void reopen_lots_since(Context& context, const TypedWords& typed) {
     fail_with(Exit::usage,
               "to reopen several lots, name only the sale and give --since. For one lot, write SALE/NUMBER and use "
               "--duration or --live");
-  if (typed.has("--live") || typed.has("--for") == typed.has("--until"))
+  if (typed.has("--live") || typed.has("--duration") == typed.has("--until"))
     fail_with(Exit::usage, "give either --duration or --until to set when the first lot closes");
   auto opened = open_sale(context, address.sale);
   const std::string zone = zone_of(context, opened);
   const WallTime since = typed_right("--since", parse_time(typed["--since"], zone));
   const WallTime now = need(context.cluster().now());
-  const WallTime end =
-      typed.has("--until") ? typed_right("--until", parse_time(typed["--until"], zone)) : now + typed.duration("--for");
+  const WallTime end = typed.has("--until") ? typed_right("--until", parse_time(typed["--until"], zone))
+                                            : now + typed.duration("--duration");
   if (end <= now) fail_with(Exit::rejected, "the new closing time must be in the future", "schedule_invalid");
-  need(context.cluster().require_level(sale::ReopenLots::kSince));
   const sale::Reopenable preview = need(opened.sale.call(sale::AskReopenable{since}));
   const Section table = reopening_table(opened, preview, end);
   const bool prompts = needs_confirmation(context) && !preview.lots.empty();

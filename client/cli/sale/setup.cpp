@@ -150,8 +150,7 @@ void show_or_set_defaults(Context& context, const TypedWords& typed) {
     fail_with(Exit::usage, "--reset removes all defaults, so omit the other options");
   if (typed.has("--reset")) need(context.cluster().call(ledger::SetDefaultTerms{}));
   // The command sends all terms, so it must not replace what another user changes after they are read.
-  const bool is_checked = changes && has(need(context.cluster().level()), Feature::checked_edits);
-  const std::string seen = is_checked ? need(context.cluster().call(ledger::AskTermsVersion{})).version : "";
+  const std::string seen = changes ? need(context.cluster().call(ledger::AskTermsVersion{})).version : "";
   sale::SaleView view;
   view.lots.resize(static_cast<std::size_t>(sale::State::withdrawn) + 1);
   view.terms = typed_new_terms(context, typed, "default", "default");
@@ -172,9 +171,6 @@ void add_sale(Context& context, const TypedWords& typed) {
   const auto presentation = typed_presentation(context, typed);
   const sale::Terms terms = typed_new_terms(context, typed, typed["SALE"], typed["TITLE"]);
   const bool draft = typed.has("--draft");
-  if (presentation) require_upgraded_cluster(context);
-  if (typed.has("--viewing") || typed.has("--collection"))
-    need(context.cluster().require_level(level_of(Feature::sale_preparation)));
   auto remote = need(staff::add_sale(context.cluster(), terms, draft, typed_replicas(typed)));
   if (presentation) need(remote.call(*presentation));
   Row all = sale_row(need(remote.view()), draft).row;
@@ -289,12 +285,12 @@ void warn_about_tax(Context& context, OpenedSale& opened) {
 /// Returns the sale, and the times that were typed in its zone.
 std::pair<OpenedSale, sale::Schedule> typed_schedule(Context& context, const TypedWords& typed) {
   const bool live = typed.has("--live");
-  if (int{live} + int{typed.has("--for")} + int{typed.has("--until")} != 1)
+  if (int{live} + int{typed.has("--duration")} + int{typed.has("--until")} != 1)
     fail_with(Exit::usage, "specify how the lots end, with exactly one of --duration, --until and --live");
   if (live && typed.has("--every"))
     fail_with(Exit::usage, "--every requires --duration or --until. In a live sale, the clerk sets the pace");
-  sale::Schedule schedule{{}, {}, typed.duration("--every"), typed.duration("--for")};
-  if (typed.has("--for") && schedule.length == Duration{})
+  sale::Schedule schedule{{}, {}, typed.duration("--every"), typed.duration("--duration")};
+  if (typed.has("--duration") && schedule.length == Duration{})
     fail_with(Exit::usage, "--duration must be greater than 0, such as 2h");
   auto opened = open_sale(context, typed["SALE"]);
   const std::string zone = zone_of(context, opened);
@@ -347,7 +343,7 @@ void start_sale(Context& context, const TypedWords& typed) {
       if (lot.view.state == sale::State::planned && lot.terms.kind != sale::Kind::english)
         std::cerr << "gavel: lot " << lot.terms.number << " is " << words_for(lot.terms.kind)
                   << ", so a clerk cannot sell it. Open it later with gavel sale start --duration\n";
-  const WallTime first = typed.has("--for") ? start + schedule.length : schedule.end;
+  const WallTime first = typed.has("--duration") ? start + schedule.length : schedule.end;
   const auto for_clerk =
       static_cast<std::uint32_t>(std::ranges::count_if(need(opened.sale.lots()), [](const sale::LotEntry& lot) {
         return lot.terms.is_live() && lot.view.state == sale::State::planned;
@@ -414,7 +410,7 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
               "winter --live")
       .of_sale()
       .takes("--at TIME", "When the lots open, in the sale's time zone (default: now)")
-      .takes("--for TIME", "End the first lot this long after it opens")
+      .takes("--duration TIME", "End the first lot this long after it opens")
       .takes("--until TIME", "End the first lot at this time")
       .takes("--every TIME", "End each lot this long after the previous one (default: all end together)")
       .flag("--live", "Let a clerk sell the lots one at a time");
@@ -423,7 +419,7 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
               "\"Storm warning\"")
       .of_sale()
       .takes("--at TIME", "Open the lots at this time, in the sale's time zone (default: as planned, or now)")
-      .takes("--for TIME", "End the first lot this long after that time")
+      .takes("--duration TIME", "End the first lot this long after that time")
       .takes("--until TIME", "End the first lot at this time. Once the sale has bids, lots can only end later")
       .takes("--every TIME", "End each lot this long after the previous one (default: all end together)")
       .flag("--live", "Let a clerk sell the lots one at a time")

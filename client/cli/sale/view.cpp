@@ -166,7 +166,7 @@ void list_public_bids(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_view(const SaleGroups& under, Context& context) {
-  SaleCommand(under.top, context, view_sale, "view", "Show a sale full-screen, with live prices and your standing",
+  SaleCommand(under.sale, context, view_sale, "view", "Show a sale full-screen, with live prices and your standing",
               "sale view winter\nsale view winter | cat     print it once")
       .of_sale();
   SaleCommand(under.lot, context, list_lots, "list", "List the lots of a sale", "lot list winter").of_sale();

@@ -24,7 +24,7 @@ void search(Context& context, const SearchOptions& options) {
     return context.output().list(section);
   }
   auto found = need(search_items(context.cluster(), {options.category, options.keywords, {}}, options.most));
-  // The first word may not be a category at all. A cluster that is not upgraded has no text search.
+  // The first word may not be a category at all.
   if (found.hits.empty())
     found = find_items(context.cluster(), {options.category + ' ' + joined(options.keywords, " ")}, options.most)
                 .value_or(found);
@@ -42,8 +42,7 @@ void search(Context& context, const SearchOptions& options) {
 
 void show_item(Context& context, std::uint64_t id) {
   const auto item = need(context.cluster().call(products::AskItem{id})).item;
-  // During an upgrade, the node that holds the shop may not know listings yet.
-  const auto listing = listing_of(context.cluster(), id).value_or(products::Listing{});
+  const auto listing = need(listing_of(context.cluster(), id));
   std::string words = describe(item) + "\nin " + harmless(item.category);
   if (!item.keywords.empty()) words += ": " + harmless(joined(item.keywords));
   words += "; feedback: " + std::to_string(item.thumbs_up) + " up, " + std::to_string(item.thumbs_down) + " down";
@@ -123,13 +122,13 @@ void add_cart_line(args::Command& cart, Context& context, const std::string& nam
   command->callback(context.deferred([&context, line, run] { run(context, *line); }));
 }
 
-void add_cart_commands(args::Command& buyer, Context& context) {
-  auto* cart = buyer.add_subcommand("cart",
-                                    "Show or change your cart\n\n"
-                                    "Examples:\n"
-                                    "  gavel shop cart\n"
-                                    "  gavel shop cart add 7 2\n"
-                                    "  gavel shop cart save");
+void add_cart_commands(args::Command& shop, Context& context) {
+  auto* cart = shop.add_subcommand("cart",
+                                   "Show or change your cart\n\n"
+                                   "Examples:\n"
+                                   "  gavel shop cart\n"
+                                   "  gavel shop cart add 7 2\n"
+                                   "  gavel shop cart save");
   cart->require_subcommand(0, 1);
   cart->callback(context.deferred([&context] { show_cart(context); }));
   add_cart_line(*cart, context, "add", "Add units of an item to the cart", add_to_cart);
@@ -147,14 +146,14 @@ void add_cart_commands(args::Command& buyer, Context& context) {
       ->callback(context.deferred([&context] { show_cart(context); }));
 }
 
-void add_looking(args::Command& buyer, Context& context) {
-  auto* find = buyer.add_subcommand("search",
-                                    "Search the shop, best matches first\n\n"
-                                    "Examples:\n"
-                                    "  gavel shop search                 list the categories\n"
-                                    "  gavel shop search lamps\n"
-                                    "  gavel shop search lamps red brass");
-  auto* options = buyer.keep<SearchOptions>();
+void add_looking(args::Command& shop, Context& context) {
+  auto* find = shop.add_subcommand("search",
+                                   "Search the shop, best matches first\n\n"
+                                   "Examples:\n"
+                                   "  gavel shop search                 list the categories\n"
+                                   "  gavel shop search lamps\n"
+                                   "  gavel shop search lamps red brass");
+  auto* options = shop.keep<SearchOptions>();
   find->add_option("CATEGORY", options->category,
                    "The category. If it has no match, all words are searched in all items");
   find->add_option("KEYWORD", options->keywords, "Up to 5 keywords. An item must match at least one");
@@ -163,17 +162,17 @@ void add_looking(args::Command& buyer, Context& context) {
       ->capture_default_str();
   find->callback(context.deferred([&context, options] { search(context, *options); }));
 
-  auto* id = buyer.keep<std::uint64_t>();
-  auto* item = buyer.add_subcommand("item", "Show one item\n\nExamples:\n  gavel shop show 7");
+  auto* id = shop.keep<std::uint64_t>();
+  auto* item = shop.add_subcommand("show", "Show one item\n\nExamples:\n  gavel shop show 7");
   item->add_option("ITEM", *id, "The item number, from gavel shop search")->required()->check(shop_item_number);
   item->callback(context.deferred([&context, id] { show_item(context, *id); }));
 
-  auto* feedback = buyer.add_subcommand("feedback",
-                                        "Rate an item that you bought, once\n\n"
-                                        "Examples:\n"
-                                        "  gavel shop feedback 7 up\n"
-                                        "  gavel shop feedback 7 down");
-  auto* thumb = buyer.keep<std::string>();
+  auto* feedback = shop.add_subcommand("feedback",
+                                       "Rate an item that you bought, once\n\n"
+                                       "Examples:\n"
+                                       "  gavel shop feedback 7 up\n"
+                                       "  gavel shop feedback 7 down");
+  auto* thumb = shop.keep<std::string>();
   feedback->add_option("ITEM", *id, "The item number, from gavel shop purchases")->required()->check(shop_item_number);
   feedback->add_option("THUMB", *thumb, "up or down")
       ->required()
@@ -190,21 +189,10 @@ std::string shop_item_number(const std::string& text) {
          (names_lot(text) ? "gavel lot show " : "gavel auction show ") + typed;
 }
 
-void add_buyer_commands(args::Command& app, Context& context) {
-  auto* buyer = app.add_subcommand("buyer",
-                                   "Buy at fixed prices\n\n"
-                                   "Examples:\n"
-                                   "  gavel shop search lamps red\n"
-                                   "  gavel login ann\n"
-                                   "  gavel shop cart add 7 2\n"
-                                   "  gavel shop buy\n"
-                                   "  gavel shop feedback 7 up");
-  buyer->require_subcommand(1);
-  add_log_in_commands(*buyer, context, "create-account");
-  add_looking(*buyer, context);
-  add_cart_commands(*buyer, context);
-  add_purchase_commands(*buyer, context);
-  add_rating_command(*buyer, context);
+void add_buyer_commands(args::Command& shop, Context& context) {
+  add_looking(shop, context);
+  add_cart_commands(shop, context);
+  add_purchase_commands(shop, context);
 }
 
 }  // namespace gavel::cli

@@ -160,8 +160,7 @@ Followed follow(Shopping& shopping, Told<shop::Purchase> begun) {
 
 using Reasons = std::map<std::string, std::string>;
 
-/// The reasons only add detail, so a failure to get them does not fail the command. During an upgrade the node that
-/// holds the shop's data may not know the query yet.
+/// The reasons only add detail, so a failure to get them does not fail the command.
 Reasons reasons_for(Shopping& shopping, const std::vector<shop::Purchase>& purchases) {
   return read_declines(shopping.cluster(), shopping.by(), purchases).value_or(Reasons{});
 }
@@ -336,29 +335,28 @@ void add_cancel_command(args::Command& shop, Context& context) {
   cancel->callback(context.deferred([&context, number] { cancel_purchase(context, *number); }));
 }
 
-void add_purchase_commands(args::Command& buyer, Context& context) {
-  auto* buy = buyer.add_subcommand("purchase",
-                                   "Buy your cart or the listed items, all or nothing\n\n"
-                                   "Examples:\n"
-                                   "  gavel shop buy\n"
-                                   "  gavel shop buy 7 9\n"
-                                   "The command waits for the payment. If it is interrupted, run it again.\n"
-                                   "You are charged only once.");
-  auto* items = buyer.keep<std::vector<std::uint64_t>>();
+void add_purchase_commands(args::Command& shop, Context& context) {
+  auto* buy = shop.add_subcommand("buy",
+                                  "Buy your cart or the listed items, all or nothing\n\n"
+                                  "Examples:\n"
+                                  "  gavel shop buy\n"
+                                  "  gavel shop buy 7 9\n"
+                                  "The command waits for the payment. If it is interrupted, run it again.\n"
+                                  "You are charged only once.");
+  auto* items = shop.keep<std::vector<std::uint64_t>>();
   buy->add_option("ITEM", *items, "Buy these items, in the cart's quantity or else one each (default: the whole cart)");
-  auto* deliver = buyer.keep<bool>();
+  auto* deliver = shop.keep<bool>();
   buy->add_flag("--deliver", *deliver, "Deliver to the address in your account. Without this, you collect the items");
   buy->callback(context.deferred([&context, items, deliver] { purchase(context, *items, *deliver); }));
 
-  auto* settle = buyer.add_subcommand("pay",
-                                      "Pay for an auction that you won\n\nExamples:\n  gavel shop pay lot-7\n"
-                                      "To pay for lots of a sale, use gavel sale pay.");
-  auto* auction = buyer.keep<std::string>();
+  auto* settle = shop.add_subcommand("pay",
+                                     "Pay for an auction that you won\n\nExamples:\n  gavel shop pay lot-7\n"
+                                     "To pay for lots of a sale, use gavel sale pay.");
+  auto* auction = shop.keep<std::string>();
   settle->add_option("AUCTION", *auction, "Pay for this auction, such as lot-7")->required()->check(given);
   settle->callback(context.deferred([&context, auction] { pay(context, *auction); }));
 
-  buyer
-      .add_subcommand("purchases", "List your purchases and their status\n\nExamples:\n  gavel shop purchases -o json")
+  shop.add_subcommand("purchases", "List your purchases and their status\n\nExamples:\n  gavel shop purchases -o json")
       ->callback(context.deferred([&context] { list_purchases(context); }));
 }
 

@@ -98,13 +98,13 @@ void show_rating(Context& context, const std::string& seller) {
   context.output().record(row(rating), describe(rating));
 }
 
-void add_register(args::Command& seller, Context& context) {
-  auto* add = seller.add_subcommand("register",
-                                    "Put an item up for sale at a fixed price\n\n"
-                                    "Examples:\n"
-                                    "  gavel shop add \"A lamp\" --category Lamps --price 25\n"
-                                    "  gavel shop add \"A lamp\" --category Lamps --price 25 --keywords red,brass");
-  auto* options = seller.keep<RegisterOptions>();
+void add_register(args::Command& shop, Context& context) {
+  auto* add = shop.add_subcommand("add",
+                                  "Put an item up for sale at a fixed price\n\n"
+                                  "Examples:\n"
+                                  "  gavel shop add \"A lamp\" --category Lamps --price 25\n"
+                                  "  gavel shop add \"A lamp\" --category Lamps --price 25 --keywords red,brass");
+  auto* options = shop.keep<RegisterOptions>();
   add->add_option("NAME", options->name, "The item's name, up to 256 bytes")->required();
   add->add_option("--category", options->category, "List the item in this category")->required()->check(given);
   add->add_option("--price", options->price, "Set the unit price, such as 25.00 or \"25.00 USD\"")->required();
@@ -116,13 +116,13 @@ void add_register(args::Command& seller, Context& context) {
   add->callback(context.deferred([&context, options] { register_item(context, *options); }));
 }
 
-/// `seller price` and `seller units`.
-void add_change(args::Command& seller, Context& context, const std::string& name, const std::string& about,
+/// `shop price` and `shop units`.
+void add_change(args::Command& shop, Context& context, const std::string& name, const std::string& about,
                 const std::string& what, const std::string& about_it,
                 void (*run)(Context&, std::uint64_t, const std::string&)) {
-  auto* command = seller.add_subcommand(name, about);
-  auto* item = seller.keep<std::uint64_t>();
-  auto* typed = seller.keep<std::string>();
+  auto* command = shop.add_subcommand(name, about);
+  auto* item = shop.keep<std::uint64_t>();
+  auto* typed = shop.keep<std::string>();
   command->add_option("ITEM", *item, "The item number, from gavel shop list")->required()->check(shop_item_number);
   command->add_option(what, *typed, about_it)->required();
   command->callback(context.deferred([&context, item, typed, run] { run(context, *item, *typed); }));
@@ -130,46 +130,29 @@ void add_change(args::Command& seller, Context& context, const std::string& name
 
 }  // namespace
 
-void add_seller_commands(args::Command& app, Context& context) {
-  auto* seller = app.add_subcommand("seller",
-                                    "Sell at fixed prices\n\n"
-                                    "Examples:\n"
-                                    "  gavel login sue\n"
-                                    "  gavel shop add \"A lamp\" --category Lamps --price 25 --units 3\n"
-                                    "  gavel shop price 7 20.00\n"
-                                    "  gavel shop units 7 +5\n"
-                                    "  gavel shop sales");
-  seller->require_subcommand(1);
-  add_log_in_commands(*seller, context, "create-account");
-  add_register(*seller, context);
-  add_change(*seller, context, "price", "Change an item's price\n\nExamples:\n  gavel shop price 7 20.00", "PRICE",
+void add_seller_commands(args::Command& shop, Context& context) {
+  add_register(shop, context);
+  add_change(shop, context, "price", "Change an item's price\n\nExamples:\n  gavel shop price 7 20.00", "PRICE",
              "The new unit price", change_price);
-  add_change(*seller, context, "units",
+  add_change(shop, context, "units",
              "Change an item's stock\n\nExamples:\n"
              "  gavel shop units 7 +5     add five units\n"
              "  gavel shop units 7 -2     remove two units\n"
              "  gavel shop units 7 10     set the stock to ten",
              "UNITS", "The new stock (10), or a change (+5, -2)", change_units);
-  seller
-      ->add_subcommand("items",
-                       "List the items that you sell, or all items as an admin\n\nExamples:\n  gavel shop list -o json")
+  shop.add_subcommand("list",
+                      "List the items that you sell, or all items as an admin\n\nExamples:\n  gavel shop list -o json")
       ->callback(context.deferred([&context] { list_offers(context); }));
-  auto* sales = seller->add_subcommand("sales",
-                                       "List your sales, their payments and your payout\n\n"
-                                       "Examples:\n"
-                                       "  gavel shop sales");
+  auto* sales = shop.add_subcommand("sales",
+                                    "List your sales, their payments and your payout\n\n"
+                                    "Examples:\n"
+                                    "  gavel shop sales");
   sales->alias("payout");
   sales->callback(context.deferred([&context] { list_sold(context); }));
-  add_rating_command(*seller, context);
-}
 
-void add_rating_command(args::Command& under, Context& context) {
-  const bool of_buyer = under.get_name() == "buyer";
-  auto* rating = under.add_subcommand("rating", "Show a seller's rating\n\nExamples:\n  gavel shop rating sue");
-  auto* name = under.keep<std::string>();
-  rating->add_option("SELLER", *name, of_buyer ? "The seller's account" : "The seller's account (default: yours)")
-      ->required(of_buyer)
-      ->check(given);
+  auto* rating = shop.add_subcommand("rating", "Show a seller's rating\n\nExamples:\n  gavel shop rating sue");
+  auto* name = shop.keep<std::string>();
+  rating->add_option("SELLER", *name, "The seller's account (default: yours)")->check(given);
   rating->callback(context.deferred([&context, name] { show_rating(context, *name); }));
 }
 

@@ -52,11 +52,8 @@ std::string describe_units(std::uint64_t units, const products::ShopItem& item);
 /// For ->check() of an argument that is the number of a shop item.
 std::string shop_item_number(const std::string& text);
 
-/// create, login and logout under one of the marketplace's commands; `create` is what the first is called there.
-void add_log_in_commands(args::Command& under, Context& context, const std::string& create);
 void add_account_management(args::Command& account, Context& context);
 void add_sign_in_commands(args::Command& account, Context& context);
-void add_rating_command(args::Command& under, Context& context);
-void add_purchase_commands(args::Command& buyer, Context& context);
+void add_purchase_commands(args::Command& shop, Context& context);
 
 }  // namespace gavel::cli

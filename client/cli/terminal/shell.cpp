@@ -18,10 +18,19 @@
 
 namespace gavel::cli {
 
-Shell::Shell(const Settings& settings) {
+Shell::Shell(const Settings& settings)
+    : app_(
+          "Type any gavel command without the word gavel. Type exit or quit to leave.\n\n"
+          "These commands need no noun: list, join, leave, like and history for auctions, and report, find, servers "
+          "and "
+          "clients for the cluster. After you join an auction, you can omit its ID: bid 25, like, history, leave.") {
   expect_unexpanded_amounts();
   context_.settings = settings;
   context_.settings.stays = true;
+  app_.require_subcommand(1)->fallthrough();
+  add_output_option(app_, context_.settings);
+  add_commands(app_, context_);
+  add_own_commands(app_);
 }
 
 Exit Shell::run() { return ::isatty(STDIN_FILENO) != 0 ? run_terminal() : run_pipe(); }
@@ -175,21 +184,10 @@ Exit Shell::execute(const std::string& line) {
 Exit Shell::execute(std::vector<std::string> words) {
   if (words.size() > 1 && words.front() == "gavel") words.erase(words.begin());  // as hints have it
   const Format format = context_.settings.format;
-  args::Command app(
-      "Type any gavel command without the word gavel. Type exit or quit to leave.\n\n"
-      "Type list to list the auctions. After you join one, you can omit its ID: bid 25, like, history, leave.",
-      "");
-  app.require_subcommand(1);
-  app.fallthrough();
-  add_output_option(app, context_.settings);
-  add_commands(app, context_);
-  add_own_commands(app);
-
-  context_.action = nullptr;
-  const Exit parsed = parse(app, expand_shortcuts(app, std::move(words), context_.joined_auctions));
+  const Exit parsed = parse(app_, expand_shortcuts(app_, std::move(words), context_.joined_auctions));
   if (parsed == Exit::ok && context_.action) {
     const auto restore = std::shared_ptr<void>(nullptr, [&](void*) { context_.settings.format = format; });
-    run_action(app, context_);
+    run_action(app_, context_);
   }
   context_.settings.format = format;
   return parsed;

@@ -3,6 +3,7 @@
 // same events, without a prompt.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -42,6 +43,7 @@ class Shell {
   std::vector<std::string> complete(const std::string& before, const std::string& word);
 
   Context context_;
+  args::Command app_;
   /// Ids of items and auctions, and names of nodes, for completion.
   std::set<std::string> ids_;
   /// Items that can be put up for auction now.
@@ -64,16 +66,20 @@ class Shell {
 };
 
 /// Splits a line at spaces; "..." and '...' keep theirs. An apostrophe within a word is text in the message
-/// of `say`, and wherever it would leave a quote open. Error: a quote that is not closed.
+/// of `room say`, and wherever it would leave a quote open. Error: a quote that is not closed.
 Result<std::vector<std::string>> split_words(const std::string& line);
-/// Expands `list`, and inserts the joined auction into `bid 25`, `like`, `history` and `leave`. Throws Failure{usage}
+/// The commands that need no noun in the shell, each with its full name.
+const std::map<std::string, args::Words>& short_commands();
+/// Replaces a short command by its full name.
+args::Words with_noun(args::Words words);
+/// Does that, and inserts the joined auction into `bid 25`, `like`, `history` and `leave`. Throws Failure{usage}
 /// if the line needs an auction and `auctions` does not contain exactly one.
 std::vector<std::string> expand_shortcuts(const args::Command& app, std::vector<std::string> words,
                                           const std::set<std::string>& auctions);
 /// What may follow these words, if the last one is an option that takes certain words only.
-std::vector<std::string> words_after_option(const std::vector<std::string>& words);
+std::vector<std::string> words_after_option(const args::Command& app, const std::vector<std::string>& words);
 
-/// What a command has of commands of its own: after "buyer cart" add, clear, remove, save and show.
-std::vector<std::string> commands_under(const std::vector<std::string>& words);
+/// What a command has of commands of its own: after "shop cart" add, clear, remove, save and show.
+std::vector<std::string> commands_under(const args::Command& app, const std::vector<std::string>& words);
 
 }  // namespace gavel::cli

@@ -10,7 +10,7 @@ namespace {
 /// The words after the verb that are neither options nor their values.
 std::vector<std::string> positionals_of(const args::Command& app, const std::vector<std::string>& words,
                                         std::size_t verb) {
-  const args::Command& command = *app.find_subcommand(words[verb]);
+  const args::Command& command = *(verb == 0 ? app : *app.find_subcommand(words[0])).find_subcommand(words[verb]);
   std::vector<std::string> found;
   for (std::size_t index = verb + 1; index < words.size(); ++index) {
     if (!words[index].starts_with('-')) {
@@ -43,12 +43,27 @@ bool needs_no_auction(const std::string& word) {
 
 }  // namespace
 
+const std::map<std::string, args::Words>& short_commands() {
+  static const std::map<std::string, args::Words> kCommands{
+      {"list", {"auction", "list"}}, {"join", {"auction", "join"}},       {"leave", {"auction", "leave"}},
+      {"like", {"auction", "like"}}, {"history", {"auction", "history"}}, {"report", {"cluster", "report"}},
+      {"find", {"cluster", "find"}}, {"servers", {"cluster", "nodes"}},   {"clients", {"cluster", "clients"}}};
+  return kCommands;
+}
+
+args::Words with_noun(args::Words words) {
+  const auto word = words.begin() + (words.size() > 1 && words.front() == "help" ? 1 : 0);
+  if (const auto full = words.empty() ? short_commands().end() : short_commands().find(*word);
+      full != short_commands().end())
+    words.insert(words.erase(word), full->second.begin(), full->second.end());
+  return words;
+}
+
 std::vector<std::string> expand_shortcuts(const args::Command& app, std::vector<std::string> words,
                                           const std::set<std::string>& auctions) {
-  static const std::set<std::string> kVerbs{"bid", "like", "history", "leave"};
+  static const std::set<std::string> kVerbs{"like", "history", "leave"};
   if (words.empty()) return words;
-  if (words.front() == "list") words.insert(words.begin(), "auction");
-  if (words == std::vector<std::string>{"help", "list"}) return {"help", "auction", "list"};
+  words = with_noun(std::move(words));
   if (words.size() >= 3 && words[0] == "bid" && reads_as_amount(words[1]) && !auctions.contains(words[1]) &&
       Currency::parse(words[2])) {
     words[1] += " " + words[2];
@@ -56,7 +71,8 @@ std::vector<std::string> expand_shortcuts(const args::Command& app, std::vector<
   }
   const std::size_t place = words.size() > 1 && words.front() == "auction" ? 1 : 0;
   const std::string verb = words[place];
-  if (!kVerbs.contains(verb) || std::ranges::any_of(words, needs_no_auction)) return words;
+  if (!(place == 0 ? verb == "bid" : kVerbs.contains(verb)) || std::ranges::any_of(words, needs_no_auction))
+    return words;
 
   const auto typed = positionals_of(app, words, place);
   const bool is_amount =

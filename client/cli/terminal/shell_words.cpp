@@ -47,8 +47,7 @@ bool is_say_command(const std::string& line) {
   std::string word;
   words >> word;
   if (word == "gavel") words >> word;
-  if (word == "room") words >> word;
-  return word == "say";
+  return word == "room" && words >> word && word == "say";
 }
 
 }  // namespace
@@ -59,12 +58,8 @@ Result<std::vector<std::string>> split_words(const std::string& line) {
   return words ? words : split_line(line, says ? Literal::all : Literal::apostrophes);
 }
 
-std::vector<std::string> words_after_option(const std::vector<std::string>& words) {
+std::vector<std::string> words_after_option(const args::Command& app, const std::vector<std::string>& words) {
   if (words.empty() || !words.back().starts_with('-')) return {};
-  args::Command app;
-  Context nothing;
-  add_output_option(app, nothing.settings);
-  add_commands(app, nothing);
   const args::Command* at = &app;
   for (const std::string& word : words) {
     if (const auto* option = at->find_option(words.back())) return choices_of(*option);
@@ -73,13 +68,10 @@ std::vector<std::string> words_after_option(const std::vector<std::string>& word
   return {};
 }
 
-std::vector<std::string> commands_under(const std::vector<std::string>& words) {
-  args::Command app;
-  Context nothing;
-  add_commands(app, nothing);
+std::vector<std::string> commands_under(const args::Command& app, const std::vector<std::string>& words) {
   const args::Command* at = find_command(app, words);
   std::vector<std::string> names;
-  if (at != nullptr && at != &app)
+  if (at != nullptr)
     for (const args::Command* command : at->subcommands()) names.push_back(command->get_name());
   return names;
 }
@@ -88,11 +80,14 @@ namespace {
 
 /// The sales, or after a slash the lots of one; none if the command takes neither.
 std::vector<std::string> words_of_sales(Cluster& cluster, const std::string& command, const std::string& word) {
-  static const std::set<std::string> kOfSales{"sale",   "view",    "clerk",   "mine",   "audit",  "show", "watch",
-                                              "result", "bidders", "members", "verify", "backup", "ring"};
-  const bool needs_lot = command == "lot" || command == "receipt" || command == "bid" || command == "history";
+  static const std::set<std::string> kOfSales{"watch",          "lot list",       "auction show",
+                                              "auction result", "load bids",      "cluster members",
+                                              "cluster verify", "cluster backup", "cluster ring"};
+  const bool needs_sale = command.starts_with("sale ") || kOfSales.contains(command);
+  const bool needs_lot =
+      !needs_sale && (command.starts_with("lot ") || command == "bid" || command == "auction history");
   std::vector<std::string> all;
-  if (!cluster.connection().client().welcomed() || !(needs_lot || kOfSales.contains(command))) return all;
+  if (!cluster.connection().client().welcomed() || !(needs_lot || needs_sale)) return all;
   for (const auto& listed : cluster.sales_near().value_or(std::vector<directory::Sale>())) {
     if (listed.archived) continue;
     const std::string prefix = listed.id + "/";
@@ -104,58 +99,44 @@ std::vector<std::string> words_of_sales(Cluster& cluster, const std::string& com
   return all;
 }
 
-/// The hidden aliases are offered only if nothing else begins with `word`.
-std::vector<std::string> top_level_commands(const std::string& word) {
-  args::Command app;
-  Context nothing;
-  add_commands(app, nothing);
-  std::vector<std::string> listed{"exit", "help", "list", "quit", "unchat", "unwatch", "version"};
-  std::vector<std::string> hidden;
-  for (const args::Command* command : app.subcommands())
-    (command->is_hidden() ? hidden : listed).push_back(command->get_name());
-  return std::ranges::any_of(listed, [&](const std::string& name) { return name.starts_with(word); }) ? listed : hidden;
-}
-
-bool is_of_marketplace(const std::string& command) {
-  return command == "account" || command == "seller" || command == "buyer";
-}
-
 }  // namespace
 
 std::vector<std::string> Shell::complete(const std::string& before, const std::string& word) {
-  std::vector<std::string> all;
-  const auto typed = split_words(before).value_or(std::vector<std::string>{"help"});
-  // What an argument may be is decided by the command's released name.
-  const std::string line = joined(typed, " ");
-  const auto words = split_words(line == "lot list" ? "view" : released_spelling(line));
+  const auto typed = with_noun(split_words(before).value_or(std::vector<std::string>{"help"}));
+  const args::Command* chosen = &app_;
+  auto argument = typed.begin();
+  for (; argument != typed.end() && chosen->find_subcommand(*argument); ++argument)
+    chosen = chosen->find_subcommand(*argument);
+  const std::string command = path_of(*chosen);
+  const bool has_one_argument = typed.end() - argument == 1;
+
+  std::vector<std::string> all = commands_under(app_, typed);
   if (typed.empty()) {
-    all = top_level_commands(word);
-  } else if (const auto choices = words_after_option(typed); !choices.empty()) {
+    all.insert(all.end(), {"exit", "quit"});
+    for (const auto& [name, full] : short_commands()) all.push_back(name);
+  } else if (const auto choices = words_after_option(app_, typed); !choices.empty()) {
     all = choices;
-  } else if (words && !words->empty() && words->front() == "start") {
+  } else if (command == "auction start") {
     all.assign(startable_.begin(), startable_.end());
-  } else if (const auto under = commands_under(typed); !under.empty()) {
-    all = under;
-  } else if (words && !words->empty() && is_of_marketplace(words->front())) {
-    // Its items are numbers, and the ids that are known here are those of auctions.
-    if (words->size() == 3 && (*words)[1] == "feedback") all = {"down", "up"};
-  } else if (words && words->size() == 2 && words->front() == "log-level") {
+  } else if (command == "shop feedback" && has_one_argument) {
+    all = {"down", "up"};
+  } else if (command == "cluster log-level" && has_one_argument) {
     all.assign(kLogLevelNames.begin(), kLogLevelNames.end());
-  } else if (words && !words->empty()) {
-    static const std::set<std::string> kOfNodes{"drain", "undrain", "remove", "clients", "log-level"};
-    static const std::set<std::string> kOfGroups{"members", "verify", "backup", "transfer-leader", "ring"};
-    static const std::set<std::string> kOfRooms{"chat", "unchat", "say", "who", "room", "talkers"};
-    const bool wants_node =
-        kOfNodes.contains(words->front()) || (words->front() == "transfer-leader" && words->size() == 2);
+  } else if (all.empty() && !command.starts_with("shop") && !command.starts_with("account")) {
+    static const std::set<std::string> kOfNodes{"cluster drain", "cluster undrain", "cluster remove", "cluster clients",
+                                                "cluster log-level"};
+    static const std::set<std::string> kOfGroups{"cluster members", "cluster verify", "cluster backup",
+                                                 "cluster transfer-leader", "cluster ring"};
+    const bool wants_node = kOfNodes.contains(command) || (command == "cluster transfer-leader" && has_one_argument);
     const auto& known = wants_node ? nodes_ : ids_;
     all.assign(known.begin(), known.end());
-    for (const std::string& one : words_of_sales(context_.cluster(), words->front(), word)) all.push_back(one);
-    if (words->front() == "log-level") all.emplace_back("all");
-    if (!wants_node && kOfGroups.contains(words->front())) {
+    for (const std::string& one : words_of_sales(context_.cluster(), command, word)) all.push_back(one);
+    if (command == "cluster log-level") all.emplace_back("all");
+    if (!wants_node && kOfGroups.contains(command)) {
       all.emplace_back("directory");
       for (const auto& service : kStandingServices) all.emplace_back(service.name);
     }
-    if (kOfRooms.contains(words->front())) {
+    if (command.starts_with("room ") || command == "unchat" || command == "load chat") {
       all.emplace_back(chat::kLobby);
       all.insert(all.end(), rooms_.begin(), rooms_.end());
       for (const std::string& joined_room : context_.rooms->names()) all.push_back(joined_room);
