@@ -121,6 +121,8 @@ GAVEL_REQUEST(ledger::AskSettings, ledger::SettingsNow, Group::ledger, needs(Rol
               get("/api/ledger/settings", "Get the invoice details and the tax table"));
 GAVEL_REQUEST(ledger::AskBuyerAccount, ledger::BuyerAccount, Group::ledger, needs(Role::cashier, "the cashier's desk"),
               kNoSubject, kNotLogged, secret_except("sale"), kNoRoute);
+GAVEL_REQUEST(ledger::AskHouseLanguage, ledger::HouseLanguage, Group::ledger, kPublic, kNoSubject, kNotLogged,
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::AskTaxTable, ledger::TaxTableNow, Group::ledger, kPublic, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);
 GAVEL_REQUEST(ledger::AskSaleEntries, ledger::SaleEntries, Group::ledger, needs(Role::house, "keeping the books"),

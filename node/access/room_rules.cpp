@@ -3,7 +3,6 @@
 #include <sodium.h>
 
 #include <algorithm>
-#include <limits>
 #include <variant>
 
 #include "common/base/plain_text.hpp"
@@ -31,14 +30,6 @@ chat::Speaker speaker_for(const chat::Speaker& said, const Request& request) {
   if (request.client_key.empty() || said.person.bytes.size() != chat::kSecretBytes) return {said.name, said.person};
   return {said.name, person_made_of("key " + Bytes(request.client_key) + said.person.bytes),
           request.node.sender_moderates()};
-}
-
-/// Returns 0 if the bidder is not registered. A request for no notices is the cheapest one that returns the paddle.
-sale::Paddle paddle_in(const LocalSale& local, const std::string& bidder, bool logged_in) {
-  const sale::Question question = sale::AskNotices{bidder, std::numeric_limits<std::uint64_t>::max(), logged_in};
-  const auto answer = wire::decode_any<sale::Answer>(local.query(wire::encode_any(question)));
-  const auto* notices = answer ? std::get_if<sale::Notices>(&*answer) : nullptr;
-  return notices ? notices->paddle : 0;
 }
 
 /// The name could be mistaken for one that the gateway gives out, such as "Paddle 7".

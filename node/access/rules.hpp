@@ -23,6 +23,9 @@ struct LocalSale {
   std::function<Bytes()> terms = {};
 };
 
+/// Returns 0 if the bidder is not registered.
+std::uint32_t paddle_in(const LocalSale& local, const std::string& bidder, bool logged_in);
+
 /// What a rule can ask the node. These are functions, so that a request pays only for the facts that it needs. The
 /// target is the group that the request is sent to.
 class NodeFacts {

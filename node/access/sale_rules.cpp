@@ -1,6 +1,7 @@
 #include "node/access/sale_rules.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <variant>
 
 #include "common/text/text.hpp"
@@ -17,7 +18,7 @@ std::string attribute_to_bidder(Message& message, const std::string& bidder, con
   const bool own = log_in && bidder == log_in->account;
   if constexpr (requires { message.vouched; }) message.vouched = own;
   if (!log_in) return {};
-  // Before Feature::cluster_rules, an admin's client looks up the limit of the bidder whom it registers.
+  // An older client of an admin looks up the limit of the bidder whom it registers.
   if constexpr (requires { message.cover.minor; })
     if (own || !std::same_as<Message, sale::Register> || !is_admin(*log_in))
       message.cover = own ? shop::in_effect(log_in->profile, rules).limit : Money{};
@@ -54,11 +55,8 @@ Ruling require_draft(const Request& request, const char* why) {
   return Denial{Denial::Type::reply, {}, wire::encode_as<sale::Reply>(refused)};
 }
 
-/// Tells a sale at level 3 or later whether the client is too old to know all fields of the command.
+/// Tells a sale whether the client is too old to know all fields of the command.
 Ruling mark_client_level(const Request& request) {
-  const auto local = request.node.target_sale();
-  if (local && !local->has_state) return wait_for_sale();
-  if (!local || local->level < 3) return {};
   auto command = wire::decode_any<sale::Command>(request.body);
   if (!command) return {};
   std::visit(
@@ -102,20 +100,27 @@ void mark_if_copy(Bytes& body) {
   if (command) body = wire::encode_as<sale::Command>(*command);
 }
 
+/// The requirements are for getting a paddle. A guest who has one from staff only accepts the terms.
+Ruling check_requirements(const Request& request) {
+  std::string missing = check_enrolment(request.body, request.log_in);
+  if (missing.empty()) return {};
+  const auto local = request.node.target_sale();
+  if (local && !local->has_state) return wait_for_sale();
+  if (local && paddle_in(*local, request.log_in->account, true) != 0) return {};
+  return forbid_if("sender_not_allowed"_code, std::move(missing));
+}
+
 Ruling attribute_sale_request(const Request& request) {
   const std::uint64_t kind = request.kind;
   if (kind == sale::Enrol::kKind)
-    if (auto denial = forbid_if("sender_not_allowed"_code, check_enrolment(request.body, request.log_in)))
-      return denial;
+    if (auto denial = check_requirements(request)) return denial;
   if (request.has_name())
     if (auto denial = forbid_if("sender_not_allowed"_code,
                                 attribute_in_sale(request.body, request.log_in, request.metadata.rules)))
       return denial;
-  if (request.log_in && request.log_in->profile.clerk && (kind == sale::Bid::kKind || kind == sale::Desk::kKind) &&
-      request.node.target_has(Feature::party_ids))
+  if (request.log_in && request.log_in->profile.clerk && (kind == sale::Bid::kKind || kind == sale::Desk::kKind))
     mark_as_clerks(request.body);
-  if (kind == sale::Import::kKind && request.from_visitor && !has(request.client_level, Feature::lot_handover) &&
-      request.node.target_has(Feature::lot_handover))
+  if (kind == sale::Import::kKind && request.from_visitor && !has(request.client_level, Feature::lot_handover))
     mark_if_copy(request.body);
   return {};
 }
@@ -123,6 +128,14 @@ Ruling attribute_sale_request(const Request& request) {
 }  // namespace
 
 const ServiceRules kSaleRules{check_sale_request, attribute_sale_request};
+
+/// A request for no notices is the cheapest one that returns the paddle.
+sale::Paddle paddle_in(const LocalSale& local, const std::string& bidder, bool logged_in) {
+  const sale::Question question = sale::AskNotices{bidder, std::numeric_limits<std::uint64_t>::max(), logged_in};
+  const auto answer = wire::decode_any<sale::Answer>(local.query(wire::encode_any(question)));
+  const auto* notices = answer ? std::get_if<sale::Notices>(&*answer) : nullptr;
+  return notices ? notices->paddle : 0;
+}
 
 std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules) {
   if (wire::claims_to_be<sale::Question>(body)) return attribute_among<sale::Question>(body, log_in, rules);

@@ -188,6 +188,10 @@ class DocumentFiles::State {
     if (invoice && balance_of(*invoice) <= 0) add_mail(context, number, invoice->document, mail::Kind::invoice);
   }
 
+  void on_card_payment(const Context& context, const std::string& number) {
+    if (mail_state().automatic && has(context.level, Feature::card_receipts)) send_receipt(context, number);
+  }
+
   std::optional<WallTime> next_deferred_mail() const {
     const auto row = oldest_deferred_.first(1);
     return row ? std::optional(row->due) : std::nullopt;
@@ -351,6 +355,9 @@ void DocumentFiles::defer_mail(const Context& context, const std::string& number
 }
 void DocumentFiles::on_payment(const Context& context, const std::string& number) {
   state_->on_payment(context, number);
+}
+void DocumentFiles::on_card_payment(const Context& context, const std::string& number) {
+  state_->on_card_payment(context, number);
 }
 std::optional<WallTime> DocumentFiles::next_deferred_mail() const { return state_->next_deferred_mail(); }
 void DocumentFiles::send_deferred_mail(const Context& context) { state_->send_deferred_mail(context); }

@@ -39,6 +39,8 @@ class DocumentFiles {
   /// Holds back the e-mail of an invoice that was just issued, until it is paid or half an hour has passed.
   void defer_mail(const Context& context, const std::string& number);
   void on_payment(const Context& context, const std::string& number);
+  /// Mails the receipt, unless the house sends its documents by hand.
+  void on_card_payment(const Context& context, const std::string& number);
   std::optional<WallTime> next_deferred_mail() const;
   void send_deferred_mail(const Context& context);
 

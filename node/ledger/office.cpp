@@ -568,6 +568,10 @@ OfficeAnswer Office::on(const AskBuyerAccount& ask) const {
 
 OfficeAnswer Office::on(const AskSettings& /*ask*/) const { return SettingsNow{settings()}; }
 
+OfficeAnswer Office::on(const AskHouseLanguage& /*ask*/) const {
+  return HouseLanguage{settings().issuer.party.language};
+}
+
 OfficeAnswer Office::on(const AskTaxTable& ask) const {
   return TaxTableNow{ask.revision ? tax_table_at(*ask.revision) : settings().tax};
 }

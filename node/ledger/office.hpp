@@ -54,6 +54,7 @@ class Office {
   OfficeReply on(const Context& context, const SetStandingTerms& set);
   OfficeReply on(const Context& context, const SetClosingDate& set);
   OfficeAnswer on(const AskClosingDate& ask) const;
+  OfficeAnswer on(const AskHouseLanguage& ask) const;
   OfficeAnswer on(const AskDefaultTerms& ask) const;
   OfficeAnswer on(const AskTermsVersion& ask) const;
   OfficeAnswer on(const AskStandingTerms& ask) const;

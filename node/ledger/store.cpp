@@ -281,7 +281,10 @@ void Store::book(const Context& context, const cards::Entry& entry, Events& /*ev
   if (entry.kind == cards::Entry::Kind::payment)
     if (const auto attempt = unpaid_attempt(documents_.payments_of(row->id), entry.reference)) payment.id = attempt->id;
   payment.amount = entry.amount;
+  // A payment that a restore has lost has no attempt, and its buyer already has a receipt.
+  const bool completes_attempt = payment.id != 0;
   documents_.put(std::move(payment));
+  if (completes_attempt) files_.on_card_payment(context, row->number);
   if (entry.kind == cards::Entry::Kind::refund && on_refund_) on_refund_(context, row->number, -entry.amount);
 }
 

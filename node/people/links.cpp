@@ -66,10 +66,12 @@ LinkOutcome Links::on(const Context& context, const RequestVerification& request
     forget(request.account);
     addresses_.insert({request.account, address, false});
   }
+  const std::string& email = change ? change->email : person->details.email;
+  if (notify_owner(context, person->id, email)) return {};
   // An invitation verifies the address too. A verification link would lead the guest to a second paddle.
   if (!change && invitations_->resend(context, address)) return {};
   if (has(context.level, Feature::account_safeguards))
-    send_verification(context.time, person->id, change ? change->email : person->details.email);
+    send_verification(context.time, person->id, email);
   else if (allows(context.time, "verify " + address.bytes) || !is_known)
     mail_.add(context.time, {.kind = mail::Kind::verify, .person = person->id});
   return {};
@@ -86,6 +88,14 @@ std::string Links::owner_of(const std::string& email) const {
 
 bool Links::allows_link_to(WallTime now, const std::string& email) {
   return allows(now, "verify " + mailbox_hash(email));
+}
+
+bool Links::notify_owner(const Context& context, PersonId visitor, const std::string& email) {
+  const auto owner = verified_owner({address_hash(email)});
+  if (!has(context.level, Feature::honest_sign_ups) || !owner || owner->id == visitor) return false;
+  if (allows_link_to(context.time, email))
+    mail_.add_for_address(context.time, owner->id, owner->details.email, mail::kExistingAccount);
+  return true;
 }
 
 void Links::send_verification(WallTime now, PersonId person, const std::string& email) {

@@ -107,6 +107,9 @@ class Links final : public Part {
 
   /// The address that the account's verification links are for. It is empty if there is none.
   std::string address_to_verify(const std::string& account) const;
+  /// If another account has verified the address, tells its owner and returns true. The visitor who has entered the
+  /// address must not learn the result.
+  bool notify_owner(const Context& context, PersonId visitor, const std::string& email);
   /// Does nothing if the recipient has had too many links. That is silent, because it would show that other accounts
   /// have entered the address.
   void send_verification(WallTime now, PersonId person, const std::string& email);

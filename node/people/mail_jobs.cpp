@@ -34,7 +34,8 @@ std::string among_awaited_links(const char* rest) {
 
 /// The messages that need an adapter of a certain level, by the start of their document. Add every new message here.
 constexpr std::array kNewerMessages{std::pair{kRestored, Feature::restore_warnings},
-                                    std::pair{kReturningGuest, Feature::returning_guests}};
+                                    std::pair{kReturningGuest, Feature::returning_guests},
+                                    std::pair{kExistingAccount, Feature::honest_sign_ups}};
 
 /// The condition for jobs that an adapter can send. Its one parameter is the adapter's level.
 std::string known_to_adapter() {

@@ -18,6 +18,9 @@ inline constexpr std::uint8_t kPriorities = 3;
 /// The priority of a job that waits for staff after a restore. No adapter takes it.
 inline constexpr std::uint8_t kHeld = kPriorities + 1;
 
+/// The notice that the owner of a verified address gets instead of another account's verification link.
+inline constexpr std::string_view kExistingAccount = "existing_account";
+
 struct JobRow {
   static constexpr std::string_view kTable = "mail_jobs";
   static constexpr std::size_t kKeys = 1;

@@ -33,6 +33,10 @@ class ListedHouse : public GuardedHouse {
     REQUIRE(response.status == wire::AnswerStatus::ok);
   }
 
+  void pause(GroupId group) {
+    tell(staff_, group, sale::Intervene{.action = sale::Action::pause, .reason = "a storm"});
+  }
+
   template <class Question>
   wire::Answer ask(const Visitor& visitor, const Question& question) {
     send(visitor, wire::Ping{});  // This selects the visitor's key.
@@ -68,6 +72,19 @@ TEST_CASE("lists across sales show only the login's own paddles, and no draft") 
         Ids{"autumn", "winter"});
   for (const shop::Caller& forged : {shop::Caller{}, shop::Caller{"ben", login.session}})
     CHECK(house.ask(house.visit(2, 'e', forged), directory::AskOwnSales{}).status == wire::AnswerStatus::needs_log_in);
+}
+
+TEST_CASE("lists across sales show a pause, except to a client that would reject the field") {
+  const Level level = GENERATE(level_of(Feature::listed_pauses) - 1, level_of(Feature::listed_pauses));
+  ListedHouse house;
+  house.pause(house.add_sale("winter"));
+  const Visitor visitor = house.visit(2, 'a');
+  house.world.client_sends_bytes(
+      visitor.node, visitor.routing_id,
+      wire::seal({"gavel", {}, {99}, {level}}, wire::FromClient(wire::Hello{{1'000}, "web"})));
+  house.world.run(1s);
+  const auto listed = ListedHouse::reply<directory::SaleSummaries>(house.ask(visitor, directory::AskSaleSummaries{}));
+  CHECK(listed.sales.at(0).paused == has(level, Feature::listed_pauses));
 }
 
 TEST_CASE("lists across sales add no entry to the log of a sale that they omit") {

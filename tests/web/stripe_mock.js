@@ -28,6 +28,8 @@ let serial = 0;
 /** Why the account refuses every checkout, if it does. */
 let refusal = '';
 let isKeyRevoked = false;
+/** @type {(() => void)[] | undefined} While it is set, requests to the API wait in it. */
+let hanging;
 
 const now = () => Math.floor(Date.now() / 1000);
 const ok = (/** @type {Data} */ body) => ({ status: 200, body: structuredClone(body) });
@@ -150,6 +152,10 @@ const actions = {
   webhook(args) { webhook = args.url; },
   faults(args) { faults = args.faults.map((/** @type {Data} */ one) => ({ ...one, hits: 0 })); },
   account(args) { [refusal, isKeyRevoked] = [args.refusal ?? '', args.revoked ?? false]; },
+  hang(args) {
+    for (const resume of hanging ?? []) resume();
+    hanging = args.hangs ? [] : undefined;
+  },
   'edit session': (args, session) => Object.assign(session, args.fields),
   'forget keys': () => idempotent.clear(),
   pay(args, session) {
@@ -201,6 +207,7 @@ const server = http.createServer(async (request, response) => {
     const result = await actions[decodeURIComponent(request.url.slice('/mock/'.length))](args, session, byId('intents', session.payment_intent) ?? {});
     reply = ok({ result });
   } else {
+    if (hanging) await new Promise(resolve => hanging?.push(() => resolve(undefined)));
     reply = serveApi(request, body);
     if (process.env.STRIPE_MOCK_LOG)
       fs.appendFileSync(process.env.STRIPE_MOCK_LOG, JSON.stringify({ method: request.method, url: request.url, body, reply }) + '\n');

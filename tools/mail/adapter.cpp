@@ -14,6 +14,7 @@
 #include "common/bus/endpoint.hpp"
 #include "common/bus/watchdog.hpp"
 #include "common/requests/directory.hpp"
+#include "common/wire/ledger/office.hpp"
 #include "common/wire/people/notices.hpp"
 #include "tools/mail/content.hpp"
 #include "tools/mail/refusals.hpp"
@@ -24,8 +25,6 @@ namespace {
 constexpr Duration kPoll = 200ms;
 /// A server that takes longer is slow. Its job's lease is renewed, and a request to stop no longer waits for it.
 constexpr Duration kUsualAttempt = 30s;
-/// A cluster that is not upgraded cannot renew a lease, so the lease must cover a slow server.
-constexpr Duration kSlowAttempt = 15min;
 constexpr Duration kRenewalInterval = 10s;
 /// A lease covers an attempt, and this much for the requests to the cluster.
 constexpr Duration kLeaseMargin = 10s;
@@ -42,9 +41,9 @@ std::string host_of(const std::string& site) {
 }
 
 /// Printable ASCII that fits into a report.
-std::string reason_for_staff(const Delivery& delivery, Level level) {
+std::string reason_for_staff(const Delivery& delivery) {
   std::string text = delivery.response.empty() ? delivery.reason : delivery.reason + " (" + delivery.response + ")";
-  text.resize(std::min(text.size(), max_reason(level)));
+  text.resize(std::min(text.size(), max_reason(kOldestServedLevel)));
   std::ranges::replace_if(
       text, [](char c) { return c < ' ' || c > '~'; }, '?');
   text.erase(text.find_last_not_of(' ') + 1);
@@ -70,8 +69,7 @@ bool Adapter::step() {
 }
 
 void Adapter::report_setup() {
-  const bool reported = cluster_.require_level(directory::ReportMachine::kSince) &&
-                        cluster_.call(directory::ReportMachine{{.mail_to_folder = options_.smtp.url.empty()}});
+  const auto reported = cluster_.call(directory::ReportMachine{{.mail_to_folder = options_.smtp.url.empty()}});
   report_setup_at_ = reported ? kNever : bus::steady_now() + 1min;
 }
 
@@ -93,16 +91,8 @@ cli::ClusterResult<bool> Adapter::send_next() {
     if (!found->has_value()) return false;
     queue_ = *found;
     next_due_ = {};
-    can_pause_ = states_level_ = false;
-    check_level_at_ = kLongAgo;
-  }
-  if (!states_level_ && bus::steady_now() >= check_level_at_) {
-    const auto level = cluster_.level();
-    if (!level) return cli::fail(level.error());
-    states_level_ = has(*level, Feature::mailer_levels);
-    check_level_at_ = bus::steady_now() + kLongestWait;
     // The site offers login links only after the first request, so that one does not wait for a job.
-    was_busy_ = was_busy_ || states_level_;
+    was_busy_ = true;
   }
   if (!was_busy_) {
     // One replica responds, so that an idle sender adds nothing to the log.
@@ -111,14 +101,6 @@ cli::ClusterResult<bool> Adapter::send_next() {
     if (!status) return cli::fail(status.error());
     const bool is_known = std::exchange(next_due_, status->next_due) == status->next_due;
     if (status->waiting == 0 || (is_known && bus::steady_now() < take_at_)) return false;
-  }
-  if (!can_pause_ && has(cluster_.connection().client().level(), Feature::mail_pauses)) {
-    // The group's level may be below the node's. Only an upgraded group accepts this command, which changes nothing.
-    const auto accepted = cluster_.call(RenewMailLease{});
-    if (!accepted &&
-        (accepted.error().kind == cli::ErrorKind::unavailable || accepted.error().kind == cli::ErrorKind::unknown))
-      return cli::fail(accepted.error());
-    can_pause_ = static_cast<bool>(accepted);
   }
   const auto taken = Pending(cluster_, queue_.value(), take_request()).wait();
   if (!taken) return cli::fail(taken.error());
@@ -167,9 +149,8 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
   content.values.fields["name"] = is_stranger ? "" : to.name;
   content.values.fields["account"] = is_stranger ? "" : to.account;
   content.values.fields["login_links"] = take_request().delivers ? "yes" : "";
-  const Gathering from{cluster_, queue_.value(), job,
-                       to,       options_.site,  templates_.language_for(name, to.language),
-                       files_,   shared_,        *requested};
+  const std::string language = templates_.language_for(name, to.language, house_language());
+  const Gathering from{cluster_, queue_.value(), job, to, options_.site, language, files_, shared_, *requested};
   if (const auto gathered = gather(from, content); !gathered) return cli::fail(gathered.error());
   if (content.obsolete) return Delivery{Outcome::obsolete};
 
@@ -181,7 +162,7 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
                   .reply_to = is_address(house.email) ? house.email : "",
                   .unsubscribe_url = content.values.fields["unsubscribe_url"],
                   .attachments = std::move(content.attachments)};
-  templates_.render(name, to.language, std::move(content.values), message);
+  templates_.render(name, language, std::move(content.values), message);
   Delivery delivery = transmit(job, message);
   if (delivery.outcome == Outcome::sent && !content.missing_font.empty()) {
     const std::string text = "an e-mail was sent without its PDF, because " + content.missing_font;
@@ -195,13 +176,24 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
   return delivery;
 }
 
+const std::string& Adapter::house_language() {
+  if (bus::steady_now() < read_language_at_) return house_language_;
+  const auto standing = cluster_.standing_near().value_or(std::vector<directory::StandingGroup>());
+  const auto books = std::ranges::find(standing, ServiceKind::ledger, &directory::StandingGroup::service);
+  if (books == standing.end()) return house_language_;
+  const auto read = cli::expect<ledger::HouseLanguage, ledger::OfficeAnswer>(
+      cluster_.connection().local(books->group, wire::encode_as<ledger::OfficeQuestion>(ledger::AskHouseLanguage{})));
+  if (read) house_language_ = read->language;
+  // A failure may have taken a whole timeout, which must not delay each message.
+  read_language_at_ = bus::steady_now() + (read ? kSharingGap : kLongestSharing);
+  return house_language_;
+}
+
 Duration Adapter::lease() const {
-  const Duration attempt = options_.smtp.timeout.value_or(options_.smtp.url.empty() ? kUsualAttempt : kSlowAttempt);
-  return (can_pause_ ? std::min(attempt, kUsualAttempt) : attempt) + kLeaseMargin;
+  return std::min(options_.smtp.timeout.value_or(kUsualAttempt), kUsualAttempt) + kLeaseMargin;
 }
 
 TakeMail Adapter::take_request() const {
-  if (!states_level_) return {.lease = lease()};
   // Messages in a folder reach their reader only in a trial on one computer.
   const std::string host = host_of(options_.site);
   return {.lease = lease(),
@@ -216,7 +208,7 @@ Delivery Adapter::transmit(const Job& job, const Message& message) {
     bus::Watchdog::feed();
     const TimePoint now = bus::steady_now();
     if (cli::interrupted()) return now < began + kUsualAttempt;
-    if (can_pause_ && now >= renew_at) {
+    if (now >= renew_at) {
       if (cluster_.call(RenewMailLease{job.id, job.attempts, lease()})) lease_end_ = now + lease();
       renew_at = bus::steady_now() + kRenewalInterval;
     }
@@ -241,12 +233,11 @@ void Adapter::report(const Job& job, const Delivery& delivery) {
            kWhat[static_cast<std::size_t>(delivery.outcome)] + delivery.reason);
   const bool is_finished = delivery.outcome == Outcome::sent || delivery.outcome == Outcome::obsolete;
   if (is_finished && was_busy_ && !cli::interrupted() && report_and_take(job, delivery.outcome)) return;
-  const std::string reason =
-      reason_for_staff(delivery, can_pause_ ? level_of(Feature::mail_pauses) : ReportMail::kSince);
+  const std::string reason = reason_for_staff(delivery);
   // Without the report, the message would be sent again. A request to stop therefore waits for one attempt.
   const auto attempt = [&] {
     const cli::Uninterrupted finishing;
-    return can_pause_ && delivery.scope != Scope::message
+    return delivery.scope != Scope::message
                ? cluster_.call(ReportMailTrouble{job.id, job.attempts, delivery.scope == Scope::account, reason})
                : cluster_.call(ReportMail{job.id, job.attempts, delivery.outcome, reason});
   };

@@ -30,6 +30,8 @@ class Adapter {
   cli::ClusterResult<bool> send_next();
   void send(const Job& job, WallTime taken_at);
   cli::ClusterResult<Delivery> deliver(const Job& job, WallTime now);
+  /// Reads it from the ledger. While that is unavailable, messages go out in the language that was last read.
+  const std::string& house_language();
   /// Renews the job's lease while the server works.
   Delivery transmit(const Job& job, const Message& message);
   /// Reports a finished job and takes the next in one round trip. Returns false if the report must be repeated.
@@ -48,11 +50,10 @@ class Adapter {
   std::optional<GroupId> queue_;
   std::string trouble_;  ///< Why the queue is unreachable, as last logged.
   SharedContent shared_;
+  std::string house_language_;
+  TimePoint read_language_at_ = kLongAgo;
   TimePoint shared_since_ = kLongAgo;
   TimePoint last_taken_ = kLongAgo;
-  bool can_pause_ = false;     ///< The queue has Feature::mail_pauses.
-  bool states_level_ = false;  ///< The cluster has Feature::mailer_levels.
-  TimePoint check_level_at_ = kLongAgo;
   TimePoint report_setup_at_ = kLongAgo;
   MailTaken next_;  ///< The job that came with the last report, if any.
   TimePoint lease_end_;

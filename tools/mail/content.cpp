@@ -65,13 +65,8 @@ ClusterResult<void> share_sale(cli::Cluster& cluster, const std::string& id, Kin
   if (!remote && remote.error().kind == cli::ErrorKind::not_found) return {};
   if (!remote) return cli::fail(remote.error());
   const bool archived = remote->listed().archived.has_value();
-  if (archived) {
-    // While a win waited, staff may have corrected the result and then archived the sale.
-    if (kind != Kind::won) return {};
-    const auto level = cluster.level();
-    if (!level) return cli::fail(level.error());
-    if (!has(*level, Feature::stored_archives)) return {};
-  }
+  // While a win waited, staff may have corrected the result and then archived the sale.
+  if (archived && kind != Kind::won) return {};
   const auto view = remote->view();
   if (!view) return cli::fail(view.error());
   shared.sales[id] = {remote->listed().group, view->terms.title,
@@ -390,6 +385,7 @@ ClusterResult<void> gather(const Gathering& from, Content& content) {
   if (is_notice(from.job) && is_sale_notice(from.job.document)) return add_sale_notice(from, content);
   if (is_notice(from.job)) {
     content.values.fields["account_url"] = from.site + "/account/settings";
+    content.values.fields["login_url"] = from.site + "/account#email=" + url_segment(from.recipient.email);
     return {};
   }
   if (is_invitation(from.job)) return add_invitation(from, content);

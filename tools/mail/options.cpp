@@ -112,8 +112,7 @@ void add_mail_options(args::Command& app, Options& options, std::string& passwor
   text("--templates", options.templates, "GAVEL_MAIL_TEMPLATES", "DIR",
        "Override built-in templates with the files in this directory");
   text("--language", options.language, "GAVEL_MAIL_LANGUAGE", "CODE",
-       "Use this language if a person has none, or one without templates")
-      ->capture_default_str();
+       "Use this language if a person has none, or one without templates (default: that of the house's documents)");
   app.add_flag("--check-config", options.check_config, "Check the options and the files that they name, then exit");
 }
 

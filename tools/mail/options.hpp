@@ -21,7 +21,7 @@ struct Options {
   SmtpSettings smtp = {};      ///< Without a URL, messages go to `folder`.
   std::string folder = {};
   std::string templates = {};
-  std::string language = "en";
+  std::string language = {};  ///< Empty for the language of the house.
   std::string test_address = {};
   struct {
     std::string to;

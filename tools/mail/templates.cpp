@@ -73,7 +73,7 @@ Result<Templates> Templates::load(const std::filesystem::path& directory, std::s
   }
   if (error) return fail("cannot read the templates in " + directory.string() + ": " + error.message());
   const auto next = templates.files_.lower_bound(default_language + "/");
-  if (next == templates.files_.end() || !next->first.starts_with(default_language + "/"))
+  if (!default_language.empty() && (next == templates.files_.end() || !next->first.starts_with(default_language + "/")))
     return fail("there are no templates for the language " + default_language +
                 "; use en or de, or add them with --templates");
   templates.default_language_ = std::move(default_language);
@@ -100,13 +100,16 @@ const std::string* Templates::find(const std::string& path) const {
   return found == files_.end() ? nullptr : &found->second;
 }
 
-std::string Templates::language_for(const std::string& name, std::string wanted) const {
+std::string Templates::language_for(const std::string& name, const std::string& wanted,
+                                    const std::string& house) const {
   const std::string file = "/" + name + ".txt";
-  if (find(wanted + file)) return wanted;
-  wanted = wanted.substr(0, wanted.find_first_of("-_"));
-  for (char& c : wanted) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  if (find(wanted + file)) return wanted;
-  return find(default_language_ + file) ? default_language_ : "en";
+  for (std::string language : {wanted, default_language_, house}) {
+    if (find(language + file)) return language;
+    language = language.substr(0, language.find_first_of("-_"));
+    for (char& c : language) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    if (find(language + file)) return language;
+  }
+  return "en";
 }
 
 void Templates::render(const std::string& name, const std::string& wanted_language, Values values,

@@ -14,13 +14,14 @@ namespace gavel::mail {
 
 class Templates {
  public:
-  /// `directory` may be empty. An error names the file and what is wrong in it.
+  /// `directory` and `default_language` may be empty. An error names the file and what is wrong in it.
   static Result<Templates> load(const std::filesystem::path& directory, std::string default_language);
   /// Writes the built-in templates, but replaces no file. Returns how many it wrote.
   static Result<std::size_t> write_built_in(const std::filesystem::path& directory);
 
-  /// The language in which a reader of `wanted` gets that template: "de" for "de-AT", or else the default.
-  std::string language_for(const std::string& name, std::string wanted) const;
+  /// The language in which a reader of `wanted` gets that template, such as "de" for "de-AT". If there is none, it is
+  /// the default language, or else that of the house, or else English.
+  std::string language_for(const std::string& name, const std::string& wanted, const std::string& house = {}) const;
   /// Sets the message's subject, text and HTML.
   void render(const std::string& name, const std::string& wanted_language, Values values, Message& message) const;
 

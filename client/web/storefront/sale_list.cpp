@@ -32,15 +32,17 @@ struct SaleBrief {
   std::int64_t decimals = 0;
   std::string zone = {};
   WallTime archived = {};
+  bool paused = false;
   GAVEL_FIELDS(sale, available, title, start, lots, planned, open, sold, draft, description, cover, closes, last_end,
-               live, hammer, decimals, zone, archived);
+               live, hammer, decimals, zone, archived, paused);
   static constexpr FieldNote kNotes[]{
       {"available", "False if the sale does not respond; ignore the other fields in that case"},
       {"cover", "The hash of the cover, or else of the first lot's photograph, or empty"},
       {"closes", "The first end of a lot that has not ended, or else of any lot"},
       {"live", "An auctioneer sells the lots"},
       {"zone", "The sale's time zone, or else the cluster's"},
-      {"archived", "When the sale was archived, or 0"}};
+      {"archived", "When the sale was archived, or 0"},
+      {"paused", "Staff or a restore have paused the whole sale"}};
 };
 
 struct SaleList {
@@ -96,7 +98,6 @@ class SaleListing : public std::enable_shared_from_this<SaleListing> {
   }
 
   void read_summaries() {
-    if (!link_.has_level(directory::AskSaleSummaries::kSince)) return complete({});
     link_.look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSaleSummaries{}), 1s,
                [self = shared_from_this()](const client::Outcome& outcome) {
                  self->complete(answer_in<directory::SaleSummaries, directory::Answer>(outcome).value_or(
@@ -183,7 +184,8 @@ class SaleListing : public std::enable_shared_from_this<SaleListing> {
             .hammer = one.hammer,
             .decimals = one.hammer.currency.exponent(),
             .zone = link_.zone_of(one.zone),
-            .archived = one.archived};
+            .archived = one.archived,
+            .paused = one.paused};
   }
 
   void send(const std::vector<Entry>& entries) const {

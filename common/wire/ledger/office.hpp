@@ -138,6 +138,12 @@ struct AskSettings {
   static constexpr Level kSince = 3;
   GAVEL_FIELDS();
 };
+/// For the mailer, which may not read the other settings.
+struct AskHouseLanguage {
+  static constexpr std::uint64_t kKind = 7403;
+  static constexpr Level kSince = level_of(Feature::mail_languages);
+  GAVEL_FIELDS();
+};
 struct AskTaxTable {
   static constexpr std::uint64_t kKind = 7401;
   static constexpr Level kSince = 3;
@@ -166,8 +172,9 @@ struct AskBuyerAccount {
   std::string tax_exemption = {};  ///< The buyer's, for the tax of the drafts.
   GAVEL_FIELDS(sale, paddle, tax_exemption);
 };
-using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers, AskBuyerAccount,
-                                    AskDefaultTerms, AskStandingTerms, AskPledges, AskTermsVersion, AskClosingDate>;
+using OfficeQuestion =
+    std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers, AskBuyerAccount, AskDefaultTerms,
+                 AskStandingTerms, AskPledges, AskTermsVersion, AskClosingDate, AskHouseLanguage>;
 
 // Responses.
 
@@ -176,6 +183,12 @@ struct SettingsNow {
   static constexpr Level kSince = 3;
   Settings settings = {};
   GAVEL_FIELDS(settings);
+};
+struct HouseLanguage {
+  static constexpr std::uint64_t kKind = 7423;
+  static constexpr Level kSince = level_of(Feature::mail_languages);
+  std::string language = {};  ///< Of documents, such as "de" or "en-US". Empty if the house has chosen none.
+  GAVEL_FIELDS(language);
 };
 struct TaxTableNow {
   static constexpr std::uint64_t kKind = 7421;
@@ -209,7 +222,7 @@ struct BuyerAccount {
   GAVEL_FIELDS(documents, drafts, deliveries);
 };
 using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers, BuyerAccount,
-                                  DefaultTerms, StandingTermsList, Pledges, TermsVersion, ClosingDate>;
+                                  DefaultTerms, StandingTermsList, Pledges, TermsVersion, ClosingDate, HouseLanguage>;
 
 }  // namespace gavel::ledger
 

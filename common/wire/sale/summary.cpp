@@ -29,7 +29,8 @@ directory::SaleSummary summarize(GroupId group, SaleView view, const Lots& first
           .open = count(State::open) + count(State::paused),
           .sold = count(State::sold),
           .live = !view.live.empty() || (view.start != WallTime{} && view.first_end == WallTime{}),
-          .hammer = {view.hammer, view.terms.limit.currency}};
+          .hammer = {view.hammer, view.terms.limit.currency},
+          .paused = view.paused != WallTime{}};
 }
 
 }  // namespace gavel::sale

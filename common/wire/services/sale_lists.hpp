@@ -31,8 +31,10 @@ struct SaleSummary {
   std::uint32_t sold = 0;
   bool live = false;
   Money hammer = {};
+  bool paused = false;
   GAVEL_FIELDS(sale, group, title, description, cover, zone, start, first_end, last_end, archived, lots, planned, open,
-               sold, live, hammer);
+               sold, live, hammer, paused);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::listed_pauses) ? 17 : 16; }
 
   bool is_past() const { return archived != WallTime{} || (lots > 0 && planned == 0 && open == 0); }
 };

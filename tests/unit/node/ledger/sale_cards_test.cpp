@@ -62,6 +62,19 @@ struct CardRoom : BilledRoom {
 
 }  // namespace
 
+TEST_CASE("cards: a completed payment mails one receipt, unless the house sends its documents by hand") {
+  const Level level = GENERATE(level_of(Feature::card_receipts) - 1, level_of(Feature::card_receipts));
+  const bool is_automatic = GENERATE(false, true);
+  CardRoom room(level);
+  room.to_ledger(wire::encode_as<filing::Command>(filing::SetAutomaticMail{is_automatic}));
+  room.pay_by_card();
+  room.report();
+  const Bytes answer = room.ledger->query(wire::encode_as<filing::Question>(filing::AskUnqueuedMail{}));
+  const auto unqueued = std::get<filing::UnqueuedMail>(wire::decode_any<filing::Answer>(answer).value());
+  CHECK(std::ranges::count(unqueued.requests, "receipt for winter-0001", &mail::Request::document) ==
+        (is_automatic && has(level, Feature::card_receipts) ? 1 : 0));
+}
+
 TEST_CASE("cards: the ledger reports a sale as changed after a document, a payment or a completed card payment") {
   CardRoom room;
   ledger::HistoryMark mark;

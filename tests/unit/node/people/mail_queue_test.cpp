@@ -591,6 +591,37 @@ TEST_CASE("verifying an invited address gives no paddle, and reserves the invita
   CHECK(office.accept("gus", "again") == people::LinkVerdict::ok);
 }
 
+TEST_CASE("a second sign-up with a verified address gets the usual reply, and the owner is told about the account") {
+  ForgivingOffice office;
+  office.sign_up("eva", "eva@example.org");
+  REQUIRE(office.send("own", "eva@example.org") == "verify");
+  office.verify("eva", "own");
+  const auto request_link = [&office](const std::string& account) {
+    return office.apply(wire::encode_as<people::LinkCommand>(people::RequestVerification{account}));
+  };
+
+  SECTION("the replies are those of a new address, up to the limit on links") {
+    office.sign_up("second", "EVA@example.org");
+    const Job notice = office.take_after(0s).value();
+    CHECK(template_of(notice) == "existing_account");
+    CHECK(notice.person == office.record_of("eva").id);
+    office.sign_up("other", "other@example.org");
+    for (int attempt = 0; attempt < 6; ++attempt) CHECK(request_link("second") == request_link("other"));
+  }
+  SECTION("the notice waits for a mailer that knows it") {
+    office.sign_up("second", "eva@example.org");
+    office.adapter = level_of(Feature::honest_sign_ups) - 1;
+    CHECK(office.send_all_after(0s).empty());
+    office.adapter = kLevel;
+    CHECK(office.send_all_after(0s) == "existing_account");
+  }
+  SECTION("an older entry still sends a verification link") {
+    office.level = level_of(Feature::honest_sign_ups) - 1;
+    office.sign_up("second", "eva@example.org");
+    CHECK(office.send_all_after(0s) == "verify");
+  }
+}
+
 TEST_CASE("an invitation to a second sale leaves the first one as it was") {
   ForgivingOffice office(GENERATE(as<Level>(), kBeforeForgiving, kLevel));
   office.level = kLevel;

@@ -42,7 +42,7 @@ TEST_CASE("every kind of message has an English and a German template that shows
   const auto templates = Templates::load({}, "en").value();
   std::vector<std::string_view> kinds(kKindNames.begin(), kKindNames.end());
   kinds.insert(kinds.end(), kNoticeNames.begin(), kNoticeNames.end());
-  kinds.insert(kinds.end(), {"restored", "returning_guest"});
+  kinds.insert(kinds.end(), {"restored", "returning_guest", "existing_account"});
   for (const std::string_view kind : kinds) {
     const std::string name(kind);
     const Message english = rendered(templates, name, "en", one_lot("A lamp"));
@@ -54,6 +54,15 @@ TEST_CASE("every kind of message has an English and a German template that shows
     }
     CHECK(rendered(templates, name, "../ja", one_lot("A lamp")).text == english.text);
   }
+}
+
+TEST_CASE("a message has the person's language, or else the configured one, or else that of the house") {
+  const auto usual = Templates::load({}, {}).value();
+  CHECK(usual.language_for("outbid", "", "de-CH") == "de");
+  CHECK(usual.language_for("outbid", "fr", "de") == "de");
+  CHECK(usual.language_for("outbid", "en-GB", "de") == "en");
+  CHECK(usual.language_for("outbid", "", "fr") == "en");
+  CHECK(Templates::load({}, "en").value().language_for("outbid", "", "de") == "en");
 }
 
 TEST_CASE("a user's text is neither markup nor a template nor a link") {
