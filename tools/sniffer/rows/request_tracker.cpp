@@ -51,6 +51,8 @@ bool has_begun(const RequestRow& row) { return row.place.second != 0; }
 }  // namespace
 
 void RequestTracker::take(const Seen& seen) {
+  has_tap_ = has_tap_ || seen.published || seen.as<wire::TappedClient>() != nullptr;
+  if (!has_tap_) commits_.take(seen);
   if (const auto* frame = seen.as<wire::TappedClient>()) {
     if (frame->incoming && !frame->refusal.empty()) return on_malformed_frame(seen, *frame);
     if (frame->incoming && frame->kind == wire::Call::kKind) on_call(seen, *frame);
@@ -61,6 +63,7 @@ void RequestTracker::take(const Seen& seen) {
   for (const wire::Batch& batch : batches_in(seen))
     for (wire::Request& request : requests_of(batch)) {
       if (request.kind == wire::RequestKind::command) on_command(seen, request);
+      if (request.kind == wire::RequestKind::command && !has_tap_) follow_log(seen, batch.ref, request);
       if (request.kind == wire::RequestKind::proposal) on_proposal(seen, request.body);
       if (request.kind == wire::RequestKind::mark) on_mark(seen.group);
     }
@@ -88,6 +91,7 @@ void RequestTracker::on_call(const Seen& seen, const wire::TappedClient& call) {
     row->type = call.request;
     row->has_verdict = is_command && tap_has_verdict_for(call.request);
   }
+  row->follows_log = false;
   if (row->client != call.client) forget_calls(*row);
   row->client = call.client;
   row->via = seen.from;
@@ -186,6 +190,27 @@ void RequestTracker::on_proposal(const Seen& seen, const Bytes& proposal) {
   row->place = {seen.number, ++serial_};
   row->at = row->last_at = seen.at;
   row->summary = std::make_unique<CommandSummary>(summarize_command(proposal, names_));
+  consumer_(row);
+}
+
+/// A retry is in another batch, and the first commit counts.
+void RequestTracker::follow_log(const Seen& seen, const wire::BatchRef& batch, const wire::Request& command) {
+  const SharedRow row = command_row({seen.group, command.session, command.number}, seen.at);
+  if (!has_begun(*row) || row->state == RequestRow::State::settled) return;
+  row->follows_log = true;
+  row->via = batch.publisher;
+  row->last_at = seen.at;
+  start_waiting(row, seen);
+  consumer_(row);
+  commits_.await(seen, batch, row);
+}
+
+void RequestTracker::on_commit(const SharedRow& row, Slot index, WallTime at) {
+  if (!row->follows_log || row->state == RequestRow::State::settled) return;
+  row->index = index;
+  row->last_at = at;
+  row->took = std::max(at - row->at, Duration{});
+  stop_waiting(row, RequestRow::State::settled);
   consumer_(row);
 }
 

@@ -1,5 +1,6 @@
 // Joins the calls, the batch and the response of each client request into one row. A call has no body, so names and
-// amounts come from the batch. A forwarded request's batch can arrive before its call or after its response.
+// amounts come from the batch. A forwarded request's batch can arrive before its call or after its response. A
+// library's group has no tap, so its rows have only a batch and its commit.
 #pragma once
 
 #include <deque>
@@ -8,6 +9,7 @@
 #include <unordered_map>
 
 #include "tools/sniffer/message/names.hpp"
+#include "tools/sniffer/rows/commit_tracker.hpp"
 #include "tools/sniffer/rows/row.hpp"
 
 namespace gavel::sniffer {
@@ -19,6 +21,8 @@ class RequestTracker {
 
   /// `names` outlives this.
   RequestTracker(const Names& names, RowConsumer consumer) : names_(names), consumer_(std::move(consumer)) {}
+  RequestTracker(const RequestTracker&) = delete;
+  RequestTracker& operator=(const RequestTracker&) = delete;
 
   void take(const Seen& seen);
   void tick(WallTime now);
@@ -45,6 +49,8 @@ class RequestTracker {
   void on_refused_frame(const Seen& seen, const wire::TappedClient& refusal);
   void on_command(const Seen& seen, wire::Request& command);
   void on_proposal(const Seen& seen, const Bytes& proposal);
+  void follow_log(const Seen& seen, const wire::BatchRef& batch, const wire::Request& command);
+  void on_commit(const SharedRow& row, Slot index, WallTime at);
   void on_mark(GroupId group);
   SharedRow command_row(const CommandKey& key, WallTime now);
   SharedRow read_row(const Seen& seen, const wire::TappedClient& call) const;
@@ -61,7 +67,9 @@ class RequestTracker {
   std::unordered_map<CommandKey, SharedRow, CommandHash> commands_;
   std::map<std::pair<ClientId, std::uint64_t>, SharedRow> calls_;
   std::set<std::pair<GroupId, Slot>> closes_;
+  CommitTracker commits_{[this](const SharedRow& row, Slot index, WallTime at) { on_commit(row, index, at); }};
   std::uint64_t serial_ = 0;
+  bool has_tap_ = false;
   bool tap_names_requests_ = false;
   WallTime checked_at_;
 };

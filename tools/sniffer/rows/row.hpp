@@ -59,6 +59,7 @@ struct RequestRow {
   std::string refusal = {};
   bool has_verdict = false;  ///< The tap would report a refusal by this service.
   bool is_in_doubt = false;  ///< An earlier attempt may have taken effect.
+  bool follows_log = false;  ///< No tap reports its response, so its commit settles it.
   bool is_slow = false;      ///< It has waited for a second.
   /// Under load, most rows are never displayed. A short command is therefore summarized on first use.
   Bytes command = {};

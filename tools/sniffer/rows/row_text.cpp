@@ -152,7 +152,7 @@ std::string result_cell(const RequestRow& row) {
   if (row.state == RequestRow::State::waiting) return "waiting";
   if (row.kind == RequestRow::Kind::election) return "elected";
   if (row.kind == RequestRow::Kind::close) return "closed";
-  if (row.kind == RequestRow::Kind::members)
+  if (row.kind == RequestRow::Kind::members || row.follows_log)
     return row.state == RequestRow::State::settled ? "committed" : "no commit seen";
   if (!row.status) return "no response seen";
   if (row.is_in_doubt && row.status != wire::AnswerStatus::ok) return "outcome unknown";
@@ -242,7 +242,7 @@ cli::Ink ink_of_cell(const RequestRow& row, std::size_t column) {
   if (row.kind == RequestRow::Kind::election || row.kind == RequestRow::Kind::close) return cli::Ink::strong;
   if (column != row_column::result) return cli::Ink::plain;
   if (row.state != RequestRow::State::settled) return cli::Ink::warning;
-  if (row.is_group_event()) return cli::Ink::plain;
+  if (row.is_group_event() || row.follows_log) return cli::Ink::plain;
   if (row.status != wire::AnswerStatus::ok || !row.refusal.empty()) return cli::Ink::bad;
   return row.has_verdict ? cli::Ink::good : cli::Ink::plain;
 }

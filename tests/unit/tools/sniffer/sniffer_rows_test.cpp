@@ -112,6 +112,35 @@ TEST_CASE_METHOD(Traffic, "the close of an auction is one row, however often the
   CHECK_THAT(printed({.jsonl = true}), Catch::Contains(R"("kind":"close")"));
 }
 
+TEST_CASE_METHOD(Traffic, "without a tap, a command is committed, in whatever order the members' messages arrive") {
+  std::vector<Seen> all{heard(1, batch(ref(1, 1), 21, 1)),
+                        heard(3, order(term(1, 3), 6, term(1, 3), {entry(term(1, 3), {ref(1, 1)})}, 6)),
+                        heard(2, ack(term(1, 3), 7, 7))};
+  do {
+    messages = all;
+    CHECK(rows() == Texts{"command lot-1 n1 7 committed <1 ms"});
+  } while (std::ranges::next_permutation(all, {}, &Seen::number).found);
+
+  messages = {all[0], all[1], heard(2, ack(term(1, 3), 7, 6))};
+  CHECK(rows() == Texts{"command lot-1 n1 waiting"});
+  wait(kRowPatience + 1s);
+  CHECK(rows() == Texts{"command lot-1 n1 no commit seen"});
+}
+
+TEST_CASE_METHOD(Traffic, "without a tap, a new leader's commit settles only the entries that it has kept") {
+  add(heard(1, batch(ref(1, 1), 21, 1)));
+  add(heard(1, batch(ref(1, 2), 21, 2)));
+  add(heard(3, order(term(1, 3), 6, term(1, 3), {entry(term(1, 3), {ref(1, 1)}), entry(term(1, 3), {ref(1, 2)})}, 6)));
+  add(heard(1, ack(term(2, 2), 8, 8)));
+  add(heard(2, order(term(2, 2), 7, term(1, 3), {view(term(2, 2))}, 6)));
+  CHECK(rows({"text=command"}) == Texts{"command lot-1 n1 7 committed <1 ms", "command lot-1 n1 waiting"});
+
+  add(heard(2, batch(ref(2, 1), 21, 2)));  // The client retries at another member.
+  add(heard(2, order(term(2, 2), 8, term(2, 2), {entry(term(2, 2), {ref(2, 1)})}, 8)));
+  add(heard(2, leader_beat(term(2, 2), 9, 9)));
+  CHECK(rows({"text=command"}).back() == "command lot-1 n2 9 committed <1 ms");
+}
+
 TEST_CASE_METHOD(Traffic, "a replica that catches up makes no rows") {
   const wire::Batch bid = batch_of_commands(1, {encoded_bid("ann", 25)});
   add(heard(3, entries(order(term(1, 3), 0, {}, {entry(term(1, 3), {bid.ref})}, 90), {bid}), 2));
