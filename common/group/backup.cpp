@@ -14,6 +14,7 @@
 #include "common/order/transfer.hpp"
 #include "common/store/file.hpp"
 #include "common/store/stopped_node.hpp"
+#include "common/store/temporary_directory.hpp"
 #include "common/wire/archive_records.hpp"
 #include "common/wire/archive_stream.hpp"
 #include "common/wire/envelope.hpp"
@@ -132,17 +133,17 @@ Result<void> write_backup(const Backup& backup, const std::string& file) {
   if (!may_replace(file))
     return failed(ErrorCode::unspecified, "it exists, and is not a backup, or is a symbolic link; choose another name");
 
-  // Concurrent backups to one name must not share a temporary file.
-  const std::string partial = file + ".partial-" + std::to_string(bus::random_seed());
+  const std::filesystem::path path(file);
+  const std::string parent = path.has_parent_path() ? path.parent_path().string() : ".";
+  const auto scratch = store::TemporaryDirectory::create(parent);
+  if (!scratch) return failed(ErrorCode::io, scratch.error().message);
+  const std::string partial = scratch->path() + "/backup";
+  if (const auto written = write_archive(backup, snapshot, partial); !written)
+    return failed(ErrorCode::io, written.error().message);
   std::error_code error;
-  const auto written = write_archive(backup, snapshot, partial);
-  if (written) std::filesystem::rename(partial, file, error);
-  if (!written || error) {
-    const std::string why = written ? error.message() : written.error().message;
-    std::filesystem::remove(partial, error);
-    return failed(ErrorCode::io, why);
-  }
-  return store::sync_directory(std::filesystem::path(file).replace_filename("."));
+  std::filesystem::rename(partial, file, error);
+  if (error) return failed(ErrorCode::io, error.message());
+  return store::sync_directory(parent);
 }
 
 Result<Backup> backup_stopped_member(const Settings& settings, std::unique_ptr<order::StateMachine> machine) {

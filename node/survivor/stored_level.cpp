@@ -64,4 +64,16 @@ Result<void> require_known_level(Level level, const std::string& place) {
   return known ? known : fail("cannot read " + place + ": it " + known.error().message);
 }
 
+Result<void> require_cluster_backup(const wire::Archive& archive, const std::string& place) {
+  constexpr std::uint16_t kFirstLibraryKind = 1000;
+  if (archive.groups.size() != 1) return {};
+  const auto snapshot = wire::snapshot_in(archive.groups.front());
+  if (!snapshot || snapshot->service < kFirstLibraryKind) return {};
+  return fail("cannot use " + place +
+              ": it is the backup of a service that is built on Gavel's library (state machine kind " +
+              std::to_string(snapshot->service) +
+              "), and not of an auction cluster. Restore it with that service's own program, "
+              "which calls group::restore_backup");
+}
+
 }  // namespace gavel::survivor

@@ -21,5 +21,7 @@ Level stored_level_of_backup(const std::string& path);
 
 /// Fails with a request to upgrade if `level` is above this program's. `place` names the data, such as a file's path.
 Result<void> require_known_level(Level level, const std::string& place);
+/// Fails if the archive is the backup of a library's group, which no version of this program can restore.
+Result<void> require_cluster_backup(const wire::Archive& archive, const std::string& place);
 
 }  // namespace gavel::survivor

@@ -18,6 +18,7 @@
 #include "client/print/failure.hpp"
 #include "client/remote/interrupts.hpp"
 #include "node/survivor/linked_files.hpp"
+#include "node/survivor/stored_level.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -80,6 +81,8 @@ wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_
     fail_with(Exit::internal, (file == kStandardStream ? "the standard input" : file) +
                                   " is gzip-compressed; decompress it with gunzip, then retry");
   if (!archive) fail_with(Exit::internal, file + ": " + archive.error().message);
+  if (const auto ours = survivor::require_cluster_backup(*archive, file); !ours)
+    fail_with(Exit::internal, ours.error().message);
   return *std::move(archive);
 }
 
@@ -113,6 +116,13 @@ std::string scratch_place_for(const std::string& file) {
   return parent.empty() ? "." : parent.string();
 }
 
+store::TemporaryDirectory scratch_in(const std::string& place) {
+  auto scratch = store::TemporaryDirectory::create(place);
+  if (!scratch)
+    fail_with(Exit::internal, scratch.error().message + "; check the free space and the permissions there, then retry");
+  return *std::move(scratch);
+}
+
 void write_archive(const std::string& file, const wire::Archive& archive) {
   ArchiveFile(file).finish_with(wire::pack(archive));
 }
@@ -127,15 +137,13 @@ ArchiveFile::ArchiveFile(std::string file)
     std::signal(SIGPIPE, SIG_IGN);
     return;
   }
-  temporary_ = file_ + ".new-" + std::to_string(::getpid());
+  temporary_ = scratch_.emplace(scratch_in(scratch_place_for(file_))).path() + "/backup";
   fd_ = ::open(temporary_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
-  if (fd_ < 0) fail("cannot create " + temporary_);
+  if (fd_ < 0) fail("cannot create " + file_);
 }
 
 ArchiveFile::~ArchiveFile() {
-  if (fd_ < 0) return;
-  ::close(fd_);
-  ::unlink(temporary_.c_str());
+  if (fd_ >= 0) ::close(fd_);
 }
 
 void ArchiveFile::fail(const std::string& what) {
@@ -149,7 +157,7 @@ void ArchiveFile::check(const Result<void>& written) {
 
 void ArchiveFile::write(BytesView bytes) {
   if (write_all(temporary_.empty() ? STDOUT_FILENO : fd_, bytes)) return;
-  if (!temporary_.empty()) fail("cannot write " + temporary_);
+  if (!temporary_.empty()) fail("cannot write " + file_);
   const std::string cause = std::strerror(errno);
   fail_with(Exit::internal, "cannot write the backup to the standard output: " + cause + "; discard what was written");
 }
@@ -181,7 +189,7 @@ void ArchiveFile::finish_with(BytesView whole) {
     if (::fsync(STDOUT_FILENO) != 0 && errno != EINVAL) fail("cannot write the backup to the standard output");
     return;
   }
-  if (::fsync(fd_) != 0) fail("cannot write " + temporary_);
+  if (::fsync(fd_) != 0) fail("cannot write " + file_);
   if (std::rename(temporary_.c_str(), file_.c_str()) != 0) fail("cannot create " + file_);
   ::close(std::exchange(fd_, -1));
   const auto parent = std::filesystem::path(file_).parent_path();

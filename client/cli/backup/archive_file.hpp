@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/order/state_file.hpp"
+#include "common/store/temporary_directory.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/archive_stream.hpp"
 #include "node/survivor/unpacked.hpp"
@@ -26,6 +27,8 @@ wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_
 std::string place_for_archive(const std::string& named);
 /// The directory for temporary files that belong to this archive.
 std::string scratch_place_for(const std::string& file);
+/// Throws Failure{internal}.
+store::TemporaryDirectory scratch_in(const std::string& place);
 /// Through a temporary file beside it, synced before it takes the name. Throws Failure{internal}.
 void write_archive(const std::string& file, const wire::Archive& archive);
 
@@ -57,6 +60,7 @@ class ArchiveFile {
   [[noreturn]] static void fail(const std::string& what);
 
   std::string file_;
+  std::optional<store::TemporaryDirectory> scratch_;
   std::string temporary_;  ///< Empty when writing to the standard output.
   int fd_ = -1;
   wire::ArchiveWriter writer_;

@@ -1,10 +1,6 @@
 #include "client/cli/backup/survivor.hpp"
 
-#include <stdlib.h>
-
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
 #include <filesystem>
 #include <set>
 #include <thread>
@@ -78,16 +74,6 @@ void add(Survivor& out, GroupId group, const store::Recovered& kept) {
 }
 
 }  // namespace
-
-Scratch::Scratch(const std::string& within) : path_(within + "/gavel-XXXXXX") {
-  if (::mkdtemp(path_.data()) == nullptr)
-    fail_with(Exit::internal, "cannot create a temporary directory in " + within + ": " + std::strerror(errno));
-}
-
-Scratch::~Scratch() {
-  std::error_code ignored;
-  std::filesystem::remove_all(path_, ignored);
-}
 
 Survivor read_survivor(const std::string& directory, const std::string& scratch) {
   const auto node = store::read_stopped_node(directory);

@@ -15,18 +15,10 @@
 
 namespace gavel::cli {
 
-/// A directory of its own within another one, gone when this is.
-class Scratch {
- public:
+/// A temporary directory within another one.
+struct Scratch : store::TemporaryDirectory {
   /// Throws Failure{internal}.
-  explicit Scratch(const std::string& within);
-  ~Scratch();
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
-  const std::string& path() const { return path_; }
-
- private:
-  std::string path_;
+  explicit Scratch(const std::string& within) : TemporaryDirectory(scratch_in(within)) {}
 };
 
 using DatabaseCopies = std::map<GroupId, std::shared_ptr<const order::StateCopy>>;

@@ -179,6 +179,8 @@ Result<wire::Archive> read_backup(const std::string& path, const std::string& di
         return Result<void>();
       });
   if (!archive) return about_backup(path, archive.error());
+  if (const auto ours = survivor::require_cluster_backup(*archive, path); !ours)
+    return tl::unexpected<Error>(ours.error());
   if (const auto known = survivor::require_known_level(survivor::stored_level(*archive), path); !known)
     return tl::unexpected<Error>(known.error());
   if (auto finished = databases.finish(*archive); !finished) return about_backup(path, finished.error());
