@@ -113,28 +113,25 @@ export const reserveOf = (/** @type {Api['LotView']} */ view) =>
   ({ none: '', met: t('Reserve met'), not_met: t('Reserve not met'), untold: t('Has a reserve') })[view.reserve];
 export const bidderOf = (/** @type {number} */ paddle) => (paddle ? t('Paddle {0}', paddle) : t('From the floor'));
 
-/** The lots that were last seen open without a closing time. The clerk can also sell a lot that is not marked as live. */
-const deskKey = `desk/${id}`;
-const seenOnDesk = new Set(navigator.cookieEnabled ? sessionStorage.getItem(deskKey)?.split(' ') : []);
-
-/** Returns the lot on the clerk's desk, the one that was there last, and those to come. */
+/**
+ * Returns the lot on the clerk's desk, the one that was there last, and those to come. `last` can also be a timed lot or
+ * an entered result, unless the sale marks its live lots.
+ */
 export function atTheDesk() {
   const all = views();
-  const open = all.filter(view => ['open', 'paused'].includes(view.state));
-  for (const view of open.filter(one => seenOnDesk.has(one.number) === Boolean(one.end))) {
-    seenOnDesk[view.end ? 'delete' : 'add'](view.number);
-    if (navigator.cookieEnabled) sessionStorage.setItem(deskKey, [...seenOnDesk].join(' '));
-  }
-  // A lot that has ended no longer shows whether it was timed. A sale with both kinds marks all its live lots.
   const isMarked = (/** @type {Api['LotView']} */ view) => board.lots[view.number].live;
+  // The clerk can also sell a lot that is not marked. The sale still calls it `live` for a moment after its result.
+  const wasLive = (/** @type {Api['LotView']} */ view) =>
+    isMarked(view) || [board.sale.live, board.sale.last_live].includes(view.number);
   const isMixed = all.some(isMarked) && all.every(view => view.state !== 'planned' || view.end || isMarked(view));
-  const clerksLots = all.filter(view => !isMixed || isMarked(view) || seenOnDesk.has(view.number));
+  const results = all
+    .filter(view => ['sold', 'passed'].includes(view.state) && !view.offered_to)
+    .sort((a, b) => b.end - a.end);
+  const lastLive = results.find(wasLive);
   return {
-    live: open.find(view => !view.end),
-    last: clerksLots
-      .filter(view => ['sold', 'passed'].includes(view.state) && !view.offered_to)
-      .sort((a, b) => b.end - a.end)
-      .at(0),
+    live: all.find(view => ['open', 'paused'].includes(view.state) && !view.end),
+    last: isMixed ? lastLive : results.at(0),
+    lastLive,
     next: all.filter(view => view.state === 'planned' && !view.end && board.lots[view.number].kind === 'english'),
   };
 }
