@@ -36,8 +36,6 @@ class Admission {
   /// An answer to that counts only if it names a higher life, and comes from somebody who hears a leader.
   bool answers_follow_up(Uid from, const wire::Remembered& answer) const;
   bool has_answered(Uid uid) const { return answered_.contains(uid); }
-  /// Its program knows no such question: it cannot object.
-  void cannot_answer(Uid uid) { answered_.insert(uid); }
   /// What a node remembers. It may come late, when this one takes part already. Returns what it knows that these data
   /// do not, so that they are an old copy: "knows ...", "heard it ..."; empty: nothing.
   std::string hear(TimePoint now, const wire::Member& from, const wire::Remembered& answer);

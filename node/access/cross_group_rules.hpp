@@ -25,7 +25,7 @@ struct OtherGroups {
   std::function<bool(GroupId sale, IfSaleIsSilent)> pass_results;
 };
 
-/// For a command to `group`, which has Feature::cluster_rules. Call it after identify_parties().
+/// For a command to `group`. Call it after identify_parties().
 Identification apply_cross_group_rules(Bytes& body, GroupId group, const OtherGroups& others);
 
 }  // namespace gavel::access

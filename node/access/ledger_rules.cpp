@@ -44,7 +44,7 @@ Ruling attribute_ledger_request(const Request& request) {
   if (is_own_person_message(request.kind))
     return forbid_if("sender_not_allowed"_code, attribute_to_account(request.kind, request.body, log_in));
   if (log_in && request.kind == ledger::PayOwnInvoice::kKind) name_payer(request.body, log_in->account);
-  name_cashier(request.body, log_in && request.node.target_has(Feature::customer_balances) ? log_in->account : "");
+  name_cashier(request.body, log_in ? log_in->account : "");
   return {};
 }
 

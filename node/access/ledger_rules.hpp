@@ -7,8 +7,7 @@
 
 namespace gavel::access {
 
-/// Fills in who records a payment, whatever the sender has claimed. `account` is empty without a login. Below feature
-/// level 5, pass an empty one.
+/// Fills in who records a payment, whatever the sender has claimed. `account` is empty without a login.
 void name_cashier(Bytes& message, const std::string& account);
 /// Makes `account` the payer of a ledger::PayOwnInvoice.
 void name_payer(Bytes& body, const std::string& account);

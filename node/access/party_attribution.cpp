@@ -207,15 +207,4 @@ std::optional<AccountLinks> account_links(const std::string& account, const std:
   return links;
 }
 
-void clear_parties(Bytes& body) {
-  const wire::Decoded<sale::Command> command(body);
-  if (!command) return;
-  if (auto* put = command.get_if<sale::PutLot>()) put->seller_accounts.reset();
-  if (auto* part = command.get_if<sale::Import>()) part->seller_accounts.reset();
-  if (auto* enrol = command.get_if<sale::Enrol>()) enrol->identified = {};
-  if (auto* registration = command.get_if<sale::Register>()) registration->identified = {};
-  if (auto* confirm = command.get_if<sale::ConfirmParty>()) confirm->identified = {};
-  body = wire::encode_as<sale::Command>(*command);
-}
-
 }  // namespace gavel::access

@@ -41,13 +41,11 @@ Expected read_response(const std::optional<Bytes>& response, bool& pending) {
 
 /// Whether commands of this kind enter a party.
 bool names_party(std::uint64_t kind);
-/// Writes the decision into a command for a group that has Feature::party_ids. `log_in` is null without a login.
+/// Writes the decision into a command. `log_in` is null without a login.
 Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup,
                                 const SaleLookup& in_sale = {});
 /// Returns nothing while a response is missing. `sale_id` is empty for the list of archived sales.
 std::optional<AccountLinks> account_links(const std::string& account, const std::string& sale_id,
                                           const PartyLookup& lookup);
-/// Removes any decision that a client wrote into the command itself.
-void clear_parties(Bytes& body);
 
 }  // namespace gavel::access

@@ -16,7 +16,6 @@ class SecurityNoticeJobs final : public outbox::Sequence {
 
  private:
   void begin(const outbox::View& view) override {
-    if (!has(view.level, Feature::account_safeguards)) return;
     const wire::Decoded<customers::Answer> answer(
         view.query(ServiceKind::customers, wire::encode_as<customers::Question>(customers::AskSecurityNotices{})));
     const auto* due = answer.get_if<customers::SecurityNotices>();

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "common/base/check.hpp"
-#include "common/base/features.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/remembered_names.hpp"
@@ -313,7 +312,7 @@ void Node::Parts::keep_pool(Now now, NodeEffects& effects) {
   const auto& config = replica.config();
   const bool large = config.voters.size() + config.learners.size() > directory::kMaxVoters;
   const bool joins_pool = replicas.quiet() && !member();
-  replicas.set_pooled(now, joins_pool || (large && has(replica.level(), Feature::quiet_learners)), effects);
+  replicas.set_pooled(now, joins_pool || large, effects);
   mesh.set_quiet(replicas.quiet() && member() ? &replica.config() : nullptr, effects);
 }
 
@@ -439,6 +438,9 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
   };
   for (const Uid uid : refused_behind)
     if (upgrades.is_behind(uid)) add(finding::kVersionTooOld, words_for_program_of(uid));
+  if (const auto* metadata = replicas.find(kDirectoryGroup);
+      metadata && metadata->serves() && metadata->replica->level() < kOldestServedLevel)
+    add(finding::kAlarm, "accepts no changes until the data is upgraded; start every node with the new release");
   for (const GroupId group : group_standstills.groups()) add(finding::kStalled, wire::standstill_alarm(name_of(group)));
   mesh.add_alarms(now.at, out);
   restart_check.add_alarms(now.at, out);

@@ -17,9 +17,10 @@ constexpr Duration kClosesSoon = 60s;
 
 void AccountsWatch::run(Now now, bool sites_down, host::NodeEffects& effects) {
   for (const auto& [group, hosted] : replicas_.in_upkeep()) {
-    const bool has_site = !sites_down || !has(hosted.replica->level(), Feature::site_outages);
+    // Bids wait while the group's level is too low, which is an outage too.
+    const bool takes_bids = !sites_down && hosted.replica->level() >= kOldestServedLevel;
     const bool available = !has_closing(hosted) ||
-                           (has_site && can_read(now.at, *hosted.machine().next_deadline() - now.wall < kClosesSoon));
+                           (takes_bids && can_read(now.at, *hosted.machine().next_deadline() - now.wall < kClosesSoon));
     if (available == hosted.available) continue;
     replicas_.find(group)->available = available;
     replicas_.step(now, group, order::SetAvailable{available}, effects);

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "common/base/digest.hpp"
-#include "common/base/features.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/gateway/ledger_relay.hpp"
 
@@ -14,12 +13,6 @@ access::Identification PartyLookups::identify(Now now, wire::Call& call, const c
   const bool is_here = placement_.reach(now, call.group, effects) == host::Placement::Reach::here;
   const auto* target = replicas_.find(is_here ? call.group : kDirectoryGroup);
   if (target == nullptr || !target->serves()) return {true};
-  if (!has(target->replica->level(), Feature::party_ids)) {
-    access::clear_parties(call.body);
-    // Every group soon reaches the level of the metadata group.
-    const auto* first = replicas_.find(kDirectoryGroup);
-    return {first != nullptr && has(first->replica->level(), Feature::party_ids)};
-  }
   std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + entry.second.kept; });
   const auto entry = waiting_.try_emplace({call.group, call.session, call.number}, Waiting{now.at}).first;
   const auto look_up = [&](const auto& where, const Bytes& question) {

@@ -168,7 +168,7 @@ void Passing::send_again(std::uint64_t id, Passed& passed) {
 
 bool Passing::is_there(TimePoint at, Uid uid) const {
   const auto peer = mesh_.peers().find(uid);
-  if (peer == mesh_.peers().end() || mesh_.is_behind(uid, wire::PassedCalls::kSince)) return false;
+  if (peer == mesh_.peers().end()) return false;
   const TimePoint heard = mesh_.heard(uid);
   return heard > peer->second.lost && at <= heard + std::max(kSilent, 2 * setup_.options.suspicion);
 }

@@ -40,8 +40,7 @@ std::optional<Actor> actor_of(const requests::Row& row, const access::Sender& se
 
 std::optional<GroupId> StaffLog::accounts_group() const {
   const auto* directory = placement_.directory();
-  if (directory == nullptr || replicas_.find(kDirectoryGroup)->replica->level() < customers::RecordChange::kSince)
-    return {};
+  if (directory == nullptr) return {};
   const auto listed = directory->state().standing.find("shop/customers");
   return listed == directory->state().standing.end() ? std::nullopt : std::optional(listed->second.group);
 }

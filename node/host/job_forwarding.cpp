@@ -32,6 +32,7 @@ bool JobForwarding::accept(const wire::ForwardedJobReply& reply) {
 void JobForwarding::on_job(Now now, const wire::Member& from, wire::ForwardedJob job) {
   const auto* hosted = replicas_.find(job.group);
   if (!hosted || hosted->observer || received_.size() >= kMost) return;
+  if (hosted->serves() && hosted->replica->level() < kOldestServedLevel) return;  // The job is delivered again.
   received_[++last_subject_] = {now.at, from, job.ticket};
   proposals_.gather(now, {job.group, Proposals::About::forwarded_job, last_subject_}, std::move(job.command),
                     job.question);

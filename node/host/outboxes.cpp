@@ -131,6 +131,8 @@ void Outboxes::take_turn(Now now, GroupId group, const Led& led, NodeEffects& ef
   step(turn);
   for (auto& proposal : turn.proposals) {
     const auto* to = proposal.group ? replicas_.find(proposal.group) : find(proposal.to);
+    // The job is delivered again, when the receiver has reached the level too.
+    if (to != nullptr && to->serves() && to->replica->level() < kOldestServedLevel) continue;
     if (to == nullptr)
       send_elsewhere(now, *directory, std::move(proposal), effects);
     else if (const Proposals::Key key{to->group, Proposals::About::job, proposal.ticket}; proposal.paced)

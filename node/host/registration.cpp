@@ -48,6 +48,7 @@ void Registration::register_with(Now now, std::uint32_t slots, NodeEffects& effe
       effects);
 }
 
+/// Data from before labels cannot record one, and its level rises only after every node has registered.
 std::string_view Registration::domain_to_register() const {
   const bool can = replicas_.find(kDirectoryGroup)->replica->level() >= directory::kPlacementSince;
   return can ? std::string_view(setup_.failure_domain) : std::string_view();

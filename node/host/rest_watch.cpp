@@ -19,8 +19,7 @@ void RestWatch::on_beat(TimePoint at, GroupId group, Uid from, const wire::Beat&
 void RestWatch::on_directory(Now now, const DirectoryService& directory, NodeEffects& effects) {
   std::size_t open = directory.running().size();
   for (const auto& [id, sale] : directory.state().sales) open += sale.archived ? 0 : 1;
-  const bool understood = replicas_.find(kDirectoryGroup)->replica->level() >= wire::Rouse::kSince;
-  replicas_.set_rest(now, understood && open >= setup_.rest_from ? setup_.rest_pace : Duration{}, effects);
+  replicas_.set_rest(now, open >= setup_.rest_from ? setup_.rest_pace : Duration{}, effects);
 }
 
 void RestWatch::run(Now now, NodeEffects& effects) {

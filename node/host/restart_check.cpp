@@ -20,7 +20,6 @@ constexpr Duration kLateInterval = 1s;
 }  // namespace
 
 void RestartCheck::expect_kept() {
-  if (setup_.level < wire::Returning::kSince) return;
   admission_.emplace(setup_.self, setup_.lives, setup_.endpoints.peer, setup_.options.suspicion);
   replicas_.hold_new(true);
 }
@@ -39,8 +38,6 @@ void RestartCheck::begin(Now now, NodeEffects& effects) {
 
 void RestartCheck::run(Now now, NodeEffects& effects) {
   if (!admission_) return;
-  for (const auto& [uid, peer] : mesh_.peers())
-    if (peer.level != 0 && peer.level < wire::Returning::kSince) admission_->cannot_answer(uid);
   for (const GroupId group : admission_->admitted(now.at)) let_in(now, group, effects);
   if (ask_at_ <= now.at) ask(now, effects);
 }
@@ -61,7 +58,7 @@ void RestartCheck::ask(Now now, NodeEffects& effects) {
   if (!takes_part_) mesh_.greet(now, effects);
   const auto follow_up = admission_->follow_up(now.at);
   for (const auto& [uid, peer] : mesh_.peers()) {
-    if (peer.level < wire::Returning::kSince) continue;
+    if (peer.level == 0) continue;  // It has not spoken yet.
     if (!admission_->has_answered(uid))
       effects.peers.push_back({uid, sealed(admission_->question())});
     else if (follow_up)
@@ -86,7 +83,6 @@ TimePoint RestartCheck::next_deadline() const {
 
 void RestartCheck::on_question(Now now, const wire::Member& from, const wire::Returning& question,
                                NodeEffects& effects) {
-  if (setup_.level < wire::Returning::kSince) return;
   wire::Remembered answer;
   answer.life = from.incarnation;
   answer.lives = setup_.lives;

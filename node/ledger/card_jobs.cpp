@@ -127,8 +127,7 @@ class CardJobs final : public outbox::Source {
       const std::uint64_t read = provider->journal == work->journal ? work->position : 0;
       if (provider->position > read) due.push_back(updates_job(provider->journal, read, false));
       const std::uint64_t receipt = provider->journal == work->receipts_journal ? work->last_receipt : 0;
-      if (has(view.level, Feature::card_safeguards) && provider->last_receipt > receipt)
-        due.push_back(updates_job(provider->journal, receipt, true));
+      if (provider->last_receipt > receipt) due.push_back(updates_job(provider->journal, receipt, true));
     }
     alarms_.clear();
     for (const auto& payment : work->flagged) alarms_.push_back(alarm_for(payment));

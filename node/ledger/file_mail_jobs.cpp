@@ -17,8 +17,6 @@ class DocumentMailJobs final : public outbox::Source {
         view.query(ServiceKind::ledger, wire::encode_as<filing::Question>(filing::AskUnqueuedMail{})));
     auto* batch = answer.get_if<filing::UnqueuedMail>();
     if (!batch || batch->requests.empty()) return true;
-    if (!has(view.level, Feature::restore_holds))
-      for (mail::Request& request : batch->requests) request.time = {};
     // The mail queue ignores a request whose key it knows, so batches may overlap.
     const std::string key = "document mail through " + std::to_string(batch->through);
     auto record = [key, through = batch->through](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& next) {

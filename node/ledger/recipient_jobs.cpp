@@ -18,7 +18,7 @@ class RecipientJobs final : public outbox::Sequence {
   static constexpr std::size_t kNamesPerStep = 200;
 
   void begin(const outbox::View& view) override {
-    if (!has(view.level, Feature::party_ids) || view.directory == nullptr) return;
+    if (view.directory == nullptr) return;
     if (waiting_.empty() && batch_.empty()) read_next_sale(view);
     for (; !waiting_.empty() && batch_.size() < kNamesPerStep; waiting_.pop_back()) batch_.push_back(waiting_.back());
     if (batch_.empty() || !view.is_open(ServiceKind::customers)) return record_next();

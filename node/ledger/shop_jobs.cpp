@@ -13,7 +13,6 @@ namespace gavel::ledger {
 namespace {
 
 std::optional<consigned::ShopProceeds> first_proceeds(const outbox::View& view, const consigned::AskProceedsWork& ask) {
-  if (!has(view.level, Feature::lot_handover)) return {};
   const wire::Decoded<consigned::Answer> answer(
       view.query(ServiceKind::ledger, wire::encode_as<consigned::Question>(ask)));
   const auto* page = answer.get_if<consigned::ProceedsPage>();
@@ -66,7 +65,6 @@ class UninvoicedPurchaseJobs final : public outbox::Sequence {
 
  private:
   void begin(const outbox::View& view) override {
-    if (!has(view.level, Feature::lot_handover)) return;
     if (view.time >= restart_at_) tried_ = 0;
     const wire::Decoded<consigned::Answer> answer(
         view.query(ServiceKind::ledger, wire::encode_as<consigned::Question>(consigned::AskUninvoiced{tried_})));

@@ -105,12 +105,10 @@ Check check_purchases(const std::string& account, std::uint64_t before = 0) {
 }
 
 /// Sets the stock of the account's items to 0. The account cannot do so itself, because it has the role guest.
-Check check_stock(const std::string& account, Level level, std::uint64_t from = 0) {
+Check check_stock(const std::string& account, std::uint64_t from = 0) {
   const auto items_in = response_as<products::Items, products::Answer>;
   // The items that an admin listed for the house stay.
-  const auto ask = has(level, Feature::lot_handover)
-                       ? products::Question(products::AskManagedItems{{account, {}}, from})
-                       : products::Question(products::AskItemsOf{account, from});
+  const products::Question ask = products::AskManagedItems{{account, {}}, from};
   return {question_to(ServiceKind::products, {}, wire::encode_any(ask)),
           [items_in](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
             const auto page = items_in(bytes);
@@ -118,10 +116,10 @@ Check check_stock(const std::string& account, Level level, std::uint64_t from = 
             const bool in_stock = std::ranges::any_of(page->items, [](const auto& item) { return item.units != 0; });
             return in_stock ? "the removal of items from the shop" : "";
           },
-          [items_in, account, level](BytesView bytes) -> std::optional<Check> {
+          [items_in, account](BytesView bytes) -> std::optional<Check> {
             const auto page = items_in(bytes);
             if (!page || !page->next) return {};
-            return check_stock(account, level, *page->next);
+            return check_stock(account, *page->next);
           },
           [items_in, account](BytesView bytes, outbox::Jobs& jobs) {
             const products::Items page = items_in(bytes).value_or(products::Items{});
@@ -166,7 +164,7 @@ Check check_ledger(const Person& person) {
           }};
 }
 
-Checks checks_for(const Person& person, const DirectoryState& directory, Level level) {
+Checks checks_for(const Person& person, const DirectoryState& directory) {
   Checks checks;
   for (const auto& [id, listed] : directory.sales)
     if (!listed.archived && !broken(Mistake::ignores_open_bids)) checks.push_back(check_sale(person, listed));
@@ -177,12 +175,11 @@ Checks checks_for(const Person& person, const DirectoryState& directory, Level l
     checks.push_back(check_purchases<products::AskPurchases>(person.account));
     checks.push_back(check_purchases<products::AskSales>(person.account));
   }
-  if (has(level, Feature::lot_handover) && directory.standing.contains("shop/products"))
-    checks.push_back(check_consignments(person));
+  if (directory.standing.contains("shop/products")) checks.push_back(check_consignments(person));
   if (directory.standing.contains("house/ledger")) checks.push_back(check_ledger(person));
   // These come last, because cancelling the deletion brings back neither the addresses nor the stock.
   if (in_shop) checks.push_back(check_deliveries(person.account));
-  if (in_shop) checks.push_back(check_stock(person.account, level));
+  if (in_shop) checks.push_back(check_stock(person.account));
   return checks;
 }
 
@@ -211,7 +208,7 @@ class DeletionJobs final : public outbox::Source {
     if (!deletions.empty()) restored_ = latest_restored_group(*view.directory);
     for (const Person& person : deletions)
       if (view.time >= schedules_[person.id].next)
-        step(view, person, std::make_shared<const Checks>(checks_for(person, *view.directory, view.level)), 0, due);
+        step(view, person, std::make_shared<const Checks>(checks_for(person, *view.directory)), 0, due);
     return true;
   }
 

@@ -25,27 +25,26 @@ class AccountJobs final : public outbox::Source {
 
   void list_new(const outbox::View& view, outbox::Jobs& due) override {
     for (const AccountUpdate& update : due_work(view).value_or(DueWork{}).accounts)
-      if (listed_.insert(update.version).second) due.push_back(job_for(update, view.level));
+      if (listed_.insert(update.version).second) due.push_back(job_for(update));
   }
 
  private:
-  static outbox::Job job_for(const AccountUpdate& update, Level level) {
+  static outbox::Job job_for(const AccountUpdate& update) {
     const std::string key = "account " + std::to_string(update.version);
     const auto record = [key, update](const outbox::View& /*view*/, BytesView bytes, outbox::Jobs& next) {
       const auto reply = wire::decode_any<customers::Reply>(bytes);
       const auto* refused = reply ? std::get_if<customers::Refused>(&*reply) : nullptr;
       const bool unknown = refused && refused->refusal == shop::Refusal::unknown_account;
       const bool last_admin = refused && refused->refusal == shop::Refusal::conflict;
-      if (!reply || (refused && !unknown && !last_admin)) return;  // That group has not reached feature level 3 yet.
+      if (!reply || (refused && !unknown && !last_admin)) return;
       const Command done = AccountUpdated{update.name, update.version, unknown, last_admin};
       next.push_back({key, outbox::Command{ServiceKind::people, wire::encode_any(done)}});
     };
-    const bool lacks_name = update.nameless && has(level, Feature::account_safeguards);
     const customers::Command set = customers::SetPerson{.name = update.name,
                                                         .version = update.version,
                                                         .person = update.person,
                                                         .email_verified = update.email_verified,
-                                                        .has_address = update.has_address && !lacks_name,
+                                                        .has_address = update.has_address && !update.nameless,
                                                         .approved = update.approved,
                                                         .leaving = update.state != State::active,
                                                         .remove = update.state == State::deleted};
@@ -61,8 +60,8 @@ class AddressCheckJobs final : public outbox::Sequence {
   AddressCheckJobs() : Sequence({.interval = std::chrono::milliseconds(500)}) {}
 
  private:
-  void begin(const outbox::View& view) override {
-    if (done_ || !has(view.level, Feature::account_safeguards)) return;
+  void begin(const outbox::View& /*view*/) override {
+    if (done_) return;
     send(ServiceKind::people, wire::encode_any(Command(RecheckAddresses{})),
          [this](const outbox::View& /*view*/, BytesView bytes) {
            const auto reply = wire::decode_any<Reply>(bytes);

@@ -18,7 +18,7 @@ class LinkChangeJobs final : public outbox::Source {
   LinkChangeJobs() : Source({.interval = std::chrono::milliseconds(200), .lists_new = true}) {}
 
   bool list(const outbox::View& view, outbox::Jobs& due) override {
-    if (!has(view.level, Feature::party_ids) || view.directory == nullptr) return true;
+    if (view.directory == nullptr) return true;
     auto known = std::exchange(receivers_, {});
     const auto keep = [&](const std::string& name, const Receiver& fresh) {
       receivers_.insert(known.extract(known.try_emplace(name, fresh).first));
@@ -85,7 +85,6 @@ class LinkChangeJobs final : public outbox::Source {
     const wire::Decoded<ledger::Reply> of_ledger(bytes);
     const auto* by_sale = of_sale.get_if<sale::PeopleFollowed>();
     const auto* by_ledger = of_ledger.get_if<ledger::LinksFollowed>();
-    // A group refuses the step until it reaches the feature level. The next `list` repeats it.
     if (found == receivers_.end() || (by_sale == nullptr && by_ledger == nullptr)) return;
     Receiver& receiver = found->second;
     receiver.read = receiver.version = by_sale != nullptr ? by_sale->version : by_ledger->version;

@@ -444,8 +444,6 @@ void Runtime::on_client(BytesView routing_id, BytesView payload) {
     bus_->send_client(routing_id, proofs_.refusal(payload));
     return;
   }
-  if (const auto* metadata = tap_->wanted() ? node_->replica(kDirectoryGroup) : nullptr)
-    tap_->set_level(metadata->level());
   tap_->from_client(routing_id, payload);
   node_->on_client_frame(bus::now(), routing_id, payload, effects_);
 }

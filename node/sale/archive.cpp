@@ -42,14 +42,13 @@ class ArchiveJobs final : public outbox::Sequence {
   static constexpr Duration kCheckInterval = 6h;
 
   void begin(const outbox::View& view) override {
-    if (!has(view.level, Feature::stored_archives) || view.directory == nullptr) return;
+    if (view.directory == nullptr) return;
     const Duration after = view.directory->archive_after;
     if (after == Duration() || view.time < checked_ + std::min(after, kCheckInterval)) return;
     checked_ = view.time;
     const SaleBook& book = sale_.book();
     if (book.record().archived != WallTime{} || !book.billing().link().requests.empty()) return;
     if (const auto finished = finished_at(book); !finished || view.time < *finished + after) return;
-    if (!has(view.level, Feature::cluster_rules)) return request({});
     if (!view.is_open(ServiceKind::ledger)) return request({.is_automatic = true});
     ask(ServiceKind::ledger, wire::encode_as<ledger::OfficeQuestion>(ledger::AskSaleEntries{book.terms().sale}),
         [this](const outbox::View& /*view*/, BytesView bytes) {

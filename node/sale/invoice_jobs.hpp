@@ -1,5 +1,4 @@
-// The billing jobs of a sale. Below feature level 3, each invoice payment that is in flight is a charge, or a refund
-// once it is cancelled. From level 3 on, the sale's results and billing commands go to the ledger.
+// Lists a sale's sources of jobs, apart from its mail.
 #pragma once
 
 #include "node/outbox/job.hpp"

@@ -15,7 +15,6 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/people/person.hpp"
-#include "common/wire/services/released_refusals.hpp"
 #include "node/outbox/parties.hpp"
 #include "node/outbox/sequence.hpp"
 #include "node/sale/parties.hpp"
@@ -75,9 +74,7 @@ Bytes own_invoices(const SaleBook& book) {
 }
 
 /// During an upgrade, the sale can reach a feature level a moment before the ledger does.
-bool is_below_level(const ledger::Refused& refusal) {
-  return wire::code_or_released(refusal.code, refusal.message) == "request_unknown"_code;
-}
+bool is_below_level(const ledger::Refused& refusal) { return refusal.code == "request_unknown"_code; }
 
 class LedgerJobs final : public outbox::Sequence {
  public:
@@ -91,9 +88,9 @@ class LedgerJobs final : public outbox::Sequence {
   bool is_urgent() const override { return !link().requests.empty(); }
 
   void begin(const View& view) override {
-    if (view.level < 3 || book().record().archived != WallTime{}) return;
+    if (book().record().archived != WallTime{}) return;
     // A restored sale must not bill a lot that has left it since the backup.
-    if (has(view.level, Feature::lot_handover) && !knows_its_moves(book())) return;
+    if (!knows_its_moves(book())) return;
     const bool is_behind = link().started && passed_ != link().version;
     if (!is_behind && !must_move() && link().requests.empty()) return;
     request_ = link().requests.empty() ? std::nullopt : std::optional(link().requests.front());
@@ -103,8 +100,8 @@ class LedgerJobs final : public outbox::Sequence {
     if (offer_.terms.zone.empty()) offer_.terms.zone = outbox::cluster_zone(view);
     offer_.restored_cluster = outbox::is_restored_cluster(view);
     pages_ = pages_of(book());
-    if (has(view.level, Feature::lot_handover)) clear_recalled_consignors(pages_, book());
-    if (has(view.level, Feature::party_ids)) append_party_pages(pages_, book());
+    clear_recalled_consignors(pages_, book());
+    append_party_pages(pages_, book());
     for (const auto& page : pages_) offer_.pages.push_back(digest_of(wire::encode(page)));
     invoices_ = own_invoices(book());
     if (!invoices_.empty()) offer_.invoices = digest_of(invoices_);
@@ -121,7 +118,7 @@ class LedgerJobs final : public outbox::Sequence {
       else if (const auto* needed = reply.get_if<ledger::PartiesNeeded>())
         look_up(view, needed->parties);
       else if (const auto* refusal = reply.get_if<ledger::Refused>(); refusal && request_ && !is_below_level(*refusal))
-        record(view, {request_->ticket, refusal->message}, refusal->code);
+        record({.ticket = request_->ticket, .refusal = refusal->message, .code = refusal->code});
       else
         pause(view);
     });
@@ -173,10 +170,14 @@ class LedgerJobs final : public outbox::Sequence {
     const std::uint64_t person = request_->paddle == 0 ? 0 : book().bidder(request_->paddle).person;
     to_ledger<ledger::Finished>(
         ledger::RunSaleRequest{offer_.stamp, ticket, request_->command, request_->paddle, person, std::move(parties)},
-        [this, ticket, archives](const View& view, const ledger::Finished& finished) {
+        [this, ticket, archives](const View& /*view*/, const ledger::Finished& finished) {
           documents_.clear();
           if (archives && finished.refusal.empty()) return read_documents(ticket, 0);
-          record(view, {ticket, finished.refusal, finished.first, finished.remaining}, finished.code);
+          record({.ticket = ticket,
+                  .refusal = finished.refusal,
+                  .first = finished.first,
+                  .remaining = finished.remaining,
+                  .code = finished.code});
         });
   }
 
@@ -195,11 +196,6 @@ class LedgerJobs final : public outbox::Sequence {
             [this, ticket, offset] { keep_documents(ticket, offset + ledger::kPieceBytes); });
   }
 
-  /// The ledger can reach the level of codes a moment before the sale does.
-  void record(const View& view, RequestFinished finished, const std::string& code) {
-    if (has(view.level, Feature::refusal_codes)) finished.code = code;
-    record(finished);
-  }
   void record(const RequestFinished& finished) {
     to_sale(finished, [] {});
   }

@@ -29,7 +29,7 @@ namespace {
 static_assert(customers::kMaxWatchers <= mail::kMaxBatch);
 
 bool sends_mail(const SaleBook& book, const outbox::View& view) {
-  return view.level >= MailQueued::kSince && (book.notices().mail().is_active() || view.is_open(ServiceKind::people));
+  return book.notices().mail().is_active() || view.is_open(ServiceKind::people);
 }
 
 /// Begins the key of each request. A restore reuses the numbers of notices, so it changes the prefix.
@@ -73,8 +73,8 @@ struct LiveResults {
 /// The requests for the next notices after a position.
 class NoticeBatch {
  public:
-  NoticeBatch(const SaleBook& book, std::pair<std::uint64_t, Paddle> from, Level level, LiveResults live)
-      : queue(empty_mail_batch(book)), book_(book), prefix_(mail_key_prefix(book)), level_(level), live_(live) {
+  NoticeBatch(const SaleBook& book, std::pair<std::uint64_t, Paddle> from, LiveResults live)
+      : queue(empty_mail_batch(book)), book_(book), prefix_(mail_key_prefix(book)), live_(live) {
     const NoticeBoard& board = book.notices();
     std::tie(reached.notices, reached.paddle) = from;
     std::size_t left = kMostNotices;
@@ -101,7 +101,7 @@ class NoticeBatch {
   bool reserve(std::size_t bytes) { return (bytes_ += bytes) < wire::kMaxRequestBytes - 1024; }
 
   /// The queue relies on getting joined notices in order, and a live session holds some of them back.
-  bool joins_outbid() const { return has(level_, Feature::bidder_messages) && live_.due == WallTime{}; }
+  bool joins_outbid() const { return live_.due == WallTime{}; }
 
   bool join_outbid(const MailBacklog::Item& item, Paddle paddle) {
     std::vector<mail::OutbidBidder>& bidders = queue.outbid.bidders;
@@ -144,7 +144,7 @@ class NoticeBatch {
 
   /// A bidder also loses the lead when a lot is passed, or when the clerk undoes a mistyped floor bid.
   bool reports_voided_bid(const MailBacklog::Item& item) const {
-    if (item.occasion != Occasion::revoked || !has(level_, Feature::bidder_messages)) return false;
+    if (item.occasion != Occasion::revoked) return false;
     const Lot& lot = book_.lot(item.lot);
     return std::ranges::any_of(lot.record().voided, [&](std::uint64_t ordinal) {
       const Offer& offer = lot.offers().at(ordinal - 1);
@@ -154,7 +154,7 @@ class NoticeBatch {
 
   bool has_won_live(Paddle paddle) {
     const auto [entry, is_new] = live_buyers_.try_emplace(paddle);
-    if (const Participant person(book_, paddle, level_); is_new)
+    if (const Participant person(book_, paddle, kLevel); is_new)
       entry->second = std::ranges::any_of(person.lots(), [&](LotIndex index) {
         return book_.lot(index).record().live && person.holds(book_.lot(index).record().buyer);
       });
@@ -190,14 +190,12 @@ class NoticeBatch {
                               .lot = book_.lot(item.lot).terms().number,
                               .time = is_live_result ? std::max(item.time, live_.due) : item.time});
     if (item.occasion == Occasion::revoked) queue.requests.back().document = mail::kVoidedBid;
-    queue.requests.back().timed_win =
-        kind == mail::Kind::won && has(level_, Feature::joined_wins) && !book_.lot(item.lot).record().live;
+    queue.requests.back().timed_win = kind == mail::Kind::won && !book_.lot(item.lot).record().live;
     return true;
   }
 
   const SaleBook& book_;
   std::string prefix_;
-  Level level_;
   LiveResults live_;
   std::map<Paddle, bool> live_buyers_;
   /// Values are positions in the requests, or in a joined bidder's lots.
@@ -219,16 +217,16 @@ class NoticeMail final : public outbox::Source {
       return true;
     }
     if (!book.notices().owes_mail()) return true;
-    const WallTime session_end = has(view.level, Feature::bidder_messages) ? end_of_live_session(book) : WallTime{};
+    const WallTime session_end = end_of_live_session(book);
     if (view.time < session_end) {
-      list_during_session(view.level, session_end, due);
+      list_during_session(session_end, due);
       return true;
     }
     // A batch must not grow while it is pending, because the reply to its shorter form could confirm all of it.
     if (!job_ || from_ != backlog.position()) {
       if (view.time < gather_until_) return true;
       from_ = backlog.position();
-      NoticeBatch batch(book, from_, view.level, {session_end});
+      NoticeBatch batch(book, from_, {session_end});
       if (batch.reached.notices == book.notices().last() && batch.reached.notices - from_.first > kBusyNotices)
         gather_until_ = view.time + kGatherTime;
       if (cluster::broken(cluster::Mistake::mail_skips_a_notice) && !batch.queue.requests.empty())
@@ -248,10 +246,10 @@ class NoticeMail final : public outbox::Source {
 
   /// Queues everything but the live results, and leaves the backlog's position where it is. All notices are therefore
   /// read again after the session, also by a new leader, and the mail queue ignores the keys that it already has.
-  void list_during_session(Level level, WallTime session_end, outbox::Jobs& due) {
+  void list_during_session(WallTime session_end, outbox::Jobs& due) {
     if (!early_job_) {
       early_ = std::max(early_, sale_.book().notices().mail().position());
-      const NoticeBatch batch(sale_.book(), early_, level, {session_end, true});
+      const NoticeBatch batch(sale_.book(), early_, {session_end, true});
       early_ = {batch.reached.notices, batch.reached.paddle};
       if (batch.queue.requests.empty()) return;
       const auto then = [this](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& /*next*/) {
@@ -320,7 +318,7 @@ class ReserveMail final : public outbox::Source {
   explicit ReserveMail(const SaleService& sale) : Source({.interval = 1s}), sale_(sale) {}
 
   bool list(const outbox::View& view, outbox::Jobs& due) override {
-    if (!has(view.level, Feature::charity_sales) || !sends_mail(sale_.book(), view)) return true;
+    if (!sends_mail(sale_.book(), view)) return true;
     if (!job_) collect(sale_.book(), view.time);
     if (job_) due.push_back(*job_);
     return true;
@@ -403,7 +401,7 @@ class LostBidsMail final : public outbox::Source {
     const SaleBook& book = sale_.book();
     const WallTime restored = book.record().hold.restored;
     if (restored == WallTime{} || restored + kRecent < view.time) return true;
-    if (!has(view.level, Feature::restore_warnings) || !sends_mail(book, view)) return true;
+    if (!sends_mail(book, view)) return true;
     if (next_ == 1 && !book.was_unfinished_at(restored)) next_ = 0;
     if (!job_ && next_ != 0) collect(book, restored);
     if (job_) due.push_back(*job_);

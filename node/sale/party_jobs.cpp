@@ -22,7 +22,7 @@ class PartyJobs final : public outbox::Sequence {
   static constexpr std::size_t kNamesPerStep = 200;
 
   void begin(const outbox::View& view) override {
-    if (!has(view.level, Feature::party_ids) || view.directory == nullptr) return;
+    if (view.directory == nullptr) return;
     if (sale_.book().record().archived != WallTime{}) return;
     if (!asked_ledger_ && !sale_.book().record().restores.empty() && view.is_open(ServiceKind::ledger))
       return read_reassigned();

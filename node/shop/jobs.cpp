@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "common/wire/family.hpp"
 #include "common/wire/ledger/cards.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/products.hpp"
@@ -66,7 +67,7 @@ class PurchaseJobs final : public outbox::Source {
       if (!found) return false;
       for (const auto& purchase : found->purchases) {
         newest_ = std::max(newest_, purchase.number);
-        add_job(purchase, view.level, due);
+        add_job(purchase, due);
       }
       cursor = found->next.value_or(0);
       if (!found->next) return true;
@@ -79,14 +80,14 @@ class PurchaseJobs final : public outbox::Source {
            std::to_string(static_cast<int>(purchase.state));
   }
 
-  static void add_job(const Purchase& purchase, Level level, Jobs& jobs) {
+  static void add_job(const Purchase& purchase, Jobs& jobs) {
     using cluster::broken;
     const std::string key = key_of(purchase);
     if (purchase.state == PurchaseState::reserved) {
       if (broken(cluster::Mistake::records_unpaid)) jobs.push_back({key + " unpaid", record(purchase)});
-      jobs.push_back({key, pay(purchase, charge_of(purchase, level))});
+      jobs.push_back({key, pay(purchase, charge_of(purchase))});
     } else if (purchase.state == PurchaseState::cancelling && broken(cluster::Mistake::expires_unrefunded)) {
-      jobs.push_back({key, report(purchase, payment::Refunded{}, kFirstLevel)});
+      jobs.push_back({key, report(purchase, payment::Refunded{})});
     } else if (purchase.state == PurchaseState::cancelling) {
       jobs.push_back({key, pay(purchase, payment::Refund{charge_key(purchase)})});
     } else if (purchase.state == PurchaseState::paid) {
@@ -94,10 +95,8 @@ class PurchaseJobs final : public outbox::Source {
     }
   }
 
-  /// Below level 3 the group cannot record a checkout, so the charge has no description and never gets one.
-  static payment::Charge charge_of(const Purchase& purchase, Level level) {
+  static payment::Charge charge_of(const Purchase& purchase) {
     payment::Charge charge{charge_key(purchase), purchase.buyer, purchase.total};
-    if (level < 3) return charge;
     charge.description = "Purchase " + std::to_string(purchase.number);
     charge.return_path = "/shop?checkout=1";
     return charge;
@@ -121,7 +120,7 @@ class PurchaseJobs final : public outbox::Source {
               if (is_other_charge(outcome) && is_of_restored_auction(purchase, view))
                 next.push_back({key_of(purchase), pay(purchase, payment::Refund{charge_key(purchase)})});
               else
-                next.push_back({key_of(purchase), report(purchase, outcome, view.level)});
+                next.push_back({key_of(purchase), report(purchase, outcome)});
             },
             [number = purchase.number] { return "shop purchase " + std::to_string(number); }};
   }
@@ -142,7 +141,7 @@ class PurchaseJobs final : public outbox::Source {
 
   /// Reports a final response. A charge that the service cannot make, or whose key stands for another one, was not made
   /// for this purchase and never will be.
-  static outbox::Command report(const Purchase& purchase, const payment::Outcome& outcome, Level level) {
+  static outbox::Command report(const Purchase& purchase, const payment::Outcome& outcome) {
     products::Charged result{purchase.number, purchase.attempt, products::Charge::undone};
     const auto* charged = std::get_if<payment::Charged>(&outcome);
     if (charged && charged->verdict == payment::Verdict::approved) {
@@ -158,9 +157,9 @@ class PurchaseJobs final : public outbox::Source {
     const auto then = [purchase](const View& view, BytesView /*reply*/, Jobs& next) {
       const auto now =
           ask_products<products::PurchaseNow>(view, products::AskPurchase{{purchase.buyer, {}}, purchase.key});
-      if (now && key_of(now->purchase) != key_of(purchase)) add_job(now->purchase, view.level, next);
+      if (now && key_of(now->purchase) != key_of(purchase)) add_job(now->purchase, next);
     };
-    return {ServiceKind::products, wire::encode_any_at(products::Command(std::move(result)), level), then};
+    return {ServiceKind::products, wire::encode_as<products::Command>(result), then};
   }
 
   static outbox::Command record(const Purchase& purchase) {
@@ -184,7 +183,7 @@ class ProviderJobs final : public outbox::Source {
   ProviderJobs() : Source({kListInterval}) {}
 
   bool list(const View& view, Jobs& due) override {
-    if (!view.provider || view.level < 3) return true;
+    if (!view.provider) return true;
     const payment::ProviderInfo& info = view.provider->info;
     const auto known = ask_products<products::ShopProvider>(view, products::AskShopProvider{});
     if (known && known->provider != info) due.push_back({"provider", to_products(products::SetShopProvider{info})});
@@ -270,11 +269,8 @@ class IndexJobs final : public outbox::Sequence {
 
  private:
   void begin(const View& view) override {
-    if (view.level < products::IndexItems::kSince) return;
     const auto unindexed = ask_products<products::Items>(view, products::AskUnindexed{});
-    if (!unindexed) return;
-    const bool joins = has(view.level, Feature::gala_corrections) && !unindexed->items.empty();
-    if (!unindexed->next && !joins) return;
+    if (!unindexed || (!unindexed->next && unindexed->items.empty())) return;
     send(ServiceKind::products, wire::encode_as<products::Command>(products::IndexItems{}),
          [this](const View& now, BytesView reply) {
            if (wire::claimed_kind(reply) == products::Done::kKind) begin(now);

@@ -21,7 +21,7 @@ class InvoicingJobs final : public outbox::Sequence {
   static constexpr std::size_t kMostBytes = std::size_t{16} << 10U;
 
   void begin(const outbox::View& view) override {
-    if (view.level < 3 || !view.is_open(ServiceKind::ledger)) return;
+    if (!view.is_open(ServiceKind::ledger)) return;
     const wire::Decoded<products::Answer> answer(
         view.query(ServiceKind::products, wire::encode_as<ledger::ShopQuestion>(ledger::AskUnrecordedPurchases{})));
     const auto* found = answer.get_if<products::Purchases>();
@@ -41,7 +41,6 @@ class InvoicingJobs final : public outbox::Sequence {
   /// Returns nothing if the owners are not known yet.
   static std::optional<std::vector<consigned::GoodsOwner>> owners_of(const outbox::View& view,
                                                                      const Purchase& purchase) {
-    if (!has(view.level, Feature::lot_handover)) return std::vector<consigned::GoodsOwner>();
     const wire::Decoded<consigned::ShopAnswer> answer(view.query(
         ServiceKind::products, wire::encode_as<consigned::ShopQuestion>(consigned::AskGoodsOwners{purchase.number})));
     auto* found = answer.get_if<consigned::GoodsOwners>();

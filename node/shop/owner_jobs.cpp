@@ -16,7 +16,7 @@ class OwnerJobs final : public outbox::Source {
   OwnerJobs() : Source({.interval = 100ms}) {}
 
   bool list(const outbox::View& view, outbox::Jobs& due) override {
-    if (!has(view.level, Feature::lot_handover) || view.directory == nullptr) return true;
+    if (view.directory == nullptr) return true;
     const wire::Decoded<consigned::ShopAnswer> answer(
         view.query(ServiceKind::products, wire::encode_as<consigned::ShopQuestion>(consigned::AskOwnerWork{})));
     const auto* work = answer.get_if<consigned::OwnerWork>();

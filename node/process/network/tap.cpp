@@ -59,7 +59,6 @@ void Tap::publish_identities(const Message& message, const wire::TappedClient& f
     tapped.size = frame.size / share;
     note_identity(one, tapped);
     if constexpr (requires { explain(one, tapped); }) explain(one, tapped);
-    if (!has(level_, Feature::named_calls)) tapped.request = 0;
     publish(std::move(tapped));
   };
   if constexpr (std::same_as<Message, wire::Calls>)

@@ -21,9 +21,6 @@ class Tap {
   /// Somebody subscribed to this prefix, or nobody does any more.
   void on_subscribed(TimePoint now, BytesView prefix, bool wanted);
 
-  /// The cluster's feature level. Older sniffers can read the tap until it rises.
-  void set_level(Level level) { level_ = level; }
-
   /// To a node; uid 0: to an address.
   void sent(Uid to, BytesView frame) {
     if (wanted_) copy(to, frame);
@@ -56,7 +53,6 @@ class Tap {
 
   const wire::Envelope self_;
   bus::Bus& bus_;
-  Level level_ = kFirstLevel;
   bool wanted_ = false;
   TimePoint mark_at_ = kNever;
   std::map<Bytes, ClientId, std::less<>> clients_;  ///< by routing id, as far as they were heard since the tap is open

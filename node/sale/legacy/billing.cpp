@@ -233,18 +233,6 @@ void Billing::end(const Charged& charged) {
   pending_.erase(pending);
 }
 
-std::vector<payment::Call> Billing::charges(Currency currency) const {
-  std::vector<payment::Call> all;
-  for (const auto& [key, place] : pending_) {
-    const Invoice& invoice = invoices_[place.invoice - 1];
-    if (const Payment& one = invoice.payments[place.line]; one.state == PaymentState::pending)
-      all.emplace_back(payment::Charge{key, invoice.bidder, {one.amount, currency}});
-    else
-      all.emplace_back(payment::Refund{key});
-  }
-  return all;
-}
-
 // ---- snapshots --------------------------------------------------------------------------------------------------
 
 void Billing::append_to(RopeBuilder& snapshot) const {

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "common/base/rope.hpp"
-#include "common/wire/payment.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/sale/ledger_link.hpp"
 #include "node/services/records.hpp"
@@ -41,8 +40,6 @@ class Billing {
   Result<void> begin(const SaleBook& book, const Pay& pay);
   /// Records the payment service's response. It is idempotent.
   void end(const Charged& charged);
-  /// The pending charges and refunds to send to the payment service.
-  std::vector<payment::Call> charges(Currency currency) const;
 
   const LedgerLink& link() const { return link_; }
   LedgerLink& link() { return link_; }

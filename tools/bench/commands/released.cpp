@@ -23,14 +23,6 @@ struct ReleasedTyped {
 
 constexpr std::size_t kComparedLots = 500;
 
-/// Version 0.1.0 has no sales, so it is compared in a race on one auction.
-bool has_sales(const TargetOptions& options) {
-  Target target(options);
-  const auto report =
-      wire::decode<wire::StatusReport>(cli::Connection(target.settings(), target.own()->endpoint(0)).status().body);
-  return !report || report->level >= sale::Bid::kSince;
-}
-
 /// Each load gets a new cluster, because the cost of a snapshot grows with the bids that a sale already has.
 Measured measure_accepted(const TargetOptions& options, std::size_t clients, const LoadOptions& load) {
   Target target(options);
@@ -79,14 +71,13 @@ cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
   if (std::isnan(typed.at_least))
     cli::fail_with(cli::Exit::usage, "--at-least: invalid ratio 'nan': expected a number");
   const Duration length = length_option("--for", typed.length);
-  const bool in_sale = has_sales(context.target);
   double common_rate = 0;
   const auto measure = [&](std::size_t run, bool today) {
     context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) +
                 (today ? ", current version" : ", older version"));
     TargetOptions options = context.target;
     if (today) options.own.program.clear();
-    return in_sale ? measure_in_sale(options, length, common_rate) : measure_basics(options, length);
+    return measure_in_sale(options, length, common_rate);
   };
   const auto section = compare_in_turns("released", {"released", "RELEASED"}, {"today", "TODAY"}, typed.runs, measure);
   context.show({section});

@@ -68,7 +68,7 @@ TEST_CASE("a node takes part at once when all voters have answered, and with a m
   CHECK(all.is_in());
 
   Return most;
-  most.admission.cannot_answer(Uid{3});  // of the first release
+  CHECK(most.hear(3).empty());
   CHECK_FALSE(most.is_in());
   CHECK(most.admission.next_deadline() == kStart + kPatience);
   CHECK(most.is_in(kPatience));

@@ -252,8 +252,8 @@ class Cluster {
     add("boss", house);
     for (const char* name : {"ann", "clerk", "cashier"}) add(name, bidder);
     send(accounts, customers::SetRights{"ann", bidder, Money{500'000, {}}});
-    send(accounts, customers::SetRights{"clerk", bidder, {}, level_ >= 3});
-    send(accounts, customers::SetRights{"cashier", bidder, {}, level_ >= 3, has(level_, Feature::sale_day)});
+    send(accounts, customers::SetRights{"clerk", bidder, {}, true});
+    send(accounts, customers::SetRights{"cashier", bidder, {}, true, true});
   }
 
   void add_sales() {
@@ -264,7 +264,7 @@ class Cluster {
     sale::Register paddle;
     paddle.bidder = "ann";
     send(add("published", false), paddle);
-    if (level_ >= directory::PublishSale::kSince) add("draft", true);
+    add("draft", true);
     send(add("archived", false), sale::Intervene{"", sale::Action::end, {}, "over"});
     send(sales_.back(), sale::Archive{true});
     REQUIRE(world_.run_until([this] { return static_cast<bool>(metadata().sales.at("archived").archived); }));
@@ -368,12 +368,11 @@ TEST_CASE("the gateway decides every request as verdicts.txt records") {
   std::ofstream details;
   if (const char* path = std::getenv("GAVEL_VERDICT_DETAILS")) details.open(path);
   Lines lines = all_requests();
-  for (Level level = kFirstLevel; level <= kLevel; ++level) {
+  for (Level level = kOldestServedLevel; level <= kLevel; ++level) {
     for (const bool keyed : {false, true}) {
       Cluster cluster(level, keyed);
       const std::string key = keyed ? ", key" : ", no key";
       record(cluster, level, key, lines, details);
-      if (level == kFirstLevel) continue;
       cluster.require_accounts();
       record(cluster, level, key + ", accounts required", lines, details);
     }

@@ -11,13 +11,12 @@ const AuctionBook& book_of(SmallWorld& world, const directory::Auction& auction)
   return world.node(auction.members.back().value).auction(auction.group)->book();
 }
 
-TEST_CASE("from level 6, a sleep or a forward sync-time over an auction's end extends it, without an election") {
-  const Level level = GENERATE(Level{5}, kLevel);
+TEST_CASE("a sleep or a forward sync-time over an auction's end extends it, without an election") {
   const std::uint64_t nodes = GENERATE(1U, 3U);
   const bool sleeps = GENERATE(false, true);
-  CAPTURE(level, nodes, sleeps);
+  CAPTURE(nodes, sleeps);
   SmallWorld world;
-  found(world, nodes, [level](NodeSetup& setup) { setup.level = level; });
+  found(world, nodes);
   const auto auction = start_auction(world, 1, 30min);
   world.run(6s);
   const WallTime end = book_of(world, auction).end();
@@ -33,8 +32,8 @@ TEST_CASE("from level 6, a sleep or a forward sync-time over an auction's end ex
   }
   world.run(4s);
   const auto extension = std::chrono::round<std::chrono::seconds>(book_of(world, auction).end() - end);
-  CHECK(extension == (level == kLevel ? 1h + 30s : 0s));
-  CHECK(book_of(world, auction).outcome().has_value() == (level != kLevel));
+  CHECK(extension == 1h + 30s);
+  CHECK_FALSE(book_of(world, auction).outcome());
   CHECK(world.node(1).replica(auction.group)->promised() == term);
 }
 
@@ -90,12 +89,12 @@ TEST_CASE("where accounts are required, an auction stays open while its leader c
   CHECK(book_of(world, auction).outcome().has_value() == closes);
 }
 
-TEST_CASE("from level 7, an auction stays open while every reachable machine reports that its site is down") {
-  const auto [level, reporting, running, closes] = GENERATE(table<Level, std::uint64_t, std::uint64_t, bool>(
-      {{kLevel, 3, 3, false}, {kLevel, 2, 3, true}, {kLevel, 2, 2, false}, {kLevel, 0, 2, true}, {6, 3, 3, true}}));
-  CAPTURE(level, reporting, running);
+TEST_CASE("an auction stays open while every reachable machine reports that its site is down") {
+  const auto [reporting, running, closes] =
+      GENERATE(table<std::uint64_t, std::uint64_t, bool>({{3, 3, false}, {2, 3, true}, {2, 2, false}, {0, 2, true}}));
+  CAPTURE(reporting, running);
   SmallWorld world;
-  found(world, 3, [oldest = level](NodeSetup& setup) { setup.level = setup.self.uid == Uid{1} ? oldest : kLevel; });
+  found(world, 3);
   const auto auction = start_auction(world, 1, 8s);
   world.run(500ms);
   if (running == 2) world.kill(1);

@@ -1,7 +1,6 @@
 // Backups and restores between programs of different feature levels.
 #include <catch2/catch.hpp>
 
-#include "common/base/features.hpp"
 #include "common/order/applier.hpp"
 #include "node/core/services.hpp"
 #include "node/host/backup_import.hpp"
@@ -13,37 +12,24 @@ namespace {
 using Catch::Matchers::Contains;
 
 /// Node 1's refusal of a backup by a client of this level, or an empty string.
-std::string backup_refusal(SmallWorld& world, GroupId group, Level client_level, bool with_unapplied_entries) {
+std::string backup_refusal(SmallWorld& world, GroupId group, Level client_level) {
   const wire::Envelope envelope{"gavel", {}, {99}, {client_level}};
   world.client_sends_bytes(1, "backup", wire::seal(envelope, wire::Hello{{8}, "backup"}));
-  world.client_sends_bytes(1, "backup",
-                           wire::seal(envelope, wire::BackupQuery{1, group, 0, false, with_unapplied_entries}));
+  world.client_sends_bytes(1, "backup", wire::seal(envelope, wire::BackupQuery{1, group, 0, false, false}));
   const auto piece = world.next<wire::BackupPiece>("backup");
   REQUIRE(piece);
   return piece.value_or(wire::BackupPiece{}).message;
 }
 
-TEST_CASE("above level 9, an older client gets an auction's state, but not its unapplied entries") {
-  constexpr Level kNine = level_of(Feature::kept_debits);
-  const Level level = kNine + GENERATE(0U, 1U);
+TEST_CASE("a client can back up a group only if it has the group's level") {
+  const Level level = GENERATE(kOldestServedLevel, kLevel);
   SmallWorld world;
   found(world, 1, [level](NodeSetup& setup) { setup.level = level; });
   const GroupId auction = start_auction(world, 1, 600s).group;
-  world.client_sends(1, "ann", wire::Hello{{9}, "ann"});
-  const SessionId session = world.open_session(1, "ann", auction);
   world.run(1s);
   REQUIRE(world.node(1).replica(auction)->level() == level);
-  CHECK(backup_refusal(world, auction, level - 1, true).empty());
-
-  world.at(1).sync_time = 2s;
-  world.client_sends(1, "ann", command(auction, session, 1, bid_of(9000)));
-  REQUIRE(world.run_until([&] { return !world.node(1).replica(auction)->tail().empty(); }));
-  CHECK(backup_refusal(world, auction, level - 1, false).empty());
-  const std::string refusal = backup_refusal(world, auction, level - 1, true);
-  if (level == kNine)
-    CHECK(refusal.empty());
-  else
-    CHECK_THAT(refusal, Contains("too old to back up this cluster"));
+  CHECK(backup_refusal(world, auction, level).empty());
+  CHECK_THAT(backup_refusal(world, auction, level - 1), Contains("too old to back up this cluster"));
 }
 
 TEST_CASE("a node asks for an upgrade instead of restoring a state of a newer level") {

@@ -127,8 +127,7 @@ class Market {
   Bank bank;
   int mute_rounds = 0;     ///< so long the bank does what it is asked, and its answers are lost
   int failing_rounds = 0;  ///< Refunds fail for this long, if the bank has a verdict for that.
-  Level level = kLevel;
-  int pay_commands = 0;  ///< How often the winner had to pay.
+  int pay_commands = 0;    ///< How often the winner had to pay.
   std::map<std::string, directory::Auction> auctions;
   std::uint64_t lamp = 0;
 
@@ -149,7 +148,7 @@ class Market {
       return service == ServiceKind::products ? products.machine.query(question) : customers.machine.query(question);
     };
     std::vector<payment::Call> payments;
-    outbox::Turn turn{at_, {level, products.now, auctions, query}, last_ticket_, payments};
+    outbox::Turn turn{at_, {kLevel, products.now, auctions, query}, last_ticket_, payments};
     for (auto& box : outboxes_) look(box, turn);
     for (auto& call : payments)
       under_way_.push_back({false, [this, call, life = life_] {
@@ -298,15 +297,12 @@ TEST_CASE("a purchase whose refund fails keeps its stock and stays open until th
   }
 }
 
-TEST_CASE("a decline's reason is stored at level 3, and a group of level 2 is told none") {
-  for (const Level level : {Level{2}, Level{3}}) {
-    Market market;
-    market.level = level;
-    market.run(-1, Fate::lost);
-    const auto found = market.products.ask<products::Declines>(products::AskDeclines{{"Poor", {}}, {"key-poor-1"}});
-    REQUIRE(found.declines.size() == (level == 3 ? 1 : 0));
-    if (level == 3) CHECK(found.declines.front().reason == "insufficient funds");
-  }
+TEST_CASE("a decline's reason is stored") {
+  Market market;
+  market.run(-1, Fate::lost);
+  const auto found = market.products.ask<products::Declines>(products::AskDeclines{{"Poor", {}}, {"key-poor-1"}});
+  REQUIRE(found.declines.size() == 1);
+  CHECK(found.declines.front().reason == "insufficient funds");
 }
 
 TEST_CASE("a restored auction with another winner or price is paid once, whoever dies meanwhile") {
@@ -317,9 +313,8 @@ TEST_CASE("a restored auction with another winner or price is paid once, whoever
       {{declined, eur(900), "Ada"}, {approved, eur(900), "Ada"}},
       {{undone, eur(700), "Ada"}, {approved, eur(700), "Ada"}}};
   for (const auto& charges : before_the_restore) {
-    const auto play = [&charges](int dies_before, Fate fate, Level level) {
+    const auto play = [&charges](int dies_before, Fate fate) {
       Market market;
-      market.level = level;
       market.auctions["lot-1"].restored = true;
       for (std::size_t i = 0; i < charges.size(); ++i)
         market.bank.journal["auction:lot-1#" + std::to_string(i + 1)] = charges[i];
@@ -328,13 +323,12 @@ TEST_CASE("a restored auction with another winner or price is paid once, whoever
       const int steps = market.run(dies_before, fate);
       check_books(market);
       CHECK(market.bank.taken() == 300 + 700);
-      if (level == 3) CHECK(market.pay_commands == 1);
+      CHECK(market.pay_commands == 1);
       return steps;
     };
-    play(-1, Fate::lost, 2);
-    const int steps = play(-1, Fate::lost, 3);
+    const int steps = play(-1, Fate::lost);
     for (const Fate fate : {Fate::lost, Fate::late})
-      for (int step = 0; step < steps; ++step) play(step, fate, 3);
+      for (int step = 0; step < steps; ++step) play(step, fate);
   }
 }
 

@@ -53,13 +53,8 @@ TEST_CASE_METHOD(RestingHouse, "the members of an idle group beat once a second,
   CHECK(replica(follower)->promised() == term);
 }
 
-TEST_CASE("nobody rests in a small house, nor among nodes of the first release") {
+TEST_CASE("nobody rests in a small house") {
   CHECK(RestingHouse([](NodeSetup& /*setup*/) {}).frames_in(1s) > 30);
-  const auto former = [](NodeSetup& setup) {
-    RestingHouse::restful(setup);
-    setup.level = kFirstLevel;
-  };
-  CHECK(RestingHouse(former).frames_in(1s) > 30);
 }
 
 TEST_CASE_METHOD(RestingHouse, "a resting group answers at once, through any node, and comes to rest again") {

@@ -6,9 +6,8 @@ namespace gavel::host {
 namespace {
 
 struct PooledCluster {
-  explicit PooledCluster(Level level = kLevel)
-      : configure([level](NodeSetup& setup) {
-          setup.level = level;
+  PooledCluster()
+      : configure([](NodeSetup& setup) {
           setup.rest_from = 1;
           setup.options.hold_down = 200ms;
         }) {
@@ -54,7 +53,7 @@ struct PooledCluster {
 
 TEST_CASE_METHOD(PooledCluster, "a spare's traffic does not grow with the cluster") {
   const double before = traffic_of_spare();
-  CHECK(10 * before < PooledCluster(3).traffic_of_spare());
+  REQUIRE(before > 0);
   grow(20);
   CHECK(traffic_of_spare() == Approx(before).epsilon(0.15));
 }

@@ -51,11 +51,10 @@ void check_billed_as_sold(const BilledRoom& room) {
 
 }  // namespace
 
-TEST_CASE("a sale does not use the ledger below level 3, or before its first billing") {
+TEST_CASE("a sale does not use the ledger before its first billing") {
   BilledRoom room;
-  room.level = GENERATE(2U, 3U);
+  room.level = 3;
   room.sell("1", "ann");
-  if (room.level == 2) room.done(IssueInvoices{});
   room.done(Archive{true});
   room.run_jobs();
   CHECK(room.delivered.empty());
@@ -75,9 +74,9 @@ TEST_CASE("invoices of level 2 move once, with their payments and pending charge
   room.done(IssueInvoices{});
   const auto as_released = [&] { return wire::encode_any_at(Answer(Invoices{room.invoices()}), 2); };
   const Bytes before = as_released();
-  const auto charges = room.sale.book().billing().charges({});
+  const std::string pending = room.sale.book().billing().invoices().at(0).payments.back().reference;
 
-  room.level = 3;
+  room.level = kLevel;
   const int dies_at = GENERATE(range(0, 5));
   for (int i = 0; i <= dies_at; ++i) room.step(i == dies_at);
   room.run_jobs();
@@ -86,7 +85,7 @@ TEST_CASE("invoices of level 2 move once, with their payments and pending charge
   REQUIRE(has_invoices_in_ledger(room.sale.book()));
   CHECK(as_released() == before);
   const auto& cards = room.ledger->store().cards();
-  CHECK(cards.under_way("winter-0001").value().key == std::get<payment::Charge>(charges.at(0)).key);
+  CHECK(cards.under_way("winter-0001").value().key == pending);
   CHECK(cards.under_way("winter-0002").value().state == cards::CardState::cancelling);
   room.end_card_payment(cards.under_way("winter-0001").value().key, cards::CardState::paid);
   CHECK(open_of(room.invoices().at(0)) == 0);

@@ -1,0 +1,154 @@
+// Today's library on the data that the example service of version 1.8.0 wrote (README.md).
+#include <unistd.h>
+
+#include <array>
+#include <catch2/catch.hpp>
+#include <cstdlib>
+#include <fstream>
+#include <map>
+#include <optional>
+#include <sstream>
+
+#include "common/base/digest.hpp"
+#include "common/group/host.hpp"
+#include "common/keys/key_file.hpp"
+#include "common/order/applier.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
+
+namespace gavel::group::released_test {
+namespace {
+
+using Values = std::map<std::string, std::string>;
+
+Bytes lines_of(const Values& values) {
+  Bytes lines;
+  for (const auto& [key, value] : values) lines.append(key).append(" ").append(value).append("\n");
+  return lines;
+}
+
+/// Has the commands, replies, digest and snapshot format of that example, which may have changed since.
+class Store final : public order::StateMachine {
+ public:
+  std::uint16_t kind() const override { return 1001; }
+  Bytes apply(const order::CommandContext& /*context*/, BytesView command, Events& /*events*/) override {
+    std::istringstream words{Bytes(command)};
+    std::string verb;
+    std::string key;
+    std::string value;
+    words >> verb >> key >> value;
+    values_[key] = verb == "append" ? values_[key] + value : value;
+    ++applied;
+    return "ok";
+  }
+  Bytes query(BytesView /*question*/) const override { return lines_of(values_); }
+  Rope snapshot() const override { return lines_of(values_); }
+  Result<void> restore(BytesView snapshot) override {
+    values_.clear();
+    std::istringstream words{Bytes(snapshot)};
+    for (std::string key, value; words >> key >> value;) values_[key] = value;
+    restored = values_.size();
+    return {};
+  }
+  Digest digest() const override {
+    Digest sum;
+    for (const auto& [key, value] : values_) sum.value += digest_of(Bytes(key).append(" ").append(value)).value;
+    return sum;
+  }
+
+  std::size_t restored = 0;  ///< The number of keys in the snapshot.
+  std::size_t applied = 0;
+
+ private:
+  Values values_;
+};
+
+/// What write_compacted_samples.py has stored.
+Values written() {
+  Values values{{"large", "small"}};
+  for (int i = 0; i < 100; ++i)
+    values["key" + std::to_string(i)] = "value" + std::to_string(i) + (i < 50 ? "+tail" : "");
+  return values;
+}
+
+class Sample {
+ public:
+  Sample() {
+    const std::string unpack = "tar -xf '" GAVEL_LIBRARY_SAMPLE "' -C '" + directory_.path() + "'";
+    REQUIRE(std::system(unpack.c_str()) == 0);
+    // The data names fixed ports. Each process gets its own address, so that concurrent runs stay apart.
+    const auto process = static_cast<unsigned>(::getpid());
+    std::ofstream(path("hosts")) << "localhost 127." << 1 + (process >> 16U) << '.' << (process >> 8U) % 256 << '.'
+                                 << process % 256 << '\n';
+    ::setenv("GAVEL_TEST_HOSTS", path("hosts").c_str(), 1);
+  }
+
+  std::string path(const std::string& name) const { return directory_.path() + "/" + name; }
+
+  Settings settings_of(std::size_t member) const {
+    const std::vector<std::string> members{"localhost:7410", "localhost:7420", "localhost:7430"};
+    return {.data = path("m" + std::to_string(member)),
+            .members = members,
+            .self = members.at(member),
+            .keys = {keys::read_lock(path("key")).value()}};
+  }
+
+  const Store& start(const Settings& settings) {
+    auto store = std::make_unique<Store>();
+    const Store& started = *store;
+    auto host = Host::open(settings, std::move(store));
+    INFO((host ? "" : host.error().message));
+    REQUIRE(host);
+    hosts_.push_back(*std::move(host));
+    return started;
+  }
+
+  /// Sends a command. Without one, it reads the whole state.
+  Bytes ask(std::size_t member, const Bytes& command = {}) {
+    std::optional<Bytes> reply;
+    const Then then = [&reply](const Result<Bytes>& result) { reply = result ? *result : result.error().message; };
+    Host& asked = *hosts_.at(member);
+    command.empty() ? asked.query_within(2min, {}, then) : asked.command_within(2min, command, then);
+    while (!reply)
+      for (const auto& host : hosts_)
+        if (const auto polled = host->poll(1ms); !polled) FAIL(polled.error().message);
+    return *reply;
+  }
+
+ private:
+  store::Directory directory_;
+  std::vector<std::unique_ptr<Host>> hosts_;
+};
+
+TEST_CASE_METHOD(Sample, "library members of 1.8.0 continue from their snapshots and log tails") {
+  const std::array stores{&start(settings_of(0)), &start(settings_of(1)), &start(settings_of(2))};
+  Values values = written();
+  for (std::size_t member = 0; member < stores.size(); ++member) {
+    CAPTURE(member);
+    CHECK(ask(member) == lines_of(values));
+    CHECK(stores.at(member)->restored == values.size());
+    CHECK(stores.at(member)->applied > 50);
+  }
+  CHECK(ask(2, "append key0 +today") == "ok");
+  values["key0"] += "+today";
+  CHECK(ask(0) == lines_of(values));
+}
+
+TEST_CASE_METHOD(Sample, "a stopped library member of 1.8.0 can be backed up") {
+  const auto backup = backup_stopped_member(settings_of(GENERATE(0U, 1U, 2U)), std::make_unique<Store>());
+  REQUIRE(backup);
+  const auto state = wire::decode<order::AppliedState>(*backup->snapshot.state.joined()).value();
+  CHECK(*state.machine.joined() == lines_of(written()));
+}
+
+TEST_CASE_METHOD(Sample, "a library backup of 1.8.0 starts a new group") {
+  Settings settings = settings_of(0);
+  settings.data = path("restored");
+  settings.name = "restored";
+  settings.members = {settings.self};
+  REQUIRE(restore_backup(path("group.backup"), settings, std::make_unique<Store>()));
+  start(settings);
+  CHECK(ask(0) == lines_of(written()));
+}
+
+}  // namespace
+}  // namespace gavel::group::released_test
