@@ -15,7 +15,7 @@ class Artwork {
  public:
   Artwork(cli::Cluster& cluster, cli::FileClient& files) : cluster_(cluster), files_(files) {}
 
-  /// Empty if the house has no profile, or the cluster runs release 1.0.0.
+  /// Empty if the house has no profile.
   cli::ClusterResult<office::Brand> brand();
   /// A photograph that cannot be read is left out, because the document is complete without it.
   cli::ClusterResult<office::PrintOptions> options_for(const ledger::Document& document);

@@ -75,9 +75,6 @@ class IssuedFiles::Impl {
     return ledger_response<Wanted, Family>(outcome);
   }
 
-  /// True unless the cluster is known to lack the feature.
-  bool has_feature(Feature feature) { return !cluster_ || has(cluster_->level().value_or(kLevel), feature); }
-
   using LayOut = std::function<office::Document(office::PrintOptions&)>;
   ClusterResult<Pdf> render(const ledger::Document& source, const LayOut& lay_out) {
     if (const auto connected = connect(); !connected) return fail(connected.error());
@@ -196,10 +193,8 @@ ClusterResult<Bytes> IssuedFiles::receipt_for(const ledger::Statement& invoice, 
   if (invoice.credited != 0 && invoice.document.issuer.charity) {
     auto found = impl_->ask<filing::FoundDocument, filing::Answer>(
         wire::encode_as<filing::Question>(filing::AskDocumentAsOperator{invoice.document.number, true}));
-    if (found)
-      corrections = std::move(found->corrections);
-    else if (impl_->has_feature(Feature::gala_corrections))
-      return fail(found.error());
+    if (!found) return fail(found.error());
+    corrections = std::move(found->corrections);
   }
   return if_complete(impl_->render(invoice.document, [&](office::PrintOptions& options) {
     return office::payment_receipt({&invoice, 1}, now, options, corrections);

@@ -195,7 +195,7 @@ ClusterResult<std::vector<files::Entry>> FileClient::list(Store store) {
   for (;;) {
     const FileReply reply =
         impl_->link.ask_any_node(files::ListFiles{all.empty() ? Bytes() : all.back().hash, store == Store::former});
-    if (all.empty() && (reply.is(files::Problem::not_found) || impl_->link.is_cluster_too_old())) return all;
+    if (all.empty() && reply.is(files::Problem::not_found)) return all;
     const auto page = reply.as<files::FileList>();
     if (!page) return fail(page.error());
     all.insert(all.end(), page->entries.begin(), page->entries.end());
@@ -211,7 +211,6 @@ ClusterResult<std::vector<files::Hash>> FileClient::used_by(GroupId group) {
       if (FileReply caught_up = impl_->link.catch_up(group, slot); caught_up.error) return caught_up;
       return impl_->link.ask(files::AskFilesUsed{group, slot, all.empty() ? Bytes() : all.back()});
     });
-    if (impl_->link.is_cluster_too_old()) return all;
     const auto page = reply.as<files::FilesUsed>();
     if (!page) return fail(page.error());
     all.insert(all.end(), page->hashes.begin(), page->hashes.end());
@@ -225,7 +224,7 @@ ClusterResult<std::vector<files::Hash>> FileClient::used() {
     if (FileReply caught_up = impl_->link.catch_up(kDirectoryGroup, slot); caught_up.error) return caught_up;
     return impl_->link.ask(files::AskFileOwners{slot});
   });
-  if (reply.is(files::Problem::not_found) || impl_->link.is_cluster_too_old()) return std::vector<files::Hash>();
+  if (reply.is(files::Problem::not_found)) return std::vector<files::Hash>();
   const auto owners = reply.as<files::FileOwners>();
   if (!owners) return fail(owners.error());
   std::set<files::Hash> all;

@@ -49,7 +49,7 @@ class FileClient {
   /// As put(), and needs no login.
   ClusterResult<files::Receipt> put_as_operator(BytesView contents);
   ClusterResult<void> restore(BytesView contents);
-  /// Every stored file, ordered by hash. Empty if the cluster has no store yet, or runs release 1.0.0.
+  /// Every stored file, ordered by hash. Empty if the cluster has no store yet.
   ClusterResult<std::vector<files::Entry>> list(Store store = Store::current);
   /// The files that a group refers to, ascending. It reflects every command that was acknowledged before the call.
   ClusterResult<std::vector<files::Hash>> used_by(GroupId group);
@@ -57,7 +57,7 @@ class FileClient {
   ClusterResult<std::vector<files::Hash>> used();
   /// Removes a file unless it was written again after it was listed. Returns whether it did.
   ClusterResult<bool> remove(const files::Entry& entry);
-  /// Whether the node would remove the file. Requires Feature::stored_archives.
+  /// Whether the node would remove the file.
   ClusterResult<bool> is_removable(const files::Entry& entry);
   /// For each file, a text such as "lot winter/7". It is empty if the cluster cannot tell.
   std::vector<std::string> users_of(const std::vector<files::Hash>& hashes);

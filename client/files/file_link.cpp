@@ -60,10 +60,6 @@ ClusterResult<std::vector<std::string>> FileLink::find_nodes() {
   std::vector<std::string> endpoints{connection.client().gateway_endpoint()};
   for (const auto& node : listed->nodes)
     if (node.life == directory::Life::up && node.uid != outcome.gateway) endpoints.push_back(node.endpoints.client);
-  too_old_ = connection.client().welcomed() && connection.client().level() < files::kFilesSince;
-  if (too_old_)
-    return fail(ErrorKind::rejected,
-                "this cluster has no file store, because it runs an older release. Upgrade all its nodes");
   return endpoints;
 }
 
@@ -139,10 +135,6 @@ FileReply FileLink::ask_all(std::vector<Bytes> requests) {
     if (bus::steady_now() > give_up)
       return {{}, ClusterError{ErrorKind::unavailable, "the file store does not respond"}, Problem::failed};
     auto outcomes = exchange(kDirectoryGroup, wire::CallKind::local, requests);
-    if (connection_->client().welcomed() && connection_->client().level() < files::kFilesSince)
-      return {{},
-              ClusterError{ErrorKind::rejected, "a node runs an older release. Upgrade all nodes"},
-              Problem::unreachable};
     std::vector<Bytes> unfinished;
     for (std::size_t i = 0; i < requests.size(); ++i) {
       last = reply_from(outcomes[i]);

@@ -39,8 +39,6 @@ class FileLink {
   FileLink(Settings settings, const std::string& endpoint);
 
   void act_for(std::optional<wire::Visitor> visitor) { visitor_ = std::move(visitor); }
-  /// The last attempt found that the cluster runs a release without a file store.
-  bool is_cluster_too_old() const { return too_old_; }
 
   /// Runs `attempt` at one node after another, until a node neither fails nor lacks access to the store.
   FileReply at_any_node(const std::function<FileReply()>& attempt);
@@ -64,8 +62,7 @@ class FileLink {
   std::optional<wire::Visitor> visitor_;
   std::string endpoint_;
   std::unique_ptr<Connection> connection_;  ///< To the node that served the last request.
-  bool too_old_ = false;
-  bool is_last_node_ = false;  ///< No other is left to try, so it gets the whole timeout to respond.
+  bool is_last_node_ = false;               ///< No other is left to try, so it gets the whole timeout to respond.
 };
 
 }  // namespace gavel::cli

@@ -11,7 +11,7 @@ namespace gavel::cli {
 /// By the sale's ID.
 using ArchiveCards = std::map<std::string, directory::ArchiveCard>;
 
-/// `own` is as in directory::AskArchives. The result is empty below feature level 4.
+/// `own` is as in directory::AskArchives.
 ClusterResult<ArchiveCards> archive_cards(Cluster& cluster, bool own = false);
 
 }  // namespace gavel::cli

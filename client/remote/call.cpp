@@ -131,7 +131,7 @@ Bytes encode_request(AnyRequest request) {
 Level level_needed_by(BytesView request) {
   const wire::FamilyTable& family = requests::row_of(wire::claimed_kind(request).value_or(0)).family();
   Level needed = kLevel;
-  while (needed > kFirstLevel && wire::DecodedMessage(family, request, needed - 1)) --needed;
+  while (needed > kOldestServedLevel && wire::DecodedMessage(family, request, needed - 1)) --needed;
   return needed;
 }
 
@@ -195,8 +195,7 @@ ClusterResult<void> Cluster::require_level(Level needed) {
 
 Failed Cluster::explain_refusal(BytesView request, const ClusterError& error) {
   const Level needed = level_needed_by(request);
-  // Only pre-release versions run at the first level.
-  if (needed > kFirstLevel + 1 && level().value_or(kLevel) < needed) return upgrade_required(needed);
+  if (needed > kOldestServedLevel && level().value_or(kLevel) < needed) return upgrade_required(needed);
   return fail(error);
 }
 

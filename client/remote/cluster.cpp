@@ -29,15 +29,7 @@ Bytes encoded(wire::MessageRef<directory::Command> c) { return wire::encode_as(c
 Bytes question(wire::MessageRef<auction::Question> q) { return wire::encode_as(q); }
 Bytes encoded(wire::MessageRef<auction::Command> c) { return wire::encode_as(c); }
 
-/// Before every node runs a program that knows a message, the directory cannot read it.
-bool is_too_new(const client::Outcome& outcome) {
-  const wire::Decoded<directory::Reply> reply(outcome.body);
-  const auto* refused = reply.get_if<directory::Refused>();
-  return refused != nullptr && refused->refusal == directory::Refusal::malformed;
-}
-
 ClusterResult<directory::HouseRules> rules_in(const client::Outcome& outcome) {
-  if (is_too_new(outcome)) return directory::HouseRules{};
   return expect<directory::HouseRulesNow, directory::Answer>(outcome).map([](const auto& now) { return now.rules; });
 }
 
@@ -147,10 +139,6 @@ ClusterResult<directory::HouseRules> Cluster::house_rules_near() {
 
 ClusterResult<directory::HouseRules> Cluster::set(const directory::SetHouseRules& rules) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(rules));
-  if (is_too_new(outcome))
-    return fail(
-        ErrorKind::rejected,
-        "cannot change the settings: some nodes run a version without cluster settings; upgrade all nodes first");
   return expect<directory::HouseRulesNow, directory::Reply>(outcome, {Remedy::see_house}).map([](const auto& now) {
     return now.rules;
   });
@@ -230,16 +218,11 @@ ClusterResult<directory::ItemAdded> Cluster::add(const directory::AddItem& item)
 
 ClusterResult<directory::AuctionStarted> Cluster::start(const directory::StartAuction& start) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(start));
-  if (is_too_new(outcome) && start.order != wire::Policy::sequencer)
-    return fail(ErrorKind::rejected,
-                "cannot start the auction: some nodes run a version that supports only the 'sequencer' order; upgrade "
-                "all nodes first");
   return expect<directory::AuctionStarted, directory::Reply>(outcome, {Remedy::see_auctions});
 }
 
 ClusterResult<std::vector<directory::Sale>> Cluster::sales(const std::string& id) {
   const auto outcome = connection_->query(kDirectoryGroup, question(directory::AskSales{id}));
-  if (is_too_new(outcome)) return std::vector<directory::Sale>();
   return expect<directory::Sales, directory::Answer>(outcome).map([](auto answer) { return std::move(answer.sales); });
 }
 
@@ -250,25 +233,13 @@ ClusterResult<std::vector<directory::Sale>> Cluster::sales_near(const std::strin
 }
 
 ClusterResult<std::vector<directory::Sale>> Cluster::current_sales(bool near) {
-  const client::Client& client = connection_->client();
-  if (!client.welcomed() || has(client.level(), Feature::stored_archives)) {
-    const Bytes ask = question(directory::AskSales{.sale = {}, .without_cards = true});
-    const auto outcome = near ? connection_->local(kDirectoryGroup, ask) : connection_->query(kDirectoryGroup, ask);
-    if (!may_be_unknown_request(outcome))
-      return expect<directory::Sales, directory::Answer>(outcome).map([](auto all) { return std::move(all.sales); });
-  }
-  return near ? sales_near() : sales();
+  const Bytes ask = question(directory::AskSales{.sale = {}, .without_cards = true});
+  const auto outcome = near ? connection_->local(kDirectoryGroup, ask) : connection_->query(kDirectoryGroup, ask);
+  return expect<directory::Sales, directory::Answer>(outcome).map([](auto all) { return std::move(all.sales); });
 }
 
 ClusterResult<directory::Sale> Cluster::add(const directory::AddSale& sale) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(sale));
-  if (is_too_new(outcome) && sale.replicas != 0) return fail(ErrorKind::rejected, kReplicasNeedUpgrade);
-  if (is_too_new(outcome) && sale.draft)
-    return fail(ErrorKind::rejected,
-                "cannot add a draft: some nodes run a version without drafts; upgrade all nodes first");
-  if (is_too_new(outcome))
-    return fail(ErrorKind::rejected,
-                "cannot add the sale: some nodes run a version without sales; upgrade all nodes first");
   return expect<directory::Sales, directory::Reply>(outcome, {Remedy::see_sales}).map([](const auto& added) {
     return added.sales.at(0);
   });
@@ -422,14 +393,9 @@ ClusterResult<auction::Presence> Cluster::presence(const directory::Auction& in,
 }
 
 ClusterResult<Told<auction::Summary>> Cluster::show(const directory::Auction& in) {
-  const auto ask = [&](const auction::AskShow& what) {
-    return in_its_group(in, [&](GroupId group) { return connection_->query(group, question(what)); });
-  };
-  auto outcome = ask({connection_->client().level()});
-  if (!outcome) return fail(outcome.error());
-  // Asked again at a gateway of the first release, which cannot read it.
-  const wire::Decoded<auction::Answer> answer(outcome->body);
-  if (answer.get_if<auction::Refused>()) outcome = ask({});
+  auto outcome = in_its_group(in, [&](GroupId group) {
+    return connection_->query(group, question(auction::AskShow{connection_->client().level()}));
+  });
   if (!outcome) return fail(outcome.error());
   auto summary = expect<auction::Summary, auction::Answer>(*outcome);
   if (!summary) return fail(summary.error());

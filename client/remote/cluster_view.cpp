@@ -221,7 +221,6 @@ ClusterResult<void> read_directory(Cluster& cluster, std::vector<directory::Node
   if (!sales && sales.error().kind == ErrorKind::interrupted) return fail(sales.error());
   if (sales) sight.sales.clear();
   for (const auto& sale : sales.value_or(std::vector<directory::Sale>())) sight.sales[sale.group] = sale;
-  if (cluster.connection().client().level() < directory::kPlacementSince) return {};
   auto placement = placement_near(cluster);
   if (!placement) return fail(placement.error());
   sight.placement = *std::move(placement);

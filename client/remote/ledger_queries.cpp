@@ -122,9 +122,10 @@ ClusterResult<std::map<std::string, sale::Amount>> totals_won(Cluster& cluster, 
     if (!is_billed) unbilled.lots.push_back(view.number);
   }
   if (unbilled.lots.empty()) return totals;
-  // A node of release 1.0.0 refuses this query, and its lots have only the sale's rates.
+  const auto listed = sale.call(unbilled);
+  if (!listed) return fail(listed.error());
   std::optional<ledger::TaxTable> table;
-  for (const sale::LotEntry& lot : sale.call(unbilled).value_or(sale::Lots()).lots) {
+  for (const sale::LotEntry& lot : listed->lots) {
     if (!table && ledger::needs_tax_table(lot.terms, terms)) {
       auto read = cluster.call(ledger::AskTaxTable{});
       if (!read) return fail(read.error());
@@ -168,10 +169,7 @@ ClusterResult<ledger::Statement> find_statement(Cluster& cluster, const std::str
 }
 
 ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale, const std::string& invoice) {
-  const auto level = cluster.level();
-  if (!level) return fail(level.error());
   ledger::Disputes disputes;
-  if (!has(*level, Feature::received_money)) return disputes;
   const auto found = cluster.call(payouts::AskDisputedInvoices{sale, invoice});
   if (!found) return fail(found.error());
   for (const payouts::DisputedInvoice& one : found->invoices) disputes[one.id] = one.amount;
@@ -231,11 +229,10 @@ ClusterResult<ledger::Books> read_books(Cluster& cluster, RemoteSale& sale) {
   if (const auto added = add_details(cluster, parties); !added) return fail(added.error());
   if (const auto recalled = recall_deleted_people(cluster, books.statements, parties); !recalled)
     return fail(recalled.error());
-  if (has(books.level, Feature::sale_preparation)) {
-    const auto standing = cluster.call(ledger::AskStandingTerms{});
-    if (!standing) return fail(standing.error());
-    ledger::add_standing_terms(books, *standing);
-  }
+
+  const auto standing = cluster.call(ledger::AskStandingTerms{});
+  if (!standing) return fail(standing.error());
+  ledger::add_standing_terms(books, *standing);
   for (const std::uint32_t revision : ledger::earlier_tax_revisions(books)) {
     auto earlier = cluster.call(ledger::AskTaxTable{revision});
     if (!earlier) return fail(earlier.error());

@@ -24,7 +24,7 @@ ClusterResult<ledger::SaleEntries> read_entries(Cluster& cluster, const std::str
 ClusterResult<std::vector<ledger::Statement>> read_statements(Cluster& cluster, const ledger::AskDocuments& filter);
 /// Fails with ErrorKind::not_found if there is no such document.
 ClusterResult<ledger::Statement> find_statement(Cluster& cluster, const std::string& number);
-/// The open card disputes of a sale, or of one invoice. Empty below feature level 6.
+/// The open card disputes of a sale, or of one invoice.
 ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale,
                                               const std::string& invoice = {});
 /// What the ledger would compute the sale's next documents from.

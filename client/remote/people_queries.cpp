@@ -44,10 +44,8 @@ ClusterResult<people::Person> own_person(Cluster& cluster, bool with_notes) {
 
 ClusterResult<void> open_people(Cluster& cluster) {
   const auto open = cluster.open_standing(std::string(people::kGroupName));
-  if (open) return {};
-  const ErrorKind kind = open.error().kind;
-  return kind == ErrorKind::rejected || kind == ErrorKind::not_found ? upgrade_required(people::AskPeople::kSince)
-                                                                     : fail(open.error());
+  if (!open) return fail(open.error());
+  return {};
 }
 
 ClusterResult<std::optional<GroupId>> find_mail_queue(Cluster& cluster) {

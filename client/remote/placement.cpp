@@ -7,21 +7,9 @@
 namespace gavel::cli {
 namespace {
 
-/// A node of release 1.0.0, or a cluster below feature level 3, refuses the placement messages as malformed. If it
-/// requires a key, the old node forbids them instead, as it does every message that it does not know.
-bool predates_placement(Cluster& cluster, const client::Outcome& outcome) {
-  if (outcome.kind == client::OutcomeKind::forbidden)
-    return cluster.connection().client().level() < directory::kPlacementSince;
-  const wire::Decoded<directory::Reply> reply(outcome.body);
-  const auto* refused = reply.get_if<directory::Refused>();
-  return outcome.kind == client::OutcomeKind::malformed ||
-         (refused != nullptr && refused->refusal == directory::Refusal::malformed);
-}
-
 Bytes placement_query() { return wire::encode_as<directory::Question>(directory::AskPlacement{}); }
 
-ClusterResult<directory::Placement> placement_in(Cluster& cluster, const client::Outcome& outcome) {
-  if (predates_placement(cluster, outcome)) return directory::Placement{};
+ClusterResult<directory::Placement> placement_in(const client::Outcome& outcome) {
   auto now = expect<directory::PlacementNow, directory::Answer>(outcome);
   if (!now) return fail(now.error());
   return std::move(now->placement);
@@ -44,11 +32,11 @@ std::size_t domains_in_service(const directory::Placement& placement, const std:
 }  // namespace
 
 ClusterResult<directory::Placement> placement_near(Cluster& cluster) {
-  return placement_in(cluster, cluster.connection().local(kDirectoryGroup, placement_query()));
+  return placement_in(cluster.connection().local(kDirectoryGroup, placement_query()));
 }
 
 ClusterResult<directory::Placement> placement_now(Cluster& cluster) {
-  return placement_in(cluster, cluster.connection().query(kDirectoryGroup, placement_query()));
+  return placement_in(cluster.connection().query(kDirectoryGroup, placement_query()));
 }
 
 Result<std::uint32_t> parse_replicas(const std::string& text) {
@@ -61,7 +49,6 @@ ClusterResult<void> set_replicas(Cluster& cluster, const std::string& sale, std:
   const Bytes command = sale.empty() ? wire::encode_as<directory::Command>(directory::SetReplicas{replicas})
                                      : wire::encode_as<directory::Command>(directory::SetSaleReplicas{sale, replicas});
   const auto outcome = cluster.connection().command(kDirectoryGroup, command);
-  if (predates_placement(cluster, outcome)) return fail(ErrorKind::rejected, kReplicasNeedUpgrade);
   const auto done = expect<directory::Done, directory::Reply>(outcome, {Remedy::see_house});
   if (!done) return fail(done.error());
   return {};

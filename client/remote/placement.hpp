@@ -11,10 +11,7 @@
 
 namespace gavel::cli {
 
-inline constexpr const char* kReplicasNeedUpgrade =
-    "cannot choose the number of replicas: some nodes run an older version; upgrade all nodes first";
-
-/// Reads the gateway's own copy, which needs no quorum. A node of release 1.0.0 yields an empty placement.
+/// Reads the gateway's own copy, which needs no quorum.
 ClusterResult<directory::Placement> placement_near(Cluster& cluster);
 /// Reads the current placement through the metadata group's leader.
 ClusterResult<directory::Placement> placement_now(Cluster& cluster);

@@ -42,13 +42,6 @@ ClusterResult<RemoteSale> RemoteSale::add(Cluster& cluster, sale::Terms terms, b
   add.draft = draft;
   add.replicas = replicas;
   const auto listed = cluster.add(add);
-  // The client has checked the terms, so the directory can object only to the id, or to a field that it does not know.
-  if (!listed && listed.error().kind == ErrorKind::rejected && !wire::decode_at<sale::Terms>(wire::encode(terms), 2) &&
-      is_item_id(terms.sale) && !open(cluster, terms.sale) && !cluster.auction(terms.sale))
-    return fail(
-        ErrorKind::rejected,
-        listed.error().message +
-            ". If an upgrade is in progress, finish it first: this currency or disclosure needs feature level 3");
   if (!listed) return fail(listed.error());
   RemoteSale added(cluster, *listed);
   if (const auto seen = added.view(); !seen)
@@ -100,7 +93,7 @@ ClusterResult<void> RemoteSale::send(AnyRequest request, Remedy shows_in, void* 
   if (replied || !may_be_unknown_request(outcome_)) return replied;
   // A sale responds like this only to a command that it cannot decode. Its level rises just after the cluster's.
   if (row.mode == requests::Mode::command && wire::claimed_kind(outcome_.body) == sale::Refused::kKind)
-    if (const Level needed = level_needed_by(encoded); needed > sale::Refused::kSince) return upgrade_required(needed);
+    if (const Level needed = level_needed_by(encoded); needed > kOldestServedLevel) return upgrade_required(needed);
   return cluster_->explain_refusal(encoded, replied.error());
 }
 
@@ -177,8 +170,7 @@ ClusterResult<sale::Catalogue> RemoteSale::catalogue_with_ids() {
   for (sale::Catalogue all;;) {
     auto page = call(sale::AskCatalogue{all.lots.empty() ? "" : all.lots.back().terms.number});
     if (!page) return fail(page.error());
-    if (page->lots.empty()) return all;   // A page of long descriptions has fewer than kMaxPage lots.
-    page->ids.resize(page->lots.size());  // A node of an older version sends none.
+    if (page->lots.empty()) return all;  // A page of long descriptions has fewer than kMaxPage lots.
     append_page(all.lots, page->lots);
     append_page(all.ids, page->ids);
   }
@@ -201,7 +193,7 @@ ClusterResult<std::vector<sale::Invoice>> RemoteSale::invoices(const std::string
 }
 
 ClusterResult<std::vector<SaleParty>> RemoteSale::parties() {
-  return empty_before_upgrade(read_pages(*this, sale::AskParties{}, &sale::AskParties::from, &sale::Parties::parties));
+  return read_pages(*this, sale::AskParties{}, &sale::AskParties::from, &sale::Parties::parties);
 }
 
 ClusterResult<sale::Bids> RemoteSale::bids(const std::string& lot, bool of_house) {

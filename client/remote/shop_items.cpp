@@ -56,12 +56,12 @@ ClusterResult<std::vector<products::ShopItem>> managed_items(Cluster& cluster, c
   auto items =
       read_pages(cluster, products::AskManagedItems{by}, &products::AskManagedItems::from, &products::Items::items);
   // The public list also works with an expired login.
-  if (items || (!needs_upgrade(items.error()) && items.error().kind != ErrorKind::not_allowed)) return items;
+  if (items || items.error().kind != ErrorKind::not_allowed) return items;
   return items_of(cluster, by.account);
 }
 
 ClusterResult<products::Listing> listing_of(Cluster& cluster, std::uint64_t item) {
-  return empty_before_upgrade(cluster.call(products::AskListings{{item}})).map([item](auto found) {
+  return cluster.call(products::AskListings{{item}}).map([item](auto found) {
     return found.listings.empty() ? products::Listing{item} : std::move(found.listings.front());
   });
 }

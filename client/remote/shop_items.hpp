@@ -26,9 +26,8 @@ ClusterResult<std::vector<std::string>> all_categories(Cluster& cluster);
 /// Leaves out the items that do not exist.
 ClusterResult<std::vector<products::ShopItem>> read_items(Cluster& cluster, std::vector<std::uint64_t> ids);
 ClusterResult<std::vector<products::ShopItem>> items_of(Cluster& cluster, const std::string& seller);
-/// An admin manages all items. Below feature level 4, these are the items that the caller listed.
+/// An admin manages all items.
 ClusterResult<std::vector<products::ShopItem>> managed_items(Cluster& cluster, const shop::Caller& by);
-/// A cluster below level 3 has no descriptions.
 ClusterResult<products::Listing> listing_of(Cluster& cluster, std::uint64_t item);
 ClusterResult<Photos> photos_of(Cluster& cluster, std::uint64_t item);
 

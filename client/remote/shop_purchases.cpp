@@ -34,7 +34,7 @@ ClusterResult<std::map<std::uint64_t, products::Delivery>> deliveries_of(Cluster
     products::AskDeliveries question{by};
     while (next < purchases.size() && question.purchases.size() < products::kPage)
       question.purchases.push_back(purchases[next++].number);
-    const auto page = empty_before_upgrade(cluster.call(question));
+    const auto page = cluster.call(question);
     if (!page) return fail(page.error());
     for (const products::Delivery& delivery : page->deliveries) all[delivery.purchase] = delivery;
   }
@@ -52,7 +52,7 @@ ClusterResult<std::map<std::string, std::string>> read_declines(Cluster& cluster
     questions.back().keys.push_back(one.key);
   }
   for (const auto& question : questions) {
-    auto page = empty_before_upgrade(cluster.call(question));
+    auto page = cluster.call(question);
     if (!page) return fail(page.error());
     for (auto& [key, reason] : page->declines) reasons[key] = std::move(reason);
   }
@@ -66,7 +66,7 @@ ClusterResult<std::vector<products::Checkout>> open_checkouts(Cluster& cluster, 
     if (one.state == shop::PurchaseState::reserved && question.keys.size() < products::kPage)
       question.keys.push_back(one.key);
   if (question.keys.empty()) return std::vector<products::Checkout>();
-  return empty_before_upgrade(cluster.call(question)).map([](auto found) { return std::move(found.checkouts); });
+  return cluster.call(question).map([](auto found) { return std::move(found.checkouts); });
 }
 
 ClusterResult<Told<shop::Purchase>> change_purchase(Cluster& cluster, RequestFor<products::PurchaseNow> command) {

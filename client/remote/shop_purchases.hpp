@@ -24,7 +24,6 @@ ClusterResult<std::vector<shop::Purchase>> read_purchases(Cluster& cluster, cons
   return read_pages(cluster, request, &Request::before, &products::Purchases::purchases);
 }
 
-// A cluster below feature level 3 has none of these details.
 /// The addresses and shipments, by the purchase's number.
 ClusterResult<std::map<std::uint64_t, products::Delivery>> deliveries_of(Cluster& cluster, const shop::Caller& by,
                                                                          const std::vector<shop::Purchase>& purchases);

@@ -59,10 +59,6 @@ ClusterResult<NewLogin> sign_in(Cluster& cluster, const std::string& name, const
     return fail(checked.error());
   }
   auto session = is_new ? cluster.call(request, help) : cluster.call(enter, help);
-  // Before the upgrade to feature level 3, a name with '@' can only be an account's.
-  if (!session && is_new && !remember &&
-      (needs_upgrade(session.error()) || was_refused(cluster, shop::Refusal::conflict)))
-    session = cluster.call(enter, help);
   if (was_refused(cluster, is_new ? shop::Refusal::code_needed : shop::Refusal::forbidden)) {
     request.code = ask_code();
     session = cluster.call(request, help);
@@ -86,7 +82,7 @@ ClusterResult<shop::Caller> sign_in_by_link(Cluster& cluster, const std::string&
 }
 
 ClusterResult<std::string> weakness_of(Cluster& cluster, const std::string& name, const desk::Password& password) {
-  const auto checked = empty_before_upgrade(cluster.call(desk::CheckPassword{name, password}));
+  const auto checked = cluster.call(desk::CheckPassword{name, password});
   if (was_refused(cluster, shop::Refusal::password_too_short) ||
       was_refused(cluster, shop::Refusal::password_too_common))
     return checked.error().message;

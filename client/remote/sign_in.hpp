@@ -1,4 +1,4 @@
-// Logs in and changes passwords, with the second factor and the fallbacks for older clusters.
+// Logs in and changes passwords, with the second factor.
 #pragma once
 
 #include <functional>
@@ -19,14 +19,13 @@ struct NewLogin {
   shop::Caller caller;
   WallTime until;
 };
-/// `name` may be an e-mail address. `ask_code` is called if the account has a second factor. A login that needs
-/// nothing new uses the request of version 1.0.0, so it works with every cluster.
+/// `name` may be an e-mail address. `ask_code` is called if the account has a second factor.
 ClusterResult<NewLogin> sign_in(Cluster& cluster, const std::string& name, const desk::Password& password,
                                 bool remember, const std::function<desk::Password()>& ask_code);
 /// Logs in to the account that requested a verification link.
 ClusterResult<shop::Caller> sign_in_by_link(Cluster& cluster, const std::string& token, const desk::Password& password,
                                             const std::function<desk::Password()>& ask_code);
-/// Returns which password rule a new password breaks. Empty if it breaks none, or if the cluster is too old to check.
+/// Returns which password rule a new password breaks. Empty if it breaks none.
 ClusterResult<std::string> weakness_of(Cluster& cluster, const std::string& name, const desk::Password& password);
 /// Returns the login to continue with, which may be a new one.
 ClusterResult<shop::Caller> replace_password(Cluster& cluster, const shop::Caller& by, const desk::Password& password,

@@ -85,10 +85,8 @@ void report_restic_conflict(const House& house, bool has_conflict) {
   raise_finding(house, wire::finding::kOffSiteConflict, text);
 }
 
-/// A cluster that is not upgraded cannot hold its mail, so it only reports the conflict.
 void set_house_replaced(const House& house, bool replaced) {
   cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
-  if (!has(cli::need(cluster.level()), Feature::replaced_houses)) return;
   cli::need(cluster.call(mail::SetHouseReplaced{.replaced = replaced}));
   if (replaced) log_warning("backup", "another server has replaced this house, so all e-mail is held");
 }

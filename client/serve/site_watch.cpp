@@ -19,7 +19,6 @@ void report_site_to_nodes(const House& house) {
   const cli::Settings settings = cli::settings_for_one_node(house.operator_settings());
   cli::Cluster cluster = cli::need(cli::Cluster::at(settings));
   const wire::StatusReport own = cli::need(cli::report_of(cluster.connection()));
-  cli::need(cluster.require_level(wire::ReportSiteDown::kSince));
   const auto nodes = cli::need(cluster.nodes());
   // A node that misses this report gets the next one.
   cli::at_once(nodes.size(), [&](std::size_t i) {

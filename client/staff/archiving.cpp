@@ -1,7 +1,6 @@
 #include "client/staff/archiving.hpp"
 
 #include "client/remote/ledger_queries.hpp"
-#include "client/staff/paddle_raise.hpp"
 #include "common/ledger/journal.hpp"
 
 namespace gavel::staff {
@@ -21,12 +20,6 @@ std::string unsettled_hammer_warning(cli::Cluster& cluster, const std::string& i
 
 cli::ClusterResult<sale::Done> archive_sale(cli::Cluster& cluster, cli::RemoteSale& remote, bool unsettled) {
   if (unsettled) return remote.call(sale::Archive{true});
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (!has(*level, Feature::cluster_rules)) {
-    if (const auto checked = let_ledger_check_pledges(cluster, remote); !checked) return cli::fail(checked.error());
-    return remote.call(sale::Archive{});
-  }
   auto done = remote.call(sale::Archive{});
   if (done) done->message = unsettled_hammer_warning(cluster, remote.id());
   return done;

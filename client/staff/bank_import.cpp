@@ -24,7 +24,7 @@ namespace {
 /// The currency of the sales and their defaults, or else the one from the house's set-up. Nothing if there are several.
 cli::ClusterResult<std::optional<Currency>> currency_before_billing(cli::Cluster& cluster) {
   std::set<Currency> currencies;
-  const auto defaults = cli::empty_before_upgrade(cluster.call(ledger::AskDefaultTerms{}));
+  const auto defaults = cluster.call(ledger::AskDefaultTerms{});
   if (!defaults) return cli::fail(defaults.error());
   if (const auto& terms = defaults->terms) currencies.insert(terms->limit.currency);
   const auto sales = cluster.current_sales();
@@ -44,8 +44,6 @@ cli::ClusterResult<std::optional<Currency>> currency_before_billing(cli::Cluster
 cli::ClusterResult<void> add_lines_and_runs(cli::Cluster& cluster, bank::LedgerView& books) {
   const auto level = cluster.level();
   if (!level) return cli::fail(level.error());
-  books.keeps_lines = has(*level, Feature::open_bank_lines);
-  books.keeps_all_debits = has(*level, Feature::kept_debits);
   books.explains_debits = has(*level, Feature::explained_debits);
   auto lines = read_statement_lines(cluster, false);
   if (!lines) return cli::fail(lines.error());
@@ -113,26 +111,26 @@ cli::ClusterResult<void> read_payees(cli::Cluster& cluster, const std::set<ledge
 }  // namespace
 
 cli::ClusterResult<std::vector<payouts::PayoutRun>> read_run_headers(cli::Cluster& cluster) {
-  auto runs = cli::empty_before_upgrade(
-      cli::read_pages(cluster, payouts::AskPayoutRuns{}, &payouts::AskPayoutRuns::before, &payouts::PayoutRuns::runs));
+  auto runs =
+      cli::read_pages(cluster, payouts::AskPayoutRuns{}, &payouts::AskPayoutRuns::before, &payouts::PayoutRuns::runs);
   if (runs) std::ranges::reverse(*runs);
   return runs;
 }
 
 cli::ClusterResult<std::vector<ledger::BankLayout>> read_bank_layouts(cli::Cluster& cluster) {
-  return cli::empty_before_upgrade(cli::read_pages(cluster, ledger::AskBankLayouts{}, &ledger::AskBankLayouts::after,
-                                                   &ledger::StoredBankLayouts::layouts));
+  return cli::read_pages(cluster, ledger::AskBankLayouts{}, &ledger::AskBankLayouts::after,
+                         &ledger::StoredBankLayouts::layouts);
 }
 
 cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
   // The documents come first, so that the later lists cover all of their payments.
   auto issued = cli::read_statements(cluster, {});
   if (!issued) return cli::fail(issued.error());
-  auto transfers = cli::empty_before_upgrade(cli::read_pages(
-      cluster, ledger::AskTransfers{}, &ledger::AskTransfers::after, &ledger::TransferredPayments::payments));
+  auto transfers = cli::read_pages(cluster, ledger::AskTransfers{}, &ledger::AskTransfers::after,
+                                   &ledger::TransferredPayments::payments);
   if (!transfers) return cli::fail(transfers.error());
-  auto known = cli::empty_before_upgrade(
-      cli::read_pages(cluster, ledger::AskBankLines{}, &ledger::AskBankLines::after, &ledger::KnownBankLines::lines));
+  auto known =
+      cli::read_pages(cluster, ledger::AskBankLines{}, &ledger::AskBankLines::after, &ledger::KnownBankLines::lines);
   if (!known) return cli::fail(known.error());
   bank::LedgerView books{*std::move(issued), *std::move(transfers), *std::move(known)};
   auto layouts = read_bank_layouts(cluster);
@@ -171,7 +169,7 @@ cli::ClusterResult<void> add_account_holders(cli::Cluster& cluster, const bank::
   std::set<ledger::Amount> debited;
   for (const bank::Line& line : file.lines)
     if (line.amount.minor < 0) debited.insert(line.amount.minor);
-  if (debited.empty() || !books.keeps_lines) return {};
+  if (debited.empty()) return {};
   auto read = read_payees(cluster, debited, books);
   if (!read)
     read.error().message = "cannot read the consignors' names and account holders: " + read.error().message +
@@ -195,9 +193,7 @@ cli::ClusterResult<void> keep_bank_lines(cli::Cluster& cluster, bank::LedgerView
   for (int conflicts = 0; std::ranges::any_of(proposals, &bank::Proposal::is_new); ++conflicts) {
     auto sent = send_lines_to_keep(cluster, bank::lines_to_keep(proposals),
                                    books.lines.empty() ? 0 : books.lines.back().id, progress);
-    if (!sent && cli::needs_upgrade(sent.error())) {
-      books.keeps_lines = false;
-    } else if (!sent && (sent.error().code != "edit_conflict"_code || conflicts == kMaxConflicts)) {
+    if (!sent && (sent.error().code != "edit_conflict"_code || conflicts == kMaxConflicts)) {
       sent.error().message += ". Import the file again to store its open lines. No line is booked twice";
       return sent;
     }
@@ -241,7 +237,6 @@ cli::ClusterResult<bool> store_bank_layout(cli::Cluster& cluster, bank::Statemen
   auto layout = bank::layout_to_store(file, results);
   if (!layout) return false;
   if (auto stored = cluster.call(ledger::StoreBankLayout{*layout}); !stored) {
-    if (cli::needs_upgrade(stored.error())) return false;
     stored.error().message.insert(0, "could not store your answers for this bank's next file: ");
     return cli::fail(stored.error());
   }

@@ -14,18 +14,17 @@
 namespace gavel::staff {
 
 cli::ClusterResult<std::vector<ledger::StatementLine>> read_statement_lines(cli::Cluster& cluster, bool only_open) {
-  return cli::empty_before_upgrade(cli::read_pages(cluster, ledger::AskStatementLines{.only_open = only_open},
-                                                   &ledger::AskStatementLines::after, &ledger::StatementLines::lines));
+  return cli::read_pages(cluster, ledger::AskStatementLines{.only_open = only_open}, &ledger::AskStatementLines::after,
+                         &ledger::StatementLines::lines);
 }
 
 cli::ClusterResult<std::vector<payouts::DueSettlement>> read_due_summaries(cli::Cluster& cluster) {
-  return cli::empty_before_upgrade(cli::read_pages(cluster, payouts::AskDueSettlements{},
-                                                   &payouts::AskDueSettlements::after,
-                                                   &payouts::DueSettlements::settlements));
+  return cli::read_pages(cluster, payouts::AskDueSettlements{}, &payouts::AskDueSettlements::after,
+                         &payouts::DueSettlements::settlements);
 }
 
 cli::ClusterResult<bank::LedgerView> read_view_for_open_lines(cli::Cluster& cluster) {
-  const auto first = cli::empty_before_upgrade(cluster.call(ledger::AskStatementLines{.only_open = true}));
+  const auto first = cluster.call(ledger::AskStatementLines{.only_open = true});
   if (!first) return cli::fail(first.error());
   if (first->lines.empty()) return bank::LedgerView();
   auto books = read_ledger_view(cluster);
@@ -63,13 +62,8 @@ cli::ClusterResult<void> book_planned_line(cli::Cluster& cluster, const bank::Li
 }
 
 cli::ClusterResult<std::vector<ledger::StatementLine>> read_unexplained_debits(cli::Cluster& cluster) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  const ledger::AskStatementLines ask{.only_open = true, .only_unexplained = has(*level, Feature::explained_debits)};
-  auto lines = cli::empty_before_upgrade(
-      cli::read_pages(cluster, ask, &ledger::AskStatementLines::after, &ledger::StatementLines::lines));
-  if (lines) std::erase_if(*lines, [](const ledger::StatementLine& one) { return !ledger::is_unmatched_debit(one); });
-  return lines;
+  const ledger::AskStatementLines ask{.only_open = true, .only_unexplained = true};
+  return cli::read_pages(cluster, ask, &ledger::AskStatementLines::after, &ledger::StatementLines::lines);
 }
 
 cli::ClusterResult<Dismissal> plan_dismissal(cli::Cluster& cluster, const DismissalChoice& choice) {
@@ -103,9 +97,7 @@ cli::ClusterResult<Dismissal> plan_dismissal(cli::Cluster& cluster, const Dismis
 }
 
 cli::ClusterResult<void> dismiss_bank_lines(cli::Cluster& cluster, const Dismissal& dismissal) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  ledger::DismissBankLines command{.by_name = dismissal.by_name && has(*level, Feature::explained_debits)};
+  ledger::DismissBankLines command{.by_name = dismissal.by_name};
   for (const ledger::StatementLine& line : dismissal.lines) {
     command.lines.push_back(line.id);
     if (command.lines.size() < ledger::kMaxLineItems && &line != &dismissal.lines.back()) continue;
@@ -145,7 +137,7 @@ cli::ClusterResult<std::vector<ReopenableDebit>> read_closed_debits(cli::Cluster
 
 std::string debited_lots_warning(cli::Cluster& cluster, const std::string& sale, std::vector<std::string> lots) {
   if (lots.empty()) return {};
-  const auto debited = cli::empty_before_upgrade(cluster.call(ledger::AskDebitedLots{sale}));
+  const auto debited = cluster.call(ledger::AskDebitedLots{sale});
   // A buyer is waiting, so a failure stops no release.
   if (!debited) return "cannot check for returned payments: " + debited.error().message;
   std::erase_if(lots, [&debited](const std::string& lot) { return std::ranges::count(debited->lots, lot) == 0; });

@@ -7,7 +7,6 @@
 
 namespace gavel::staff {
 
-/// Empty below feature level 8.
 cli::ClusterResult<std::vector<ledger::StatementLine>> read_statement_lines(cli::Cluster& cluster, bool only_open);
 
 /// Without holds and warnings.
@@ -20,7 +19,7 @@ cli::ClusterResult<bank::LinePlan> plan_bank_line(cli::Cluster& cluster, const b
 /// The ledger closes a line once, so it is safe to repeat this after a failure.
 cli::ClusterResult<void> book_planned_line(cli::Cluster& cluster, const bank::LinePlan& plan);
 
-/// The open debits that fit nothing. Below feature level 10, an equal amount is no fit.
+/// The open debits that fit nothing, not even by their amount.
 cli::ClusterResult<std::vector<ledger::StatementLine>> read_unexplained_debits(cli::Cluster& cluster);
 
 struct DismissalChoice {

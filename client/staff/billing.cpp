@@ -60,15 +60,6 @@ ClusterResult<Statements> preview_invoices(cli::Cluster& cluster, cli::RemoteSal
   return as_statements(ledger::invoices_due(*books, paddle, *now, request.reissue));
 }
 
-ClusterResult<std::uint32_t> issue_invoices(cli::RemoteSale& sale, const BillRequest& request,
-                                            const Progress& progress) {
-  const sale::IssueInvoices issue{request.buyer, 0, request.reissue};
-  auto first = issue_in_batches(sale, issue, progress);
-  // Below feature level 3, a sale cannot decode a limit, and issues all invoices in one step.
-  if (first || !cli::needs_upgrade(first.error())) return first;
-  return sale.call(issue, cli::Remedy::see_invoices).map([](const sale::Done& done) { return done.invoice; });
-}
-
 ledger::SettleOptions settle_options(const ledger::Books& books, const SettleRequest& request) {
   ledger::SettleOptions options{.paid_only = request.paid_only, .reissue = request.reissue};
   if (request.consignor.empty()) return options;
@@ -113,8 +104,6 @@ void list_settlement_warnings(const ledger::Books& books, const std::set<ledger:
 ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request) {
   auto books = cli::read_books(cluster, sale);
   if (!books) return fail(books.error());
-  if (request.reissue && !has(books->level, Feature::fixed_terms))
-    return fail("needs_upgrade"_code, ErrorKind::rejected, "cannot reissue settlements yet: upgrade every node first");
   const ledger::SettleOptions options = settle_options(*books, request);
   const auto now = cluster.now();
   if (!now) return fail(now.error());
@@ -182,7 +171,8 @@ ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale
   if (request.preview) return preview_invoices(cluster, sale, request);
   const auto view = sale.view();
   if (!view) return fail(view.error());
-  const auto first = issue_invoices(sale, request, in_step(progress, "issuing the invoices"));
+  const auto first = issue_in_batches(sale, sale::IssueInvoices{request.buyer, 0, request.reissue},
+                                      in_step(progress, "issuing the invoices"));
   if (!first) return fail(first.error());
   if (*first == 0) return {};
   const auto invoices = sale.invoices({}, *first);

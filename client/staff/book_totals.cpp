@@ -55,7 +55,7 @@ cli::ClusterResult<void> BookTotalsCache::read(cli::Cluster& cluster, const std:
 
 /// The mark is older than the documents that are read after it, so the next update misses no change.
 cli::ClusterResult<void> BookTotalsCache::update(cli::Cluster& cluster) {
-  const auto changed = cli::empty_before_upgrade(cluster.call(ledger::AskChangedSales{mark_}));
+  const auto changed = cluster.call(ledger::AskChangedSales{mark_});
   if (!changed) return cli::fail(changed.error());
   // A payment that staff enter again after a restore can repeat the mark, but a restore also skips log indexes.
   const Slot slot = cluster.last_outcome().slot;

@@ -166,28 +166,14 @@ sale::Amount CashierAccount::uninvoiced() const {
 
 cli::ClusterResult<CashierAccount> read_cashier_account(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                         sale::Paddle paddle, bool all_sales) {
-  if (const auto ready = cluster.require_level(ledger::AskBuyerAccount::kSince); !ready)
-    return cli::fail(ready.error());
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
   if (const auto passed = sale.call(sale::PassResults{}); !passed && passed.error().code != "sale_archived"_code)
     return cli::fail(passed.error());
   auto buyer = find_buyer(cluster, sale, paddle);
   if (!buyer) return cli::fail(buyer.error());
   const std::string exemption = people::effective_tax_exemption(buyer->person.details.tax_exemption);
-  CashierAccount account{.buyer = *std::move(buyer), .has_transfers = has(*level, Feature::customer_balances)};
-  if (account.has_transfers) {
-    if (const auto added = add_buyer_sales(cluster, {sale.id(), paddle, exemption}, all_sales, account); !added)
-      return cli::fail(added.error());
-    return account;
-  }
-  auto books = cluster.call(ledger::AskBuyerAccount{sale.id(), paddle, exemption});
-  if (!books) return cli::fail(books.error());
-  account.sales.push_back({.sale = sale.id(),
-                           .documents = std::move(books->documents),
-                           .drafts = std::move(books->drafts),
-                           .deliveries = std::move(books->deliveries),
-                           .bidders = {SaleParty{paddle, account.buyer.entry.name}}});
+  CashierAccount account{.buyer = *std::move(buyer)};
+  if (const auto added = add_buyer_sales(cluster, {sale.id(), paddle, exemption}, all_sales, account); !added)
+    return cli::fail(added.error());
   return account;
 }
 
@@ -212,17 +198,15 @@ cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount&
     auto remote = cli::RemoteSale::open(cluster, books.sale);
     if (!remote) return cli::fail(remote.error());
     for (const SaleParty& bidder : books.bidders) {
-      const sale::IssueInvoices issue{.bidder = bidder.name, .at_desk = account.has_transfers};
+      const sale::IssueInvoices issue{.bidder = bidder.name, .at_desk = true};
       if (const auto done = remote->call(issue, cli::Remedy::see_invoices); !done) return cli::fail(done.error());
     }
   }
   return {};
 }
 
-cli::ClusterResult<void> record_desk_payment(cli::Cluster& cluster, const CashierAccount& account,
-                                             const ledger::RecordTransfer& transfer) {
-  if (account.has_transfers && transfer.parts.size() > 1)
-    return cluster.call(transfer).map([](const ledger::TransferBooked& /*booked*/) {});
+cli::ClusterResult<void> record_desk_payment(cli::Cluster& cluster, const ledger::RecordTransfer& transfer) {
+  if (transfer.parts.size() > 1) return cluster.call(transfer).map([](const ledger::TransferBooked& /*booked*/) {});
   for (const ledger::TransferPart& part : transfer.parts) {
     const auto done = cluster.call(ledger::RecordPayment{.document = part.document,
                                                          .amount = part.amount,

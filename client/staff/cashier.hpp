@@ -41,7 +41,6 @@ struct CashierAccount {
   Buyer buyer = {};
   std::vector<ledger::BuyerSale> sales = {};  ///< Those that the desk checks out, starting with its own.
   std::vector<CashierSale> others = {};       ///< All but the desk's own, whether they are checked out or not.
-  bool has_transfers = false;                 ///< The cluster has Feature::customer_balances.
   WallTime today = {};                        ///< The earliest payment that counts as part of this visit.
 
   /// What is invoiced and not credited, and then what the next billing adds or credits.
@@ -70,8 +69,7 @@ std::vector<std::string> lots_credited_before_restore(cli::Cluster& cluster, con
 /// Issues this buyer's invoice in each sale, and the credit notes for corrected lots.
 cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount& account);
 /// A cluster without transfers books each part as a payment of its own.
-cli::ClusterResult<void> record_desk_payment(cli::Cluster& cluster, const CashierAccount& account,
-                                             const ledger::RecordTransfer& transfer);
+cli::ClusterResult<void> record_desk_payment(cli::Cluster& cluster, const ledger::RecordTransfer& transfer);
 
 /// Each returns a PDF file, and fails if there is nothing to print. `source` has a cluster.
 cli::ClusterResult<Bytes> print_invoices(DocumentSource& source, const CashierAccount& account);

@@ -33,7 +33,7 @@ cli::ClusterResult<AccountHolder> holder_of_account(cli::Cluster& cluster, const
     if (own->profile.role == shop::AccountRole::house || own->profile.clerk) return AccountHolder::staff;
     if (own->profile.role == shop::AccountRole::seller) return AccountHolder::consignor;
   }
-  const auto stored = cli::empty_before_upgrade(cluster.call(people::AskBankAccount{person.id}));
+  const auto stored = cluster.call(people::AskBankAccount{person.id});
   if (!stored) return cli::fail(stored.error());
   if (stored->bank_account != people::BankAccount{}) return AccountHolder::consignor;
   const auto consigns = is_known_consignor(cluster, person, consignors);

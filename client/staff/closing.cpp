@@ -8,7 +8,7 @@
 namespace gavel::staff {
 
 cli::ClusterResult<ledger::ClosedPeriod> closed_period(cli::Cluster& cluster) {
-  const auto stored = cli::empty_before_upgrade(cluster.call(ledger::AskClosingDate{}));
+  const auto stored = cluster.call(ledger::AskClosingDate{});
   if (!stored) return cli::fail(stored.error());
   return stored->closed;
 }

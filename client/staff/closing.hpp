@@ -6,7 +6,6 @@
 
 namespace gavel::staff {
 
-/// Empty below feature level 7.
 cli::ClusterResult<ledger::ClosedPeriod> closed_period(cli::Cluster& cluster);
 /// An empty `last_day` removes the closing date. `seen` is as in ledger::SetClosingDate.
 cli::ClusterResult<ledger::ClosedPeriod> close_books(cli::Cluster& cluster, const std::string& last_day,

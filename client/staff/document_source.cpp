@@ -52,9 +52,8 @@ cli::ClusterResult<ledger::Settings> DocumentSource::settings() {
 
 cli::ClusterResult<std::vector<ledger::AccountNumber>> DocumentSource::account_numbers() {
   if (cluster_ == nullptr) return {};
-  return empty_unless_staff(cli::empty_before_upgrade(cluster_->call(ledger::AskAccountNumbers{})).map([](auto reply) {
-    return std::move(reply.numbers);
-  }));
+  return empty_unless_staff(
+      cluster_->call(ledger::AskAccountNumbers{}).map([](auto reply) { return std::move(reply.numbers); }));
 }
 
 cli::ClusterResult<office::Brand> DocumentSource::brand() {

@@ -10,9 +10,7 @@ namespace {
 /// The nodes use the same tolerance.
 constexpr Duration kClockTolerance = 1s;
 
-bool reports_clock(const NodeAnswer& one) {
-  return one.report && one.report->level >= wire::SyncTime::kSince && one.report->time != WallTime{};
-}
+bool reports_clock(const NodeAnswer& one) { return one.report && one.report->time != WallTime{}; }
 
 }  // namespace
 

@@ -23,13 +23,11 @@ void refuse_payee(office::PersonLine& line, const std::string& problem) {
   line.words = problem;
 }
 
-/// If the caller or the cluster cannot store the field, the rest of the file is still imported.
+/// If the caller may not store the field, the rest of the file is still imported.
 bool leave_out_if_refused(office::PeoplePlan& plan, const char* field, const cli::ClusterError& error) {
-  const bool needs_admin = error.kind == cli::ErrorKind::not_allowed;
-  if (!needs_admin && !cli::needs_upgrade(error)) return false;
+  if (error.kind != cli::ErrorKind::not_allowed) return false;
   office::ImportColumn& column = plan.columns[plan.column_for(field)->index];
-  plan.remarks.push_back(column.label() + " is not imported, because " +
-                         (needs_admin ? "that needs an admin account" : "not every node is upgraded yet"));
+  plan.remarks.push_back(column.label() + " is not imported, because that needs an admin account");
   column.unmap();
   return true;
 }
@@ -63,8 +61,6 @@ bool has_lost_zeros(const people::BankAccount& account, const office::PeoplePlan
 }
 
 cli::ClusterResult<void> plan_bank_accounts(cli::Cluster& cluster, office::PeoplePlan& plan) {
-  if (const auto ready = cluster.require_level(people::FillBankAccount::kSince); !ready)
-    return leave_out_if_refused(plan, "bank_account", ready.error()) ? cli::ClusterResult<void>() : ready;
   // The gateway checks the caller's role before the group looks for the person.
   if (const auto probe = cluster.call(people::AskBankAccount{});
       !probe && leave_out_if_refused(plan, "bank_account", probe.error()))

@@ -61,17 +61,13 @@ cli::ClusterResult<void> check_open_to_guests(cli::Cluster& cluster, const cli::
 
 cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster, cli::RemoteSale& remote,
                                                            const GuestSelection& selection, const Progress& progress) {
-  auto step = cluster.require_level(people::InviteGuests::kSince);
-  if (step && !selection.dry_run) step = check_open_to_guests(cluster, remote);
+  auto step = selection.dry_run ? cli::ClusterResult<void>() : check_open_to_guests(cluster, remote);
   if (!step) return cli::fail(step.error());
   const auto buyers =
       selection.paddles.empty() ? list_buyers(cluster, remote) : find_buyers(cluster, remote, selection.paddles);
   if (!buyers) return cli::fail(buyers.error());
   const auto consignors = consignors_of_current_sales(cluster);
   if (!consignors) return cli::fail(consignors.error());
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  const bool invites_returning = has(*level, Feature::returning_guests);
 
   std::vector<ListedGuest> guests;
   guests.reserve(buyers->size());
@@ -83,7 +79,7 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
         guests.emplace_back(ListedGuest{buyer.entry.paddle, person.id, buyer.name(), person.details.email});
     if (!person.account.empty() || buyer.entry.party.kind == PartyKind::account) {
       guest.status = InviteeStatus::has_login;
-      if (invites_returning) guest.notice = buyer.entry.blocked ? InviteeStatus::blocked : InviteeStatus::no_address;
+      guest.notice = buyer.entry.blocked ? InviteeStatus::blocked : InviteeStatus::no_address;
       if (!buyer.entry.blocked && !person.account.empty() && person.state == people::State::active) {
         guest.unverified = !guest.email.empty() && !person.email_verified;
         with_login.push_back(&guest);
@@ -106,7 +102,6 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
   };
   step = update({.sale = remote.id(), .again = selection.again}, candidates);
   if (!step) return cli::fail(step.error());
-  if (!invites_returning) return guests;
 
   const auto owners = possible_account_owners(cluster, remote, candidates);
   if (!owners) return cli::fail(owners.error());
@@ -116,19 +111,6 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
   if (step) step = update({.sale = remote.id(), .again = repeats_notices, .returning = true}, with_login);
   if (!step) return cli::fail(step.error());
   return guests;
-}
-
-cli::ClusterResult<void> cancel_invitation(cli::Cluster& cluster, cli::RemoteSale& remote, sale::Paddle paddle) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (!has(*level, Feature::guest_invitations) || has(*level, Feature::cluster_rules)) return {};
-  const auto buyer = find_buyer(cluster, remote, paddle);
-  if (!buyer) return cli::fail(buyer.error());
-  if (buyer->person.id == 0) return {};
-  const auto found = cluster.call(people::AskInvitees{remote.id(), {buyer->person.id}});
-  if (!found) return cli::fail(found.error());
-  if (found->people.at(0).sale != remote.id()) return {};
-  return cluster.call(people::ApprovePerson{{buyer->person.id}, false}).map([](const people::Saved& /*saved*/) {});
 }
 
 }  // namespace gavel::staff

@@ -24,7 +24,7 @@ struct ListedGuest {
   std::string name = {};
   std::string email = {};
   people::InviteeStatus status = people::InviteeStatus::no_address;
-  /// For a guest who has a login: the state of their one message about the sale. Empty if the cluster is not upgraded.
+  /// For a guest who has a login: the state of their one message about the sale.
   std::optional<people::InviteeStatus> notice = {};
   bool unverified = false;  ///< The guest has a login, but their address is not verified, and so gets no login link.
   GAVEL_FIELDS(paddle, person, name, email, status, notice, unverified);
@@ -34,9 +34,5 @@ struct ListedGuest {
 cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster, cli::RemoteSale& remote,
                                                            const GuestSelection& selection,
                                                            const Progress& progress = {});
-
-/// If the paddle's holder has an open invitation to this sale, cancels it by withdrawing their approval. With
-/// Feature::cluster_rules the sale does that, and this does nothing.
-cli::ClusterResult<void> cancel_invitation(cli::Cluster& cluster, cli::RemoteSale& remote, sale::Paddle paddle);
 
 }  // namespace gavel::staff

@@ -21,19 +21,15 @@ void LotMover::expect(const std::vector<std::string>& numbers, const std::vector
 }
 
 cli::ClusterResult<sale::LotEntry> LotMover::read_lot(const std::string& number) {
-  const auto level = cluster_.level();
-  if (!level) return cli::fail(level.error());
   auto found = sale_.call(sale::AskCatalogue{number, true});
   if (!found) return cli::fail(found.error());
   if (found->lots.empty()) return cli::fail(cli::ErrorKind::not_found, "there is no such lot in sale " + sale_.id());
-  if (has(*level, Feature::checked_edits) && !found->ids.empty())
-    expected_ids_.try_emplace(sale::lot_key(number), found->ids.front());
+  expected_ids_.try_emplace(sale::lot_key(number), found->ids.at(0));
   return std::move(found->lots.front());
 }
 
 cli::ClusterResult<LotMoves> LotMover::list() {
-  return cli::empty_before_upgrade(
-      cli::read_pages(sale_, handover::AskMoves{}, &handover::AskMoves::from, &handover::LotMoves::moves));
+  return cli::read_pages(sale_, handover::AskMoves{}, &handover::AskMoves::from, &handover::LotMoves::moves);
 }
 
 cli::ClusterResult<std::vector<sale::LotEntry>> LotMover::unsold(bool with_planned) {
@@ -53,7 +49,6 @@ cli::ClusterResult<std::vector<sale::LotEntry>> LotMover::unsold(bool with_plann
 
 cli::ClusterResult<void> LotMover::tell(cli::RequestFor<sale::Done> command) {
   auto done = sale_.call(command, cli::Remedy::none);
-  needs_upgrade_ = !done && cli::needs_upgrade(done.error());
   if (done) return {};
   const wire::Decoded<sale::Reply> reply(sale_.outcome().body);
   if (const auto* refused = reply.get_if<sale::Done>(); refused != nullptr && refused->verdict == sale::Verdict::busy)
@@ -159,10 +154,7 @@ cli::ClusterResult<LotMoves> LotMover::append_to(const std::string& target, cons
 }
 
 cli::ClusterResult<handover::LotMove> LotMover::recall(const std::string& lot) {
-  const auto level = cluster_.level();
-  if (!level) return cli::fail(level.error());
-  handover::RecallLot command{lot};
-  if (has(*level, Feature::cluster_rules)) command.lot_id = expected_ids_[sale::lot_key(lot)];
+  const handover::RecallLot command{.lot = lot, .lot_id = expected_ids_[sale::lot_key(lot)]};
   if (const auto told = tell(command); !told) return cli::fail(told.error());
   const auto finished = await({lot});
   if (!finished) return cli::fail(finished.error());

@@ -38,9 +38,6 @@ class LotMover {
                                          const cli::RemoteSale::Progress& progress = {});
   cli::ClusterResult<handover::LotMove> recall(const std::string& lot);
 
-  /// Whether a command failed because the cluster is below feature level 4.
-  bool needs_upgrade() const { return needs_upgrade_; }
-
  private:
   cli::ClusterResult<void> tell(cli::RequestFor<sale::Done> command);
   /// The latest move of each lot, once none of them waits for its target.
@@ -49,7 +46,6 @@ class LotMover {
   cli::Cluster& cluster_;
   cli::RemoteSale& sale_;
   std::map<std::string, std::string> expected_ids_ = {};  ///< By lot_key.
-  bool needs_upgrade_ = false;
 };
 
 struct PublishedDraft {

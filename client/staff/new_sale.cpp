@@ -1,11 +1,9 @@
 #include "client/staff/new_sale.hpp"
 
 #include <algorithm>
-#include <map>
 
 #include "client/office/new_sale.hpp"
 #include "client/staff/lot_moves.hpp"
-#include "client/staff/unsold_lot.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/sale/terms.hpp"
 
@@ -15,56 +13,12 @@ namespace {
 using cli::ClusterResult;
 using cli::fail;
 
-ClusterResult<void> copy_lots(cli::RemoteSale& from, const std::vector<sale::LotTerms>& lots, cli::RemoteSale& to) {
-  if (lots.empty()) return {};
-  const auto view = to.view();
-  if (!view) return fail(view.error());
-  sale::Import whole;
-  whole.edition = view->edition;
-  whole.lots = lots;
-  std::map<Bytes, Bytes> pictures;
-  for (const sale::LotTerms& lot : lots) {
-    if (lot.picture_hash.empty()) continue;
-    auto picture = from.call(sale::AskPicture{lot.picture_hash});
-    if (!picture) return fail(picture.error());
-    pictures[lot.picture_hash] = std::move(picture->bytes);
-  }
-  return to.import(whole, pictures);
-}
-
-/// For a cluster at feature level 3. Adds only what `to` lacks, so that repeating an interrupted copy completes it.
-ClusterResult<void> copy_unsold_lots(cli::FileClient& files, cli::RemoteSale& from, cli::RemoteSale& to) {
-  auto lots = from.catalogue();
-  if (!lots) return fail(lots.error());
-  std::erase_if(*lots, [](const sale::LotEntry& lot) {
-    return lot.view.state != sale::State::passed && lot.view.state != sale::State::planned;
-  });
-  const auto present = to.catalogue();
-  if (!present) return fail(present.error());
-  std::map<std::string, bool> has_photos;
-  for (const sale::LotEntry& lot : *present) has_photos[lot.terms.number] = !lot.photos.empty();
-  std::vector<sale::LotTerms> missing;
-  for (const sale::LotEntry& lot : *lots)
-    if (!has_photos.contains(lot.terms.number)) missing.push_back(lot.terms);
-  if (auto copied = copy_lots(from, missing, to); !copied) return copied;
-  for (const sale::LotEntry& lot : *lots) {
-    if (lot.photos.empty() || has_photos[lot.terms.number]) continue;
-    const auto receipts = receipts_for(files, from.listed().group, lot.photos);
-    if (!receipts) return fail(receipts.error());
-    const auto set =
-        to.call(sale::SetPhotos{.lot = lot.terms.number, .photos = lot.photos, .append = true, .receipts = *receipts});
-    if (!set) return fail(set.error());
-  }
-  return {};
-}
-
 ClusterResult<void> move_unsold_lots(cli::Cluster& cluster, cli::FileClient& files, cli::RemoteSale& from,
                                      cli::RemoteSale& to) {
   LotMover mover(cluster, from);
   const auto unsold = mover.unsold(true);
   if (!unsold) return fail(unsold.error());
   const auto moved = mover.move(*unsold, {to.id()}, files);
-  if (mover.needs_upgrade()) return copy_unsold_lots(files, from, to);
   if (!moved) return fail(moved.error());
   return {};
 }
@@ -85,7 +39,7 @@ ClusterResult<cli::RemoteSale> add_or_resume(cli::Cluster& cluster, const sale::
 }  // namespace
 
 ClusterResult<sale::Terms> default_terms(cli::Cluster& cluster, std::optional<Currency> currency) {
-  const auto stored = cli::empty_before_upgrade(cluster.call(ledger::AskDefaultTerms{}));
+  const auto stored = cluster.call(ledger::AskDefaultTerms{});
   if (!stored) return fail(stored.error());
   const sale::Terms usual = office::usual_terms(currency.value_or(Currency()));
   sale::Terms terms = stored->terms.value_or(usual);

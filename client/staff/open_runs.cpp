@@ -16,8 +16,8 @@ struct ReservedSettlements {
 };
 
 cli::ClusterResult<ReservedSettlements> read_reserved_settlements(cli::Cluster& cluster) {
-  const auto listed = cli::empty_before_upgrade(
-      cli::read_pages(cluster, payouts::AskPayoutRuns{}, &payouts::AskPayoutRuns::before, &payouts::PayoutRuns::runs));
+  const auto listed =
+      cli::read_pages(cluster, payouts::AskPayoutRuns{}, &payouts::AskPayoutRuns::before, &payouts::PayoutRuns::runs);
   if (!listed) return cli::fail(listed.error());
   ReservedSettlements reserved;
   for (const payouts::PayoutRun& header : *listed) {

@@ -9,7 +9,6 @@ cli::ClusterResult<std::vector<RaisedPaddle>> record_paddle_raise(cli::Cluster& 
                                                                   const PaddleRaise& pledged) {
   if (pledged.amount <= 0 || pledged.paddles.empty())
     return cli::fail(cli::ErrorKind::misused, "a paddle raise needs an amount above 0 and at least one paddle");
-  if (const auto ready = cluster.require_level(ledger::AddPledge::kSince); !ready) return cli::fail(ready.error());
   const auto view = remote.view();
   if (!view) return cli::fail(view.error());
   if (view->archived != WallTime{})
@@ -29,17 +28,6 @@ cli::ClusterResult<std::vector<RaisedPaddle>> record_paddle_raise(cli::Cluster& 
     raised.push_back({entry.paddle, buyer.name(), done->extra == 0});
   }
   return raised;
-}
-
-cli::ClusterResult<void> let_ledger_check_pledges(cli::Cluster& cluster, cli::RemoteSale& remote) {
-  if (remote.listed().archived) return {};
-  const auto first = cli::empty_before_upgrade(cluster.call(ledger::AskPledges{remote.id()}));
-  // The request to archive names the missing role better.
-  if (first ? first->pledges.empty() : first.error().kind == cli::ErrorKind::not_allowed) return {};
-  if (!first) return cli::fail(first.error());
-  const auto passed = remote.call(sale::PassResults{});
-  if (!passed) return cli::fail(passed.error());
-  return {};
 }
 
 }  // namespace gavel::staff

@@ -25,8 +25,4 @@ struct RaisedPaddle {
 cli::ClusterResult<std::vector<RaisedPaddle>> record_paddle_raise(cli::Cluster& cluster, cli::RemoteSale& remote,
                                                                   const PaddleRaise& pledged);
 
-/// Call it before archiving without Feature::cluster_rules. A sale that has never billed would not ask the ledger, and
-/// so miss unbilled pledges.
-cli::ClusterResult<void> let_ledger_check_pledges(cli::Cluster& cluster, cli::RemoteSale& remote);
-
 }  // namespace gavel::staff

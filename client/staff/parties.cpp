@@ -18,31 +18,12 @@
 namespace gavel::staff {
 namespace {
 
-/// Below feature level 4, only the lots change.
-cli::ClusterResult<void> replace_sellers(cli::RemoteSale& sale, const std::vector<office::SellerMatch>& matches) {
-  const auto view = sale.view();
-  if (!view) return cli::fail(view.error());
-  auto lots = sale.catalogue();
-  if (!lots) return cli::fail(lots.error());
-  sale::Import change;
-  change.edition = view->edition;
-  change.reason = "the consignor's record was linked";
-  for (sale::LotEntry& lot : *lots) {
-    const auto match = std::ranges::find(matches, lot.terms.seller, &office::SellerMatch::seller);
-    if (match == matches.end() || match->person == 0) continue;
-    lot.terms.seller = people::name_for(match->person);
-    change.lots.push_back(std::move(lot.terms));
-  }
-  return sale.import(change);
-}
-
 cli::ClusterResult<void> follow_reassignments(cli::Cluster& cluster, cli::RemoteSale& sale,
                                               const people::Person& person, std::vector<sale::BidderEntry>& bidders) {
   const auto has_ledger = cluster.standing(std::string(ledger::kGroupName));
   if (!has_ledger) return cli::fail(has_ledger.error());
   if (!*has_ledger) return {};
-  const auto reassigned =
-      cli::empty_before_upgrade(cluster.call(ledger::AskReassignedPaddles{sale.id(), person.account, person.id}));
+  const auto reassigned = cluster.call(ledger::AskReassignedPaddles{sale.id(), person.account, person.id});
   if (!reassigned) return cli::fail(reassigned.error());
   if (reassigned->holders.empty()) return {};
   const auto archived = sale.parties();
@@ -60,9 +41,7 @@ cli::ClusterResult<void> follow_reassignments(cli::Cluster& cluster, cli::Remote
 /// An invoice follows its paddle to a new holder, who must not get the money that was paid for another paddle.
 cli::ClusterResult<void> check_no_shared_payment(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                  const sale::ConfirmParty& confirm) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (confirm.paddle == 0 || !has(*level, Feature::forgiving_guests)) return {};
+  if (confirm.paddle == 0) return {};
   auto paid = cli::read_statements(cluster, {.sale = sale.id(), .paddle = confirm.paddle});
   if (!paid) return cli::fail(paid.error());
   std::erase_if(*paid, [&confirm](const ledger::Statement& one) {
@@ -118,26 +97,16 @@ cli::ClusterResult<office::SalePeople> read_for_review(cli::Cluster& cluster, cl
 }
 
 cli::ClusterResult<std::vector<std::string>> accounts_without_role(cli::Cluster& cluster) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (has(*level, Feature::office_queries))
-    return cli::read_pages(cluster, customers::AskAccountsWithoutRole{}, &customers::AskAccountsWithoutRole::after,
-                           &customers::AccountsWithoutRole::names);
-  const auto accounts = cli::all_accounts(cluster);
-  if (!accounts) return cli::fail(accounts.error());
-  std::vector<std::string> names;
-  for (const customers::Account& account : *accounts)
-    if (account.profile.role == shop::AccountRole::usual) names.push_back(account.name);
-  return names;
+  return cli::read_pages(cluster, customers::AskAccountsWithoutRole{}, &customers::AskAccountsWithoutRole::after,
+                         &customers::AccountsWithoutRole::names);
 }
 
 cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::RemoteSale& sale, office::SalePeople& known) {
   const bool is_archived = sale.listed().archived.has_value();
-  auto parties = is_archived
-                     ? cli::empty_before_upgrade(cluster.call(ledger::AskRecipients{sale.id()})).map([](auto reply) {
-                         return std::move(reply.parties);
-                       })
-                     : sale.parties();
+  auto parties =
+      is_archived
+          ? cluster.call(ledger::AskRecipients{sale.id()}).map([](auto reply) { return std::move(reply.parties); })
+          : sale.parties();
   if (!parties) return cli::fail(parties.error());
   known.parties = *std::move(parties);
   known.lots.clear();
@@ -187,9 +156,6 @@ cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<
 
 cli::ClusterResult<void> link_sellers(cli::RemoteSale& sale, const std::vector<office::SellerMatch>& matches,
                                       const cli::RemoteSale::Progress& progress) {
-  const auto parties = sale.parties();
-  if (!parties) return cli::fail(parties.error());
-  if (parties->empty()) return replace_sellers(sale, matches);
   for (std::size_t i = 0; i < matches.size(); ++i) {
     if (matches[i].person == 0) continue;
     const auto done = sale.call(sale::ConfirmParty{.seller = matches[i].seller, .person = matches[i].person});

@@ -7,7 +7,6 @@
 #include "client/staff/open_debits.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/lot_funds.hpp"
-#include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/requests/people.hpp"
 #include "common/text/bank_details.hpp"
@@ -18,32 +17,6 @@ namespace {
 
 using cli::ClusterResult;
 using cli::ErrorKind;
-
-/// Answers the query for a cluster that does not know it.
-ClusterResult<payouts::PayoutChecks> check_in_client(cli::Cluster& cluster, const payouts::AskPayoutChecks& ask,
-                                                     WallTime created, Level level) {
-  const auto statements =
-      cli::find_statement(cluster, ask.settlements.front()).and_then([&](const ledger::Statement& first) {
-        return cli::read_statements(cluster, {.sale = first.document.sale});
-      });
-  if (!statements) return cli::fail(statements.error());
-  const ledger::LotFunds funds(*statements, {}, level);
-  const ledger::RunFacts runs{
-      {}, [&](const ledger::Payment& row) { return ask.run != 0 && (row.time > created || ledger::is_reversal(row)); }};
-  payouts::PayoutChecks page;
-  for (const std::string& number : ask.settlements) {
-    const auto found = std::ranges::find_if(
-        *statements, [&number](const ledger::Statement& one) { return one.document.number == number; });
-    if (found == statements->end()) break;
-    const ledger::Document& document = found->document;
-    const payouts::DueSettlement due{.id = document.id,
-                                     .number = number,
-                                     .sale = document.sale,
-                                     .balance = {ledger::balance_of(*found), document.currency}};
-    page.checks.push_back({due, funds.warnings_for(*found, runs)});
-  }
-  return page;
-}
 
 void add_run_finding(RunFindings& findings, const char* problem, bool stops, std::uint32_t transfer,
                      const std::string& text) {
@@ -139,8 +112,6 @@ ClusterResult<std::vector<payouts::PayoutCheck>> check_settlements(cli::Cluster&
                                                                    std::vector<std::string> numbers,
                                                                    const payouts::PayoutRun& run,
                                                                    const Progress& progress) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
   // A number begins with its sale, and the ledger reads one sale for each query.
   std::sort(numbers.begin(), numbers.end());
   std::vector<payouts::PayoutCheck> checks;
@@ -149,8 +120,7 @@ ClusterResult<std::vector<payouts::PayoutCheck>> check_settlements(cli::Cluster&
     payouts::AskPayoutChecks ask{{}, run.run};
     for (std::size_t i = checks.size(), bytes = 0; i < numbers.size() && bytes < wire::kMaxRequestBytes / 2; ++i)
       bytes += ask.settlements.emplace_back(numbers[i]).size() + 2;
-    auto page =
-        has(*level, Feature::checked_payouts) ? cluster.call(ask) : check_in_client(cluster, ask, run.created, *level);
+    auto page = cluster.call(ask);
     if (!page) return cli::fail(page.error());
     if (page->checks.empty())
       return cli::fail("unknown_document"_code, ErrorKind::not_found,
@@ -161,10 +131,13 @@ ClusterResult<std::vector<payouts::PayoutCheck>> check_settlements(cli::Cluster&
   return checks;
 }
 
+ClusterResult<payouts::PayoutCheck> check_single_payout(cli::Cluster& cluster, const std::string& settlement) {
+  if (const auto ready = cluster.require_level(level_of(Feature::explained_debits)); !ready)
+    return cli::fail(ready.error());
+  return check_settlements(cluster, {settlement}).map([](auto checks) { return std::move(checks.front()); });
+}
+
 ClusterResult<payouts::PayerAddress> payer_address(cli::Cluster& cluster, std::uint64_t run) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (!has(*level, Feature::checked_payouts)) return payouts::PayerAddress();
   return cluster.call(payouts::AskPayerAddress{run}).map([](const payouts::PayerAddressNow& now) {
     return now.address;
   });

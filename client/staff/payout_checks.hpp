@@ -12,11 +12,14 @@ namespace gavel::staff {
 /// Waits until the ledger has the latest results of these sales, on which holds depend. It skips archived sales.
 cli::ClusterResult<void> pass_results(cli::Cluster& cluster, const std::set<std::string>& sales);
 
-/// Returns the checks in the order of issue. Below feature level 6, they have only balances and warnings about lots.
+/// Returns the checks in the order of issue.
 cli::ClusterResult<std::vector<payouts::PayoutCheck>> check_settlements(cli::Cluster& cluster,
                                                                         std::vector<std::string> numbers,
                                                                         const payouts::PayoutRun& run = {},
                                                                         const Progress& progress = {});
+
+/// Fails during an upgrade, because a node of the previous release does not name the debit that holds a settlement.
+cli::ClusterResult<payouts::PayoutCheck> check_single_payout(cli::Cluster& cluster, const std::string& settlement);
 
 /// The address in this run's SEPA file, or for 0, in that of new runs.
 cli::ClusterResult<payouts::PayerAddress> payer_address(cli::Cluster& cluster, std::uint64_t run = 0);

@@ -8,6 +8,7 @@
 #include "client/print/zones.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
+#include "client/staff/bank_lines.hpp"
 #include "client/staff/open_debits.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/directory.hpp"
@@ -31,37 +32,22 @@ ClusterResult<void> check_transfer_count(std::size_t count) {
                        ". Split it into several runs, for example with --sale or --only");
 }
 
-ClusterResult<std::vector<payouts::DueSettlement>> read_due_settlements(cli::Cluster& cluster, const DueScope& scope,
-                                                                        bool with_checks) {
-  auto due = cli::read_pages(cluster, payouts::AskDueSettlements{0, with_checks}, &payouts::AskDueSettlements::after,
-                             &payouts::DueSettlements::settlements);
-  if (due && scope.sale)
-    std::erase_if(*due, [&scope](const payouts::DueSettlement& one) { return one.sale != *scope.sale; });
-  return due;
-}
-
 ClusterResult<std::vector<payouts::PayoutCheck>> check_due_settlements(cli::Cluster& cluster, const DueScope& scope,
                                                                        const Progress& progress) {
-  auto open = read_due_settlements(cluster, scope, false);
+  const auto open = read_due_summaries(cluster);
   if (!open) return cli::fail(open.error());
   std::vector<std::string> numbers;
   std::set<std::string> sales;
   std::set<people::PersonId> payees;
   for (const payouts::DueSettlement& one : *open) {
+    if (scope.sale && one.sale != *scope.sale) continue;
     numbers.push_back(one.number);
     sales.insert(one.sale);
     if (scope.chosen.contains(one.number)) payees.insert(one.person);
   }
   if (const auto fits = check_transfer_count(payees.size()); !fits) return cli::fail(fits.error());
   if (const auto passed = pass_results(cluster, sales); !passed) return cli::fail(passed.error());
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (has(*level, Feature::checked_payouts)) return check_settlements(cluster, std::move(numbers), {}, progress);
-  open = read_due_settlements(cluster, scope, true);
-  if (!open) return cli::fail(open.error());
-  std::vector<payouts::PayoutCheck> checks;
-  for (payouts::DueSettlement& one : *open) checks.push_back({std::move(one)});
-  return checks;
+  return check_settlements(cluster, std::move(numbers), {}, progress);
 }
 
 DuePayout due_payout_of(const payouts::PayoutCheck& check, const people::BankAccountNow& stored, bool lacks_address) {
@@ -140,7 +126,6 @@ bool is_acceptable(const DuePayout& due, const AcceptedWarnings& accepted) {
 
 ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const DueScope& scope,
                                                   const StepProgress& progress) {
-  if (const auto upgraded = cluster.require_level(payouts::kPayoutLevel); !upgraded) return cli::fail(upgraded.error());
   const auto checks = check_due_settlements(cluster, scope, in_step(progress, "checking the settlements"));
   if (!checks) return cli::fail(checks.error());
   const auto own = cluster.call(payouts::AskHouseAccount{});

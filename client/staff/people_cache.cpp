@@ -1,33 +1,9 @@
 #include "client/staff/people_cache.hpp"
 
-#include "client/office/people/person_search.hpp"
 #include "client/remote/people_queries.hpp"
 #include "common/requests/office_queries.hpp"
 
 namespace gavel::staff {
-namespace {
-
-/// Without a log of changes, this is cheaper than renewing the copy, because it stops when the page is full.
-cli::ClusterResult<people::People> search_page_by_page(cli::Cluster& cluster, const office::PeopleQuery& query) {
-  people::People found;
-  people::PersonId after = query.after;
-  do {
-    auto page = cluster.call(people::AskPeople{after});
-    if (!page) return page;
-    for (people::Person& person : page->people) {
-      if ((query.excludes && query.excludes(person)) || !office::matches_search(person, query.words)) continue;
-      if (found.people.size() == query.limit) {
-        found.next = found.people.back().id;
-        return found;
-      }
-      found.people.push_back(std::move(person));
-    }
-    after = page->next;
-  } while (after != 0);
-  return found;
-}
-
-}  // namespace
 
 /// The mark is older than the records that are read after it, so the next update misses no change.
 cli::ClusterResult<void> PeopleCache::reload(cli::Cluster& cluster, const people::RecordsMark& mark) {
@@ -39,9 +15,6 @@ cli::ClusterResult<void> PeopleCache::reload(cli::Cluster& cluster, const people
 }
 
 cli::ClusterResult<void> PeopleCache::update(cli::Cluster& cluster) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (!has(*level, Feature::office_queries)) return reload(cluster, {});
   for (bool more = true; more;) {
     auto page = cluster.call(people::AskChangedPeople{mark_});
     if (!page) return cli::fail(page.error());
@@ -55,9 +28,6 @@ cli::ClusterResult<void> PeopleCache::update(cli::Cluster& cluster) {
 }
 
 cli::ClusterResult<people::People> PeopleCache::search(cli::Cluster& cluster, const office::PeopleQuery& query) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (!has(*level, Feature::office_queries)) return search_page_by_page(cluster, query);
   const std::lock_guard lock(mutex_);
   if (const auto updated = update(cluster); !updated) return cli::fail(updated.error());
   return index_.search(query);

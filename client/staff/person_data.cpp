@@ -105,7 +105,7 @@ void add_documents(const std::vector<ledger::Statement>& statements, Row& data) 
 
 /// Only admins can read a bank account, so any other user's export omits it.
 ClusterResult<void> add_bank_account(cli::Cluster& cluster, people::PersonId person, Row& data) {
-  const auto stored = cli::empty_before_upgrade(cluster.call(people::AskBankAccount{person}));
+  const auto stored = cluster.call(people::AskBankAccount{person});
   if (!stored && stored.error().kind != cli::ErrorKind::not_allowed) return cli::fail(stored.error());
   if (!stored || stored->bank_account == people::BankAccount{}) return {};
   const auto& [holder, number, bank] = stored->bank_account;
@@ -115,7 +115,7 @@ ClusterResult<void> add_bank_account(cli::Cluster& cluster, people::PersonId per
 
 /// Payout runs keep the accounts that they paid. As above, only admins can read them.
 ClusterResult<void> add_payouts(cli::Cluster& cluster, people::PersonId person, Row& data) {
-  const auto found = cli::empty_before_upgrade(cluster.call(payouts::AskPayoutRuns{.person = person}));
+  const auto found = cluster.call(payouts::AskPayoutRuns{.person = person});
   if (!found && found.error().kind != cli::ErrorKind::not_allowed) return cli::fail(found.error());
   if (!found) return {};
   for (const payouts::PayoutRun& run : found->runs)
@@ -133,7 +133,7 @@ ClusterResult<void> add_payouts(cli::Cluster& cluster, people::PersonId person, 
 
 /// The same applies to an invitation, which only a person without a login can have.
 ClusterResult<void> add_open_invitation(cli::Cluster& cluster, people::PersonId person, Row& data) {
-  const auto found = cli::empty_before_upgrade(cluster.call(people::AskInvitees{{}, {person}}));
+  const auto found = cluster.call(people::AskInvitees{{}, {person}});
   if (!found && found.error().kind != cli::ErrorKind::not_allowed) return cli::fail(found.error());
   if (!found) return {};
   for (const people::Invitee& one : found->people)

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "client/remote/account_queries.hpp"
 #include "client/remote/people_queries.hpp"
 
 namespace gavel::staff {
@@ -12,13 +11,6 @@ using cli::fail;
 
 ClusterResult<Registrar> Registrar::open(cli::Cluster& cluster, cli::RemoteSale& sale) {
   Registrar registrar(cluster, sale);
-  const auto level = cluster.level();
-  if (!level) return fail(level.error());
-  if (!has(*level, Feature::cluster_rules)) {
-    const auto rules = cluster.house_rules();
-    if (!rules) return fail(rules.error());
-    registrar.rules_ = *rules;
-  }
   if (const auto read = sale.more_bidders(registrar.bidders_); !read) return fail(read.error());
   return registrar;
 }
@@ -26,17 +18,6 @@ ClusterResult<Registrar> Registrar::open(cli::Cluster& cluster, cli::RemoteSale&
 ClusterResult<void> Registrar::check_free(sale::Paddle paddle) const {
   if (paddle == 0 || paddle > bidders_.size() || bidders_[paddle - 1].name.empty()) return {};
   return fail(ErrorKind::rejected, "paddle " + std::to_string(paddle) + " is taken; choose another number");
-}
-
-/// Only a cluster without Feature::cluster_rules needs this. A clerk cannot list accounts, so there the account's own
-/// limit applies from its first bid on.
-Money Registrar::account_limit(const std::string& account) {
-  if (!rules_ || !rules_->accounts_required) return {};
-  const directory::HouseRules& rules = *rules_;
-  if (account.empty()) return rules.limit;
-  if (!accounts_) accounts_ = cli::all_accounts(*cluster_).value_or(std::vector<customers::Account>());
-  const auto found = std::ranges::find(*accounts_, account, &customers::Account::name);
-  return found == accounts_->end() ? rules.limit : shop::in_effect(found->profile, rules).limit;
 }
 
 ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sale::Paddle paddle,
@@ -50,17 +31,9 @@ ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sa
   if (const auto namesake = std::ranges::find(bidders_, registration.bidder, &sale::BidderEntry::name);
       namesake != bidders_.end() && namesake->party.kind == PartyKind::name)
     registration.bidder = people::name_for(person.id);
-  registration.cover = account_limit(person.account);
   registration.paddle = paddle;
   registration.person = person.id;
   registration.seen = seen;
-  // Below level 4 a sale knows no merges. A paddle under a merged ID first passes to the person, under its old name.
-  const sale::BidderEntry* entry = office::registration_of(person, bidders_);
-  if (entry != nullptr && !entry->party.is_set() && entry->person != 0 && entry->person != person.id) {
-    const auto passed =
-        sale_->call(sale::Register{.bidder = entry->name, .cover = registration.cover, .person = person.id});
-    if (!passed) return fail(passed.error());
-  }
   const auto done = sale_->call(registration);
   if (!done) return fail(done.error());
   return sale::BidderEntry{done->paddle, registration.bidder, 0, {}, person.id};

@@ -9,7 +9,6 @@
 #include "client/remote/people_queries.hpp"
 #include "client/remote/remote_sale.hpp"
 #include "client/staff/progress.hpp"
-#include "common/wire/shop/customers.hpp"
 
 namespace gavel::staff {
 
@@ -31,13 +30,10 @@ class Registrar {
 
  private:
   Registrar(cli::Cluster& cluster, cli::RemoteSale& sale) : cluster_(&cluster), sale_(&sale) {}
-  Money account_limit(const std::string& account);
 
   cli::Cluster* cluster_;
   cli::RemoteSale* sale_;
-  std::optional<directory::HouseRules> rules_;  ///< Absent if the gateway looks up the bidding limits.
   std::vector<sale::BidderEntry> bidders_;
-  std::optional<std::vector<customers::Account>> accounts_;
 };
 
 }  // namespace gavel::staff

@@ -145,12 +145,9 @@ Result<void> plan_result(const office::ResultRow& row, const sale::LotEntry& lot
   return {};
 }
 
-/// Maps the key of each lot number to the lot's ID. It is empty until the cluster can check IDs.
-cli::ClusterResult<std::map<std::string, std::string>> ids_by_lot_key(cli::Cluster& cluster, cli::RemoteSale& sale) {
+/// Maps the key of each lot number to the lot's ID.
+cli::ClusterResult<std::map<std::string, std::string>> ids_by_lot_key(cli::RemoteSale& sale) {
   std::map<std::string, std::string> ids;
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  if (!has(*level, Feature::checked_edits)) return ids;
   const auto catalogue = sale.catalogue_with_ids();
   if (!catalogue) return cli::fail(catalogue.error());
   for (std::size_t at = 0; at < catalogue->lots.size(); ++at)
@@ -162,9 +159,8 @@ cli::ClusterResult<std::map<std::string, std::string>> ids_by_lot_key(cli::Clust
 
 cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                 const office::ResultSheet& file, const sale::EnterResults& options) {
-  if (const auto ready = cluster.require_level(sale::EnterResults::kSince); !ready) return cli::fail(ready.error());
   // The IDs are read first, so that any later renumbering is refused.
-  auto ids = ids_by_lot_key(cluster, sale);
+  auto ids = ids_by_lot_key(sale);
   if (!ids) return cli::fail(ids.error());
   const auto lots = sale.lots();
   if (!lots) return cli::fail(lots.error());

@@ -26,8 +26,7 @@ bool is_owner(const std::string& typed, const ledger::Party& owner) {
 }
 
 cli::ClusterResult<ShopProceeds> read_proceeds(cli::Cluster& cluster, const consigned::AskShopProceeds& ask) {
-  return cli::empty_before_upgrade(
-      cli::read_pages(cluster, ask, &consigned::AskShopProceeds::after, &consigned::ProceedsPage::proceeds));
+  return cli::read_pages(cluster, ask, &consigned::AskShopProceeds::after, &consigned::ProceedsPage::proceeds);
 }
 
 /// The proceeds of each owner follow each other, so that they end up on one settlement.
@@ -100,7 +99,7 @@ cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cl
   if (!settings) return cli::fail(settings.error());
   const auto level = cluster.level();
   if (!level) return cli::fail(level.error());
-  const auto standing = cli::empty_before_upgrade(cluster.call(ledger::AskStandingTerms{}));
+  const auto standing = cluster.call(ledger::AskStandingTerms{});
   if (!standing) return cli::fail(standing.error());
   const auto drafts =
       ledger::shop_settlements(*due, settings->settings, ledger::vat_choices_in(*standing), bus::now().wall, *level);

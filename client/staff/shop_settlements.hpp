@@ -18,7 +18,6 @@ struct ProceedsFilter {
   bool unsettled = true;
 };
 
-/// Empty below feature level 4.
 cli::ClusterResult<ShopProceeds> shop_proceeds(cli::Cluster& cluster, const ProceedsFilter& filter);
 /// Adds the names and VAT numbers of the owners who are people.
 cli::ClusterResult<void> name_owners(cli::Cluster& cluster, ShopProceeds& proceeds);

@@ -5,7 +5,6 @@
 #include "client/office/books/reports.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/pages.hpp"
-#include "client/staff/ledger_pages.hpp"
 #include "common/ledger/payment_kinds.hpp"
 #include "common/requests/office_queries.hpp"
 #include "common/requests/transfers.hpp"
@@ -19,7 +18,7 @@ using CashiersByPayment = std::map<std::uint64_t, std::string>;
 cli::ClusterResult<CashiersByPayment> cashiers_of(cli::Cluster& cluster, const std::set<std::uint64_t>& payments) {
   CashiersByPayment cashiers;
   for (auto next = payments.upper_bound(0); next != payments.end();) {
-    const auto page = cli::empty_before_upgrade(cluster.call(ledger::AskTransfers{*next - 1}));
+    const auto page = cluster.call(ledger::AskTransfers{*next - 1});
     if (!page) return cli::fail(page.error());
     for (const ledger::TransferredPayment& row : page->payments)
       if (payments.contains(row.payment)) cashiers[row.payment] = row.recorded_by;
@@ -44,15 +43,6 @@ cli::ClusterResult<office::Book> takings_by_cashier(cli::Cluster& cluster, const
   return office::takings_report(journal, cashiers);
 }
 
-void note_reversal(ReversedPayments& reversed, const ledger::Payment& payment) {
-  if (const auto undone = ledger::classify(payment).reverses) reversed[payment.id] = *undone;
-}
-
-void add_money_rows(office::Journal& journal, const office::Statements& statements, const office::Period& period) {
-  for (ledger::JournalRow& row : office::journal_in(statements, period))
-    if (ledger::is_money(row.account)) journal.push_back(std::move(row));
-}
-
 std::optional<WallTime> start_of_utc_day(const std::string& day) {
   const auto start = cli::parse_time(day + " 00:00", "UTC");
   if (!start || office::day_of(*start, "UTC") != day) return {};
@@ -68,7 +58,9 @@ ledger::AskDatedPayments payments_around(const office::Period& period) {
           .before = last ? *last + std::chrono::days(1) + kLargestOffset : WallTime{INT64_MAX}};
 }
 
-cli::ClusterResult<office::Book> takings_from_payments(cli::Cluster& cluster, const office::Period& period) {
+}  // namespace
+
+cli::ClusterResult<office::Book> read_takings(cli::Cluster& cluster, const office::Period& period) {
   office::Journal journal;
   CashiersByPayment cashiers;
   ReversedPayments reversed;
@@ -82,38 +74,14 @@ cli::ClusterResult<office::Book> takings_from_payments(cli::Cluster& cluster, co
       statement.document.kind = one.kind;
       statement.document.currency = one.currency;
       statement.document.zone = one.zone;
-      add_money_rows(journal, {statement}, period);
+      for (ledger::JournalRow& row : office::journal_in({statement}, period))
+        if (ledger::is_money(row.account)) journal.push_back(std::move(row));
       cashiers[one.payment.id] = one.recorded_by;
-      note_reversal(reversed, one.payment);
+      if (const auto undone = ledger::classify(one.payment).reverses) reversed[one.payment.id] = *undone;
     }
     more = cli::turn_page(ask.after, page->next);
   }
   return takings_by_cashier(cluster, journal, std::move(cashiers), reversed);
-}
-
-cli::ClusterResult<office::Book> takings_from_documents(cli::Cluster& cluster, const office::Period& period) {
-  office::Journal journal;
-  ReversedPayments reversed;
-  const auto read = for_each_ledger_page_in(cluster, period, [&](const office::Statements& page) {
-    add_money_rows(journal, page, period);
-    for (const ledger::Statement& one : page)
-      for (const ledger::Payment& payment : one.payments) note_reversal(reversed, payment);
-  });
-  if (!read) return cli::fail(read.error());
-  std::set<std::uint64_t> payments;
-  for (const ledger::JournalRow& row : journal) payments.insert(row.payment);
-  const auto cashiers = cashiers_of(cluster, payments);
-  if (!cashiers) return cli::fail(cashiers.error());
-  return takings_by_cashier(cluster, journal, *cashiers, reversed);
-}
-
-}  // namespace
-
-cli::ClusterResult<office::Book> read_takings(cli::Cluster& cluster, const office::Period& period) {
-  const auto level = cluster.level();
-  if (!level) return cli::fail(level.error());
-  return has(*level, Feature::office_queries) ? takings_from_payments(cluster, period)
-                                              : takings_from_documents(cluster, period);
 }
 
 cli::ClusterResult<CashiersByPayment> read_cashiers(cli::Cluster& cluster, const office::Statements& statements) {

@@ -3,34 +3,8 @@
 #include "client/remote/shop_items.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "common/requests/accounts.hpp"
-#include "common/wire/shop/lot_category.hpp"
 
 namespace gavel::staff {
-namespace {
-
-/// For a cluster at feature level 3. The shop claims the lot from its sale after the upgrade.
-cli::ClusterResult<products::ShopItem> copy_to_shop(cli::Cluster& cluster, const cli::RemoteSale& sale,
-                                                    cli::FileClient& files, const shop::Caller& seller,
-                                                    const sale::LotEntry& entry, const Money& amount) {
-  const sale::LotTerms& terms = entry.terms;
-  auto item = cluster
-                  .call(products::ListLot{seller, sale.id(), terms.number, terms.title, terms.description,
-                                          products::category_for_lot(terms.category), amount},
-                        {cli::Remedy::see_own_items})
-                  .map([](auto reply) { return std::move(reply.item); });
-  if (!item || entry.photos.empty() || item->seller != seller.account) return item;
-  const auto shown = cli::photos_of(cluster, item->id);
-  if (!shown) return cli::fail(shown.error());
-  if (!shown->empty()) return item;
-  const auto receipts = receipts_for(files, sale.listed().group, entry.photos);
-  if (!receipts) return cli::fail(receipts.error());
-  const auto copied = cluster.call(products::SetItemPhotos{seller, item->id, entry.photos, false, *receipts},
-                                   {cli::Remedy::see_own_items});
-  if (!copied) return cli::fail(copied.error());
-  return item;
-}
-
-}  // namespace
 
 cli::ClusterResult<std::vector<files::Receipt>> receipts_for(cli::FileClient& files, GroupId owner,
                                                              const Photos& photos) {
@@ -74,7 +48,6 @@ cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::
                                  .lister = seller.account,
                                  .lister_manages = login->profile.role != shop::AccountRole::house},
                                 files);
-  if (mover.needs_upgrade()) return copy_to_shop(cluster, sale, files, seller, entry, amount);
   if (!moved) return cli::fail(moved.error());
   return cluster.call(products::AskItem{moved->front().item}).map([](auto reply) { return std::move(reply.item); });
 }

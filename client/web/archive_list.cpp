@@ -32,7 +32,6 @@ const directory::SaleSummary* ArchiveList::Version::find(const std::string& sale
 }
 
 void ArchiveList::read(const Found& found, Duration age) {
-  if (!link_.has_level(directory::AskArchives::kSince)) return found(latest_);
   const Bytes question = wire::encode_as<directory::Question>(directory::AskArchives{.limit = 0});
   link_.look(kDirectoryGroup, question, age, [this, found](const client::Outcome& outcome) {
     if (is_outage(outcome)) return found(tl::unexpected(refusal_for(outcome)));

@@ -28,7 +28,7 @@ class ArchiveList {
 
   explicit ArchiveList(Link& link) : link_(link), latest_(std::make_shared<Version>()) {}
 
-  /// Passes a list that was current at most `age` ago. It is empty before the cluster's upgrade.
+  /// Passes a list that was current at most `age` ago.
   void read(const Found& found, Duration age = 1s);
   /// The list that was read last, however old.
   const Version& latest() const { return *latest_; }

@@ -159,9 +159,7 @@ void Link::sweep() {
 // ---- group lookup -----------------------------------------------------------------------------------------------
 
 Bytes Link::sales_query() const {
-  directory::AskSales ask;
-  ask.without_cards = connection_->client().welcomed() && has_level(level_of(Feature::stored_archives));
-  return wire::encode_as<directory::Question>(ask);
+  return wire::encode_as<directory::Question>(directory::AskSales{.sale = {}, .without_cards = true});
 }
 
 void Link::unstored_sales(const Found<std::vector<directory::Sale>>& found, Duration age) {
@@ -224,7 +222,7 @@ void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duratio
       [this, id, found, age](const auto& listed) {
         if (!listed) return found(tl::unexpected(listed.error()));
         const auto sale = std::ranges::find(*listed, id, &directory::Sale::id);
-        if (sale != listed->end() && (!sale->archived || has_level(level_of(Feature::stored_archives)))) {
+        if (sale != listed->end()) {
           recent_sales_[id] = {sale->group, bus::steady_now()};
           return found(sale->group);
         }

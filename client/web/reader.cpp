@@ -10,9 +10,8 @@ namespace {
 std::vector<Reader> readers_of(Link& link, const directory::Sales& listed, const std::optional<wire::Visitor>& staff) {
   std::map<std::string, Reader> by_id;
   for (const directory::Sale& one : listed.sales)
-    if (!one.archived || link.has_level(level_of(Feature::stored_archives)))
-      by_id[one.id] = {&link, one.group, one.id, std::ranges::count(listed.drafts, one.id) > 0 ? staff : std::nullopt,
-                       one.archived.has_value()};
+    by_id[one.id] = {&link, one.group, one.id, std::ranges::count(listed.drafts, one.id) > 0 ? staff : std::nullopt,
+                     one.archived.has_value()};
   std::vector<Reader> readers;
   for (auto& [id, reader] : by_id) readers.push_back(std::move(reader));
   return readers;

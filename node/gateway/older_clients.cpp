@@ -41,6 +41,8 @@ void fit_documents_to_level(Bytes& response, Level level) {
   const std::uint64_t kind = wire::claimed_kind(response).value_or(0);
   if (kind == ledger::StatementLines::kKind)
     if (const wire::Decoded<ledger::BankAnswer> page(response); page) response = wire::encode_any_at(*page, level);
+  if (kind == payouts::PayoutChecks::kKind)
+    if (const wire::Decoded<payouts::Reply> page(response); page) response = wire::encode_any_at(*page, level);
   if (has(level, Feature::waiting_lots)) return;
   if (kind == ledger::Documents::kKind) {
     if (const wire::Decoded<ledger::Answer> page(response); page) response = wire::encode_any_at(*page, level);

@@ -120,15 +120,15 @@ const StatementLine* OpenDebits::debit_to_consignor(const DocumentRow& settlemen
   return nullptr;
 }
 
-std::string OpenDebits::hold_on(const std::string& settlement) {
+OpenDebits::Hold OpenDebits::hold_on(const std::string& settlement) {
   const auto row = by_document_.empty() && debits_.empty() ? std::nullopt : store_.documents().row(settlement);
   if (!row) return {};
   const auto describe = [this, &row](const Debit& debit) {
-    return "payout runs omit " + row->number + ": bank line " + std::to_string(debit.line) + ", a debit of " +
-           format(debit.amount) + " on " + debit.day +
-           (debit.is_payout ? ", may have paid it already" : ", may take back a buyer's payment") +
-           ". Book or dismiss that line" +
-           (has(level_, Feature::explained_debits) ? "" : ", or record a single payout");
+    return Hold{debit.line, "payout runs omit " + row->number + ": bank line " + std::to_string(debit.line) +
+                                ", a debit of " + format(debit.amount) + " on " + debit.day +
+                                (debit.is_payout ? ", may have paid it already" : ", may take back a buyer's payment") +
+                                ". Book or dismiss that line" +
+                                (has(level_, Feature::explained_debits) ? "" : ", or record a single payout")};
   };
   if (const Debit* debit = debit_behind(store_.documents().statement(*row).document)) return describe(*debit);
   const StatementLine* line = debits_.empty() ? nullptr : debit_to_consignor(*row);

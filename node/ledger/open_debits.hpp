@@ -17,11 +17,16 @@ std::vector<StatementLine> unexplained_among(std::vector<StatementLine> open, co
 /// Reads the open debits once. Use it within one command or query.
 class OpenDebits {
  public:
+  struct Hold {
+    std::uint64_t line = 0;
+    std::string message = {};
+  };
+
   OpenDebits(const Store& store, const Transfers& transfers, const ProceedsBook& proceeds, const PayoutBook& runs,
              Level level);
 
-  /// Why a payout run must not pay this settlement, or an empty text. It has no name or text of the line.
-  std::string hold_on(const std::string& settlement);
+  /// Why a payout run must not pay this settlement, if it must not. The message has no name or text of the line.
+  Hold hold_on(const std::string& settlement);
   std::vector<std::string> debited_lots(const std::string& sale) const;
 
  private:

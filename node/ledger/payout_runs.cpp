@@ -190,7 +190,7 @@ class PayoutBook::Runs {
     if (!ask.with_checks || page.settlements.empty()) return page;
     OpenDebits debits = open_debits(kLevel);
     for (payouts::DueSettlement& due : page.settlements)
-      if (due.hold.empty()) due.hold = debits.hold_on(due.number);
+      if (due.hold.empty()) due.hold = debits.hold_on(due.number).message;
     return page;
   }
 
@@ -205,8 +205,9 @@ class PayoutBook::Runs {
     for (payouts::PayoutCheck& check : *checks) {
       add_paid_accounts(check);
       // A single payout can override any other hold, so that must not hide a debit.
-      if (std::string hold = debits.hold_on(check.settlement.number); !hold.empty())
-        check.settlement.hold = std::move(hold);
+      OpenDebits::Hold hold = debits.hold_on(check.settlement.number);
+      check.bank_line = hold.line;
+      if (hold.line != 0) check.settlement.hold = std::move(hold.message);
     }
     return payouts::PayoutChecks{*std::move(checks)};
   }
@@ -356,7 +357,8 @@ class PayoutBook::Runs {
     for (const payouts::Payout& payout : create.transfers)
       for (const payouts::PayoutPart& part : payout.parts) {
         const DocumentRow row = settlement_of(part);
-        if (auto why = debits.hold_on(row.number); !why.empty()) return fail("payout_held"_code, std::move(why));
+        if (auto why = debits.hold_on(row.number).message; !why.empty())
+          return fail("payout_held"_code, std::move(why));
         const auto [ids, is_new] = payable.try_emplace(row.sale);
         if (is_new && !row.sale.empty())
           for (const Statement& one :

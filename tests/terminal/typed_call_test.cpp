@@ -3,6 +3,7 @@
 
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
+#include "common/requests/bank.hpp"
 #include "common/requests/layouts.hpp"
 #include "tests/terminal/scripted_gateway.hpp"
 
@@ -10,7 +11,7 @@ namespace gavel::cli::typed_call {
 namespace {
 
 constexpr GroupId kLedger{7};
-constexpr Level kOlderLevel = ledger::AskAccountNumbers::kSince - 1;
+constexpr Level kOlderLevel = kOldestServedLevel;
 
 /// A current gateway in a cluster at `level`. Without `answer`, the cluster has no ledger.
 struct House {
@@ -109,12 +110,11 @@ TEST_CASE("typed call: pages are read in order, up to the limit") {
 TEST_CASE("typed call: only a request that is too new for the cluster needs an upgrade") {
   House mixed(kOlderLevel, refuse);
   CHECK(mixed.cluster.level().value_or(0) == kOlderLevel);
-  CHECK(needs_upgrade(mixed.cluster.call(ledger::AskAccountNumbers{}).error()));
-  CHECK(empty_before_upgrade(mixed.cluster.call(ledger::AskAccountNumbers{})));
+  CHECK(mixed.cluster.call(ledger::MarkAdvance{}).error().code == "needs_upgrade");
   CHECK(mixed.cluster.call(ledger::AskSettings{}).error().message == "no");
 
   House upgraded(kLevel, refuse);
-  CHECK(empty_before_upgrade(upgraded.cluster.call(ledger::AskAccountNumbers{})).error().message == "no");
+  CHECK(upgraded.cluster.call(ledger::MarkAdvance{}).error().message == "no");
 }
 
 }  // namespace gavel::cli::typed_call

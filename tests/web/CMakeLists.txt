@@ -9,7 +9,7 @@ foreach(test IN LISTS tests)
   string(REGEX REPLACE "^// (.*)\\.$" "web: \\1" name "${claim}")
   add_test(NAME ${name} COMMAND node ${test})
   set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-  if(NOT test MATCHES "/(words|story|openapi|invoice|failover)\\.")
+  if(NOT test MATCHES "/(words|story|openapi|failover)\\.")
     set_tests_properties(${name} PROPERTIES LABELS cluster RESOURCE_LOCK "cluster-timed;cluster-patient;cluster-idle")
     if(GAVEL_SANITIZE STREQUAL "asan" AND test MATCHES "/(${server_tests})\\.test\\.js$")
       set_tests_properties(${name} PROPERTIES LABELS services COST 2)  # They run one at a time, so they start first.

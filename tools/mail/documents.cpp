@@ -17,9 +17,9 @@ cli::ClusterResult<void> add_payment_link(const Gathering& from, Fields& fields)
   if (card->provider.name == "none") return {};
   const std::string token = new_token();
   const auto added = from.cluster.call(filing::AddPaymentLink{from.job.document, from.job.id, sale::hash_of(token)});
-  if (added) fields["pay_url"] = from.site + "/pay?token=" + token;
-  if (added || cli::needs_upgrade(added.error())) return {};
-  return cli::fail(added.error());
+  if (!added) return cli::fail(added.error());
+  fields["pay_url"] = from.site + "/pay?token=" + token;
+  return {};
 }
 
 /// Empty for the shop, and for a sale that is archived or deleted.

@@ -49,8 +49,7 @@ void redeem_verification_link(Context& context, const std::string& token) {
   Shopping shopping(context);
   const auto verify = [&] { return context.cluster().call(people::VerifyAddress{context.settings.account, {token}}); };
   auto verified = verify();
-  if (!verified && verified.error().kind == ErrorKind::not_allowed &&
-      has(need(context.cluster().level()), Feature::account_safeguards)) {
+  if (!verified && verified.error().kind == ErrorKind::not_allowed) {
     const auto password = ask_password(context, "password of the account that requested the link: ");
     keep_log_in(context, shopping,
                 need(sign_in_by_link(context.cluster(), token, password, [&context] { return ask_code(context); })));
@@ -84,7 +83,6 @@ void confirm_one_person(Context& context, const people::LinkToken& token) {
 void accept_guest_invitation(Context& context, const std::string& link, bool same_person) {
   const std::string account = Shopping(context).by().account;
   const people::LinkToken token{token_in(link)};
-  // The first request has no confirmation, because an older cluster cannot decode one.
   auto accepted = context.cluster().call(people::AcceptInvitation{account, token});
   if (!accepted && accepted.error().code == "names_differ"_code) {
     if (!same_person) confirm_one_person(context, token);
@@ -99,7 +97,7 @@ void accept_guest_invitation(Context& context, const std::string& link, bool sam
 
 void cancel_address_change(Context& context) {
   const std::string account = Shopping(context).by().account;
-  const std::string email = need(empty_before_upgrade(context.cluster().call(people::AskAddressChange{}))).email;
+  const std::string email = need(context.cluster().call(people::AskAddressChange{})).email;
   if (!email.empty()) need(context.cluster().call(people::CancelAddressChange{account}));
   context.output().record({{"cancelled", !email.empty()}},
                           email.empty() ? "no new e-mail address waits for its verification"

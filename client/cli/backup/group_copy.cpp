@@ -158,7 +158,6 @@ GroupCopy download_committed(const Settings& settings, const NodeAnswer& node, c
 
 GroupCopy download_whole_log(const Settings& settings, const NodeAnswer& node, const CopyRequest& request,
                              Slot at_least) {
-  if (node.report->level < wire::RecoverGroup::kSince) return download_committed(settings, node, request, at_least);
   Download download(settings, node, request, true);
   auto log = wire::decode<wire::ReplicaLog>(*download.state(at_least).state);
   if (!log) fail_with(Exit::internal, "cannot decode its log: " + log.error().message);

@@ -32,7 +32,7 @@ struct LocalFailure {
 /// The state after the node has applied the log index `at_least`. Throws Failure or LocalFailure.
 GroupCopy copy_committed(const Settings& settings, const NodeAnswer& node, const CopyRequest& request, Slot at_least);
 /// The state after the node's whole log, including the entries that it has not applied because it cannot tell whether
-/// they were committed. A node of release 1.0.0 provides only what it has applied. Throws Failure or LocalFailure.
+/// they were committed. Throws Failure or LocalFailure.
 /// A node reuses an export for a second. To reject an outdated one, pass a log index that the node has applied.
 GroupCopy copy_whole_log(const Settings& settings, const NodeAnswer& node, const CopyRequest& request,
                          Slot at_least = {});

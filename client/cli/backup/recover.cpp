@@ -57,7 +57,6 @@ class Planner {
       else
         left_out_.push_back(step.error());
     }
-    if (!steps.empty()) require_current_nodes();
     return steps;
   }
 
@@ -110,14 +109,6 @@ class Planner {
       if (!one.report && one.node.life == directory::Life::up && std::ranges::count(lost, one.node.uid) > 0)
         unreachable.push_back(one.node.uid);
     return unreachable;
-  }
-
-  void require_current_nodes() const {
-    for (const NodeAnswer& one : nodes_)
-      if (one.report && one.report->level < wire::RecoverGroup::kSince)
-        fail_with(Exit::rejected, "cannot recover: node " + harmless(one.node.name) + " runs version " +
-                                      harmless(one.report->version) +
-                                      ", which does not support it. Upgrade the running nodes, then retry");
   }
 
   std::vector<NodeAnswer> nodes_;

@@ -22,9 +22,6 @@ ClockReading read_clocks(Context& context) {
   ClockReading reading;
   for (const NodeAnswer& one : sight.nodes) {
     if (!one.report) continue;
-    if (one.report->level < wire::SyncTime::kSince)
-      fail_with(Exit::rejected, "cannot correct the cluster's time: " + harmless(one.node.name) + " runs version " +
-                                    harmless(one.report->version) + "; upgrade all nodes first");
     if (one.node.uid == metadata.leader)
       reading.leader_endpoint = one.reached_at.empty() ? one.node.endpoints.client : one.reached_at;
   }
@@ -73,8 +70,7 @@ void sync_time(Context& context) {
     const bool forwards = reading.clocks.offset > Duration{};
     std::cerr << "gavel: " << harmless(reading.clocks.describe()) << '\n';
     const bool extends =
-        has(need(context.cluster().level()),
-            reading.clocks.offset < std::chrono::days(365) ? Feature::stall_outages : Feature::long_outages);
+        reading.clocks.offset < std::chrono::days(365) || has(need(context.cluster().level()), Feature::long_outages);
     const std::string overdue = extends ? "be extended, as after an outage" : "close immediately";
     confirm(context, forwards
                          ? "Lots whose announced closing time has passed will " + overdue + ".\nmove the time forward?"

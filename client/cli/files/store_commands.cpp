@@ -62,11 +62,6 @@ void for_each_stored(Context& context, const std::string& verb, std::size_t coun
 }
 
 files::Setting store_setting(const client::Outcome& outcome) {
-  const wire::Decoded<directory::Answer> answer(outcome.body);
-  if (const auto* refused = answer.get_if<directory::Refused>();
-      refused && refused->refusal == directory::Refusal::malformed)
-    fail_with(Exit::rejected,
-              "this cluster has no file store, because it runs an older release. Upgrade all its nodes");
   return need(expect<directory::FileStoreNow, directory::Answer>(outcome)).setting;
 }
 
@@ -265,7 +260,7 @@ StoreDamage find_store_damage(Context& context) {
     else
       damage.damaged.push_back({lost.emplace_back(hashes[i]), problems[i]});
   }
-  if (!lost.empty() && has(need(context.cluster().level()), Feature::stored_archives)) {
+  if (!lost.empty()) {
     const auto users = FileClient(context.settings).users_of(lost);
     for (std::size_t i = 0; i < lost.size(); ++i) damage.damaged[i].user = users[i];
   }
@@ -379,20 +374,16 @@ void clean_store(Context& context, bool dry_run) {
   const std::size_t in_use = needed.size();
   std::erase_if(unused, [&](const auto& entry) { return needed.contains(entry.hash); });
   std::size_t recent = std::erase_if(unused, [](const auto& entry) { return entry.age < files::kMinAgeToRemove; });
-  if (has(need(context.cluster().level()), Feature::stored_archives))
-    for_each_stored(context, "checked", unused.size(), [&](FileClient& worker, std::size_t i) {
-      return worker.is_removable(unused[i]).map([&](bool removable) {
-        if (!removable) unused[i].hash.clear();
-      });
+  for_each_stored(context, "checked", unused.size(), [&](FileClient& worker, std::size_t i) {
+    return worker.is_removable(unused[i]).map([&](bool removable) {
+      if (!removable) unused[i].hash.clear();
     });
+  });
   const std::size_t kept = std::erase_if(unused, [](const auto& entry) { return entry.hash.empty(); });
 
   if (!dry_run && !unused.empty()) {
-    confirm(context, "permanently remove " + files_and_size(unused.size(), bytes_of_all(unused)) +
-                         " that nothing uses?" +
-                         (has(need(context.cluster().level()), Feature::stored_archives)
-                              ? ""
-                              : " Archived sales lose their photographs"));
+    confirm(context,
+            "permanently remove " + files_and_size(unused.size(), bytes_of_all(unused)) + " that nothing uses?");
     for_each_stored(context, "removed", unused.size(), [&](FileClient& worker, std::size_t i) -> ClusterResult<void> {
       const auto removed = worker.remove(unused[i]);
       if (!removed) return fail(removed.error());

@@ -37,7 +37,7 @@ void edit_account_numbers(Context& context, const TypedWords& typed) {
   ledger::SetAccountNumbers set;
   for (const std::string& word : typed_list(typed, "NUMBERS")) set.numbers.push_back(typed_account_number(word));
   if (!set.numbers.empty()) need(context.cluster().call(set));
-  const auto numbers = need(empty_before_upgrade(context.cluster().call(ledger::AskAccountNumbers{}))).numbers;
+  const auto numbers = need(context.cluster().call(ledger::AskAccountNumbers{})).numbers;
   Section section = sale_section("accounts", "account tax_code number", "");
   for (std::size_t i = 0; i < ledger::kAccounts; ++i) {
     const std::string account = journal_account_name(i);

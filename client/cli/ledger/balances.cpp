@@ -24,7 +24,6 @@ namespace {
 using OpenDocuments = std::vector<ledger::OpenDocument>;
 
 ClusterResult<OpenDocuments> read_customer_balance(Cluster& cluster, const ledger::AskBalance& ask) {
-  if (const auto ready = cluster.require_level(ledger::AskBalance::kSince); !ready) return fail(ready.error());
   return read_pages(cluster, ask, &ledger::AskBalance::after, &ledger::CustomerBalance::documents);
 }
 
@@ -198,8 +197,7 @@ bool offer_deduction(Context& context, const TypedWords& typed, const ledger::St
     fail_with(Exit::usage, "--deduct pays out all that is left, so omit AMOUNT, --refund and --force");
   const ledger::OpenDocument own = ledger::as_open_document(settlement);
   if (!is_whole_payout || own.owed >= 0 || (!is_asked && !needs_confirmation(context))) return false;
-  const auto read = read_customer_balance(context.cluster(), {own.number});
-  const OpenDocuments open = need(is_asked ? read : empty_before_upgrade(read));
+  const OpenDocuments open = need(read_customer_balance(context.cluster(), {own.number}));
   const auto parts = ledger::possible_offsets(own, open);
   if (parts.empty()) return false;
   // A mistyped date or reference must fail before the deduction is booked.
@@ -213,8 +211,7 @@ bool offer_deduction(Context& context, const TypedWords& typed, const ledger::St
   const std::string rest = format({-own.owed - ledger::sum_of(parts), own.currency});
   if (!is_asked && !agrees(context, "this consignor owes " + debts + "; deduct it, and pay out " + rest + "?"))
     return false;
-  const bool accepts_date = has(need(context.cluster().level()), Feature::closed_periods);
-  book_offsets(context, {.document = own.number, .against = parts, .date = accepts_date ? date : WallTime()});
+  book_offsets(context, {.document = own.number, .against = parts, .date = date});
   std::cerr << "gavel: deducted " << debts << ", so the payout is " << rest << '\n';
   return true;
 }

@@ -276,7 +276,7 @@ void dismiss_unmatched_debits(Context& context, const TypedWords& typed, std::ve
 }
 
 void report_unmatched_debits(const TypedWords& typed, const std::vector<bank::Proposal>& proposals,
-                             const bank::LedgerView& books, bool knows_holders) {
+                             bool knows_holders) {
   // A dry run dismisses nothing, and an import outdates its own preview.
   std::vector<std::string> obstacles;
   for (const char* option : {"--dry-run", "--preview"})
@@ -286,16 +286,9 @@ void report_unmatched_debits(const TypedWords& typed, const std::vector<bank::Pr
                  "with its bank line. If it is an advance, run gavel ledger bank advance ID PERSON. To dismiss the "
                  "rest, repeat this import with --dismiss-unmatched-debits"
               << (obstacles.empty() ? "" : " and without ") << joined(obstacles, " or ") << '\n';
-  if (books.keeps_lines && !books.keeps_all_debits &&
-      std::ranges::any_of(proposals, &bank::Proposal::is_unmatched_debit))
-    std::cerr << "gavel: debits that fit nothing are not kept until the cluster has feature level 9, so record any "
-                 "payout or refund among them before the next payout run\n";
 }
 
 void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books, bool is_dry_run) {
-  if (!books.keeps_lines)
-    std::cerr << "gavel: no lines are kept until the cluster has feature level 8, so record this file's debits before "
-                 "the next payout run\n";
   const auto booking = bank::advice_on_booking(books);
   std::size_t open = 0;
   for (std::size_t i = 0; i < proposals.size(); ++i) {
@@ -318,7 +311,7 @@ void report_kept_lines(const std::vector<bank::Proposal>& proposals, const bank:
     std::cerr << "gavel: this file leaves " << plural(open, "line") << " open. See gavel ledger bank lines\n";
 }
 
-void summarize_bank_lines(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books) {
+void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
   std::map<bank::Status, std::size_t> counts;
   for (const bank::Proposal& proposal : proposals) ++counts[proposal.status];
   std::vector<std::string> parts;
@@ -335,17 +328,6 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals, const ba
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const bank::Proposal& one = proposals[i];
     if (one.status == bank::Status::refused) std::cerr << "gavel: line " << i + 1 << ": " << one.refusal << '\n';
-    if (books.keeps_lines) continue;
-    if (one.reason == bank::Reason::payout_returned)
-      std::cerr << "gavel: line " << i + 1
-                << " names a payout. If the bank returned it, run gavel ledger payouts return, or gavel ledger reverse "
-                   "for a payout outside a run\n";
-    else if (one.reason == bank::Reason::takes_back)
-      std::cerr << "gavel: line " << i + 1 << " is a debit that names " << one.shares.front().invoice
-                << ". If it takes back a payment that you have booked, run gavel ledger reverse\n";
-    else if (one.line.is_return)
-      std::cerr << "gavel: line " << i + 1
-                << " returns a transfer. If you have booked that transfer, run gavel ledger reverse\n";
   }
   if (const std::size_t refused = counts[bank::Status::refused]; refused > 0)
     fail_with(Exit::rejected, "could not book " + plural(refused, "line"));
@@ -440,9 +422,9 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   if (!prompts && !for_people) list_bank_lines(context, proposals);
   if (!prompts) explain_bank_dates(proposals, books);
   report_kept_lines(proposals, books, typed.has("--dry-run"));
-  report_unmatched_debits(typed, proposals, books, static_cast<bool>(holders));
+  report_unmatched_debits(typed, proposals, static_cast<bool>(holders));
   if (!holders) std::cerr << "gavel: warning: " << harmless(holders.error().message) << '\n';
-  summarize_bank_lines(proposals, books);
+  summarize_bank_lines(proposals);
   if (wants_dismissal && !holders)
     fail_with(Exit::rejected, "imported the file, but dismissed no debit, because the consignors could not be read");
   if (typed.has("--dry-run") && !proposals.empty())

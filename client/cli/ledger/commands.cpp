@@ -44,9 +44,7 @@ ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle) {
 std::vector<ledger::Statement> documents_of_buyer(Context& context, ledger::AskDocuments filter) {
   Cluster& cluster = context.cluster();
   auto found = need(read_statements(cluster, filter));
-  if (!filter.sale || filter.paddle == 0 || filter.person != 0 ||
-      !has(need(cluster.level()), Feature::forgiving_guests))
-    return found;
+  if (!filter.sale || filter.paddle == 0 || filter.person != 0) return found;
   const sale::Paddle paddle = std::exchange(filter.paddle, 0);
   if (!found.empty()) {
     filter.person = found.back().document.party.key.person;

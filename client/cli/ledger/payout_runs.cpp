@@ -244,7 +244,6 @@ void cancel_payout_run(Context& context, const TypedWords& typed) {
 }
 
 void edit_payer_address(Context& context, const TypedWords& typed) {
-  need(context.cluster().require_level(payouts::kChecksLevel));
   const payouts::PayerAddress before = need(staff::payer_address(context.cluster()));
   payouts::PayerAddress address = typed.has("--clear") ? payouts::PayerAddress() : before;
   if (typed.has("--street")) address.street = typed["--street"];
@@ -293,15 +292,13 @@ SaleCommand& takes_payout_selection(SaleCommand& command) {
 }  // namespace
 
 void warn_of_lost_payouts(Context& context) {
-  if (!has(need(context.cluster().level()), Feature::payout_runs) ||
-      !need(context.cluster().call(payouts::CheckRestore{})).restored)
-    return;
+  if (!need(context.cluster().call(payouts::CheckRestore{})).restored) return;
   std::cerr << "gavel: the books were restored, so payouts may already have left. Record every payout and refund on "
                "your bank statement, then run gavel ledger payouts mark-checked\n";
 }
 
 void warn_of_lost_refunds(Context& context) {
-  // A user who may not check, or a cluster that is not upgraded yet, still gets the command's result.
+  // A user who may not check still gets the command's result.
   const auto status = context.cluster().call(payouts::CheckRestore{});
   if (!status && (status.error().kind == ErrorKind::unavailable || status.error().kind == ErrorKind::unknown))
     std::cerr << "gavel: warning: the ledger did not say whether it was restored. If it was, check your bank "

@@ -6,7 +6,6 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/staff/bank_lines.hpp"
-#include "client/staff/payout_checks.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -51,9 +50,6 @@ void mark_lots(Context& context, const TypedWords& typed) {
                               typed["--note"],
                               typed.has("--unpaid"),
                               typed.has("--force")};
-  // A buyer is waiting, so a sale that does not respond stops no release.
-  if (!mark.force && !typed.has("--undo") && !has(need(context.cluster().level()), Feature::cluster_rules))
-    std::ignore = staff::pass_results(context.cluster(), {mark.sale});
   const auto marked = need(context.cluster().call(mark)).lots;
   print_pickups(context, mark.sale, "",
                 [&](const ledger::PickupRow& row) { return std::ranges::count(marked, row.lot) > 0; });

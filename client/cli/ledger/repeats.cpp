@@ -20,7 +20,7 @@ SaleCommand& takes_idempotency_key(SaleCommand& command) {
 
 void check_for_repeat(Context& context, const TypedWords& typed, const Bytes& command, bool is_self_checking) {
   if (is_self_checking && !typed.has(kIdempotencyKey)) return;
-  const WallTime booked = need(empty_before_upgrade(context.cluster().call(ledger::AskLastBooked{command}))).time;
+  const WallTime booked = need(context.cluster().call(ledger::AskLastBooked{command})).time;
   if (booked == WallTime{}) return;
   const std::string earlier = "an identical command was booked at " + moment(booked);
   if (typed.has(kIdempotencyKey))

@@ -47,8 +47,7 @@ void take_rate(const TypedWords& typed, const char* option, sale::Rate& field, s
 }
 
 payouts::HouseAccount edit_house_account(Context& context, const TypedWords& typed) {
-  const payouts::HouseAccount before =
-      need(empty_before_upgrade(context.cluster().call(payouts::AskHouseAccount{}))).house;
+  const payouts::HouseAccount before = need(context.cluster().call(payouts::AskHouseAccount{})).house;
   payouts::HouseAccount after = typed["--iban"] == "none" ? payouts::HouseAccount() : before;
   take_text(typed, "--iban", after.iban);
   // Another account may be at another bank.

@@ -134,18 +134,14 @@ void settle_sale(Context& context, const TypedWords& typed) {
 
 /// Says which debits may have paid the settlement already, and how to finish them. Empty if there are none.
 std::string debits_before_payout(Context& context, const std::string& number) {
-  constexpr std::string_view kLine = ": bank line ";
-  const payouts::DueSettlement settlement =
-      need(staff::check_settlements(context.cluster(), {number})).front().settlement;
+  const payouts::PayoutCheck check = need(staff::check_single_payout(context.cluster(), number));
   std::string text;
-  // The ledger names an open debit only in the text of its hold.
-  if (const std::size_t at = settlement.hold.find(kLine); at != std::string::npos) {
-    const std::uint64_t id = std::strtoull(settlement.hold.substr(at + kLine.size()).c_str(), nullptr, 10);
+  if (const std::uint64_t id = check.bank_line; id != 0) {
     const bank::LedgerView books = need(staff::read_view_for_open_lines(context.cluster()));
     text = "bank line " + std::to_string(id) + " is an open debit that holds " + number + ". " +
            advice_on_debit(bank::advice_on_booking(books, number), id);
   }
-  if (const std::string dismissed = need(staff::describe_dismissed_debits(context.cluster(), settlement));
+  if (const std::string dismissed = need(staff::describe_dismissed_debits(context.cluster(), check.settlement));
       !dismissed.empty())
     text += (text.empty() ? "" : ". Also, ") + dismissed +
             " with gavel ledger bank reopen ID and gavel ledger bank book ID " + number;

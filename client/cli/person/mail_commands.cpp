@@ -25,8 +25,7 @@ void show_mail_status(Context& context) {
     text += status.last_taken == WallTime{} ? "\ngavel-mail has never asked for a message; start it"
                                             : "\ngavel-mail last asked for a message at " + moment(status.last_taken);
   }
-  // A cluster that is not upgraded does not know the question, and never pauses.
-  const auto pause = context.cluster().call(mail::AskMailPause{}).value_or(mail::MailPause{});
+  const auto pause = need(context.cluster().call(mail::AskMailPause{}));
   if (pause.held != 0)
     text += "\n" + plural(pause.held, "message") +
             " held after a restore; check gavel mail list, then run: gavel mail release";

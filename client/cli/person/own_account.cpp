@@ -22,13 +22,13 @@ void own_details(Context& context, const TypedWords& typed) {
   people::Put put{.details = person.details};
   if (read_details(typed, false, put)) {
     people::PutOwnDetails change{{}, put.details};
-    if (has(need(cluster.level()), Feature::cluster_rules)) change.seen = person.details;
+    change.seen = person.details;
     need(cluster.call(change));
     if (!put.details.email.empty() && people::email_key(put.details.email) != people::email_key(person.details.email))
       std::cerr << "gavel: to verify the address, follow the link that is being sent to it\n";
     person = need(own_person(cluster));
   }
-  show_person(context, person, need(empty_before_upgrade(context.cluster().call(people::AskAddressChange{}))).email);
+  show_person(context, person, need(context.cluster().call(people::AskAddressChange{})).email);
 }
 
 void export_own(Context& context, const TypedWords& typed) {

@@ -50,7 +50,6 @@ std::vector<directory::Sale> sales_to_review(Context& context, const TypedWords&
 
 void review_parties(Context& context, const TypedWords& typed) {
   const std::vector<directory::Sale> sales = sales_to_review(context, typed);
-  need(context.cluster().require_level(level_of(Feature::party_ids)));
   office::SalePeople known = need(staff::read_people(context.cluster()));
   Section section = sale_section("findings", "sale paddle name finding what", "no bidder or seller needs a review");
   {

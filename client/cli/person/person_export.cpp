@@ -39,8 +39,7 @@ void add_account(Context& context, const people::Person& person, Row& data) {
   }
   data["notifications"] = Row::object();
   if (person.id == 0) return;  // An account without details has nothing in the people group.
-  if (const std::string email = need(empty_before_upgrade(cluster.call(people::AskAddressChange{}))).email;
-      !email.empty())
+  if (const std::string email = need(cluster.call(people::AskAddressChange{})).email; !email.empty())
     data["person"]["new_email"] = email;
   const auto choices = need(cluster.call(mail::AskMailPreferences{}));
   for (const mail::Kind kind : choices.on) data["notifications"][std::string(words_for(kind))] = true;

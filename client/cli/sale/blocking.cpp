@@ -5,7 +5,6 @@
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/remote/remote_sale.hpp"
-#include "client/staff/invitations.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -25,9 +24,6 @@ void set_paddle_blocked(Context& context, const TypedWords& typed) {
   if (!typed.has("PADDLE")) return list_blocked_paddles(context, opened);
   const sale::Paddle paddle = typed_paddle(typed, "PADDLE");
   need(opened.sale.call(sale::BlockBidder{paddle, kBlocked}));
-  // The block stands, even if this user may not manage people.
-  if (kBlocked && !staff::cancel_invitation(context.cluster(), opened.sale, paddle))
-    std::cerr << "gavel: warning: cannot check for an open invitation. To cancel one, run this again as an admin\n";
   context.output().record(
       SaleRow().text("sale", opened.id()).number("paddle", paddle).flag("blocked", kBlocked).row,
       "paddle " + std::to_string(paddle) +

@@ -132,7 +132,7 @@ class CashiersDesk {
     const bool is_new = amount == 0 || confirm_if_repeated(amount, transfer);
     send_payment(context_, amount != 0 ? key_for("payment") : "", is_new, [&](const std::string& key) {
       transfer.idempotency_key = key;
-      return staff::record_desk_payment(context_.cluster(), account_, transfer);
+      return staff::record_desk_payment(context_.cluster(), transfer);
     });
     finish_step("recorded " + payment);
   }

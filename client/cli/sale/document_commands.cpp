@@ -52,9 +52,7 @@ void replace_lost_files(Context& context, documents::FilingReport& report) {
 
 void store_all_files(Context& context) {
   documents::FilingReport report = store_with_progress(context, {});
-  if ((!report.error || report.error->kind == ErrorKind::rejected) &&
-      has(need(context.cluster().level()), Feature::stored_archives))
-    replace_lost_files(context, report);
+  if (!report.error || report.error->kind == ErrorKind::rejected) replace_lost_files(context, report);
   if (report.error && report.stored == 0) fail_with(*report.error);
   context.output().record(SaleRow().count("stored", report.stored).count("missing", report.missing).row,
                           plural(report.stored, "PDF file") + " stored");

@@ -22,9 +22,6 @@ ClusterResult<void> OwnLots::read(Cluster& cluster, RemoteSale& remote, const st
   for (const sale::MyLot& lot : mine->lots) {
     lots_[lot.view.number] = lot;
     if (has_only_voided_bids(cluster, bidder, lot)) voided_.insert(lot.view.number);
-    // A node of version 1.4.0 does not list the other paddles.
-    if (lot.fate == sale::Fate::offered) paddles_.insert(lot.view.offered_to);
-    if (lot.fate == sale::Fate::leads || lot.fate == sale::Fate::won) paddles_.insert(lot.view.leader);
   }
   return {};
 }

@@ -44,10 +44,7 @@ void enter_lot_result(Context& context, const TypedWords& typed) {
     fail_with(Exit::rejected, "lot " + before.number + " is not sold. To enter its result, use gavel lot sell");
 
   sale::EnteredResult result{before.number};
-  if (has(need(context.cluster().level()), Feature::checked_edits)) {
-    const auto ids = need(opened.sale.call(sale::AskCatalogue{before.number, true})).ids;
-    if (!ids.empty()) result.lot_id = ids.front();
-  }
+  result.lot_id = need(opened.sale.call(sale::AskCatalogue{before.number, true})).ids.at(0);
   std::string buyer;
   if (!unsold) {
     result.paddle = typed.has("--paddle") ? typed_paddle(typed, "--paddle") : before.leader;

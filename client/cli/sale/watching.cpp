@@ -228,8 +228,7 @@ void watch_mine(Context& context, const std::string& id) {
 
 std::vector<Telling> own_notices(Context& context) {
   Cluster& cluster = context.cluster();
-  if (!cluster.connection().client().welcomed() || cluster.connection().client().level() < sale::AskNotices::kSince)
-    return {};
+  if (!cluster.connection().client().welcomed()) return {};
   if (!context.notices) {
     const auto own = own_names(cluster);
     context.notices = std::make_unique<SaleNotices>(cluster, own ? own->name : cluster.settings().account);

@@ -142,7 +142,7 @@ class LineKeeper {
     // A suggestion needs the number, which may be in an unused column or beyond the limit.
     if (fit.is_by_settlement_number && !has_settlement_number(proposal.kept))
       proposal.kept.text = storable_text(fit.documents.front() + ' ' + line.text, ledger::kMaxLineTextBytes);
-    proposal.is_new = !ledger::is_unmatched_debit(proposal.kept) || (books_.keeps_all_debits && id == 0);
+    proposal.is_new = !ledger::is_unmatched_debit(proposal.kept) || id == 0;
     if (proposal.is_new) proposal.state = BankLineState::open;
   }
 
@@ -240,8 +240,6 @@ class LineKeeper {
         proposal.reason = Reason::payout;
     }
     if (proposal.status == Status::debit && proposal.state == BankLineState::open) add_further_holds(proposal);
-    if (!books_.keeps_lines && proposal.state == BankLineState::open) proposal.state.reset();
-    proposal.is_new = proposal.is_new && books_.keeps_lines;
   }
 
   std::vector<Proposal>& proposals_;

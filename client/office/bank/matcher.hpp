@@ -19,11 +19,9 @@ struct LedgerView {
   std::optional<Currency> usual_currency = {};
   std::vector<ledger::BankLayout> layouts = {};
   ledger::ClosedPeriod closed = {};
-  bool keeps_lines = false;  ///< False below feature level 8.
   std::vector<ledger::StatementLine> lines = {};
   /// Oldest first. A confirmed run needs no transfers, because the documents have them.
   std::vector<payouts::PayoutRun> runs = {};
-  bool keeps_all_debits = false;                         ///< False below feature level 9.
   std::map<people::PersonId, std::string> holders = {};  ///< Of the bank accounts of consignors.
   bool explains_debits = false;                          ///< False below feature level 10.
   /// The records of the sellers in current sales, who may have no settlement yet, and of the people of open lines.

@@ -296,8 +296,6 @@ void watch_lot(Link& link, const Route& route, const Fields& named, const Visit&
 void open_session(Link& link, requests::Group group, const Fields& named, const Visit& visit) {
   const auto log_in = LogIn::of(visit->request);
   if (!log_in) return visit->answer(without_log_in());
-  if (requests::standing_name(group).starts_with("house/") && !link.has_level(people::PutOwnDetails::kSince))
-    return visit->answer(needs_upgrade("this request"));
   in_group(link, group, named, visit, [&link, visit, log_in](const Reader& reader) {
     open_for(link, log_in->visitor(visit->request), reader.group, [visit](const client::Outcome& opened) {
       visit->answer(opened.session ? json_response(text_of({{"session", std::to_string(opened.session.value)}}))

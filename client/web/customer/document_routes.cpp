@@ -35,7 +35,6 @@ struct OwnDocuments {
 
 void ask_ledger(Link& link, const Visit& visit, const Bytes& question, const Link::Found<ledger::Documents>& found) {
   if (!LogIn::of(visit->request)) return visit->answer(without_log_in());
-  if (!link.has_level(ledger::AskOwnDocuments::kSince)) return visit->answer(needs_upgrade("this request"));
   const auto answered = [found](const client::Outcome& outcome) {
     auto page = answer_in<ledger::Documents, ledger::Answer>(outcome);
     if (page) return found(*std::move(page));

@@ -27,7 +27,6 @@ void send_registration_rules(Link& link, const Visit& visit, const customers::Re
 }
 
 void serve_registration_rules(Link& link, const Visit& visit) {
-  if (!link.has_level(customers::AskRegistrationRules::kSince)) return send_registration_rules(link, visit, {});
   link.find_standing(requests::Group::customers, false, [&link, visit](const auto& group) {
     if (!group)
       return group.error().status == 404 ? send_registration_rules(link, visit, {}) : visit->answer(group.error());

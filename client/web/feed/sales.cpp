@@ -51,7 +51,7 @@ void Sales::send_picture(const Reader& reader, const Bytes& question, const clie
   std::weak_ptr<const Bytes>& shared = leaving_[print(reader.group) + '/' + question];
   SharedBytes bytes = shared.lock();
   if (!bytes) {
-    // A node sends the original to staff, and an older node sends it to everyone.
+    // A node sends the original to staff.
     const auto stored = answer_in<sale::Picture, sale::Answer>(outcome).value_or(sale::Picture{});
     shared = bytes = share(sale::without_metadata(stored.bytes));
   }

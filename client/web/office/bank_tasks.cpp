@@ -126,13 +126,13 @@ struct BankPreview {
   std::vector<BankOpenInvoice> open_invoices = {};
   std::optional<ledger::BankLayout> layout = {};
   std::string layout_problem = {};
-  bool keeps_lines = false;
+  bool keeps_lines = true;
   std::uint32_t new_lines = 0;
   std::string holder_problem = {};
   GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint, warnings, choices, open_invoices, layout,
                layout_problem, keeps_lines, new_lines, holder_problem);
   static constexpr FieldNote kNotes[]{
-      {"keeps_lines", "False below feature level 8"},
+      {"keeps_lines", "Always true"},
       {"new_lines", "How many lines a confirmation stores, even if it books nothing"},
       {"problem", "Why the file cannot be read"},
       {"layout", "The stored answers for this bank. The options of the request outrank them"},
@@ -232,7 +232,6 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
     preview.layout = file.stored_layout;
     must(staff::keep_bank_lines(call.cluster, books, proposals));
   }
-  preview.keeps_lines = books.keeps_lines;
   preview.new_lines = static_cast<std::uint32_t>(std::ranges::count(proposals, true, &bank::Proposal::is_new));
   for (std::size_t i = 0; i < proposals.size(); ++i)
     preview.lines.push_back(bank_preview_line(i + 1, proposals[i], dates[i]));

@@ -38,7 +38,7 @@ struct CashierView {
   GAVEL_FIELDS(bidder, name, person, has_address, email, lines, invoices, uninvoiced, balance, leading, other_sales,
                has_transfers, credited_before_restore, lacks_tax_treatment);
   static constexpr FieldNote kNotes[]{{"leading", "The open lots on which the buyer has the highest bid"},
-                                      {"has_transfers", "Whether the cluster accepts POST /api/ledger/transfers"}};
+                                      {"has_transfers", "Always true"}};
 };
 struct CashierScope {
   bool all_sales = false;
@@ -75,7 +75,7 @@ CashierView show_buyer(TaskCall& call, const CashierScope& scope) {
                    account.balance(),
                    {},
                    account.others,
-                   account.has_transfers,
+                   true,
                    staff::lots_credited_before_restore(call.cluster, account),
                    account.lacks_tax_treatment()};
   for (const ledger::Statement& one : account.documents())

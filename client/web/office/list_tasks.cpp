@@ -88,18 +88,11 @@ struct FoundCardPayments {
   static constexpr FieldNote kNotes[]{kNextOfListSearch};
 };
 
-std::vector<cards::CardPayment> all_cards_newest_first(cli::Cluster& cluster, bool only_flagged) {
-  auto all = must(cli::read_pages(cluster, cards::AskCardPayments{.flagged = only_flagged},
-                                  &cards::AskCardPayments::after, &cards::CardPayments::payments));
+std::vector<cards::CardPayment> flagged_cards_newest_first(cli::Cluster& cluster) {
+  auto all = must(cli::read_pages(cluster, cards::AskCardPayments{.flagged = true}, &cards::AskCardPayments::after,
+                                  &cards::CardPayments::payments));
   std::ranges::reverse(all);
   return all;
-}
-
-/// A cluster that has not been upgraded lists only the oldest first, so all its payments are one page.
-cards::CardPayments latest_cards(cli::Cluster& cluster, std::uint64_t before) {
-  auto page = cluster.call(cards::AskLatestCardPayments{before});
-  if (!page && cli::needs_upgrade(page.error())) return {all_cards_newest_first(cluster, false)};
-  return must(std::move(page));
 }
 
 FoundCardPayments search_card_payments(TaskCall& call, const ListSearch& search) {
@@ -117,9 +110,9 @@ FoundCardPayments search_card_payments(TaskCall& call, const ListSearch& search)
         found.payments.push_back({std::move(one), std::move(name)});
     }
   };
-  if (search.after == 0) add_matches(all_cards_newest_first(call.cluster, true));
+  if (search.after == 0) add_matches(flagged_cards_newest_first(call.cluster));
   for (int pages = 0; pages < kMaxPagesInSearch; ++pages) {
-    cards::CardPayments page = latest_cards(call.cluster, found.next);
+    cards::CardPayments page = must(call.cluster.call(cards::AskLatestCardPayments{found.next}));
     std::erase_if(page.payments, [](const cards::CardPayment& one) { return one.flag != cards::Flag::none; });
     add_matches(std::move(page.payments));
     found.next = static_cast<std::uint32_t>(page.next.value_or(0));

@@ -107,8 +107,6 @@ class LotSearch {
 void serve_lot_search(const Call& call) {
   const auto query = read_lot_query(call.visit->request.query);
   if (!query) return call.visit->answer(refusal(400, "malformed", query.error().message));
-  if (!call.link().has_level(sale::AskDescribedLots::kSince))
-    return call.visit->answer(needs_upgrade("the search across sales"));
   call.services.state<LotSearch>(call.services).serve(*query, call.visit);
 }
 

@@ -78,10 +78,10 @@ void serve_watchlist(const Call& call) {
   const auto done = [&link, &door = call.services.door, visit](const client::Outcome& outcome) {
     if (const auto watchlist = answer_in<customers::Watchlist, customers::Answer>(outcome))
       return send_watchlist(link, door, visit, *watchlist);
+    // If the login has ended, the session's refusal says so.
     if (is_outage(outcome)) return visit->answer(refusal_for(outcome));
-    // Either the login has ended, or the cluster has no watchlists yet.
-    find_session(link, visit->request, or_refuse(visit, [visit](const customers::SessionNow&) {
-                   visit->answer(needs_upgrade("the watchlist"));
+    find_session(link, visit->request, or_refuse(visit, [visit, outcome](const customers::SessionNow&) {
+                   visit->answer(refusal_for(outcome));
                  }));
   };
   const Bytes question = wire::encode_as<customers::Question>(customers::AskWatchlist{{log_in->account, {log_in->id}}});

@@ -117,7 +117,7 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
                         });
   }
 
-  /// A cluster that has not been upgraded cannot list lots by number, and their terms then have only number and title.
+  /// A lot whose terms could not be read has only its number and title.
   void add_lots(const TermsCache::Lots& terms) {
     constexpr std::size_t kUsualLotBytes = 1024;
     const std::vector<BytesView> encoded = encoded_lots_of_mine(encoded_page_);
@@ -179,7 +179,6 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
         position_(query_.from) {}
 
   void start() {
-    if (!link_.has_level(directory::AskOwnSales::kSince)) return try_every_sale();
     metadata_.ask_locally(wire::encode_as<directory::Question>(directory::AskOwnSales{}),
                           [self = shared_from_this()](const client::Outcome& outcome) { self->on_own_sales(outcome); });
   }
@@ -227,7 +226,7 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
       const auto batch = std::span(sales_).subspan(position_, std::min(room, sales_.size() - position_));
       return read(batch, batch.size(), false);
     }
-    if (!query_.archived || !link_.has_level(directory::AskArchives::kSince)) return finish(false);
+    if (!query_.archived) return finish(false);
     const bool is_long = query_.limit != ListQuery::kUnlimited && archives_read_ >= kMaxArchivesInPage;
     const directory::AskArchives ask{
         .offset = static_cast<std::uint32_t>(position_ - sales_.size()),

@@ -37,7 +37,6 @@ void ProfileCache::when_read(Task task) {
   read_currency();
   link_->look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{}), {},
               [this, now](const client::Outcome& outcome) {
-                // A node of release 1.0.0 refuses the query, and the profile stays empty.
                 if (auto answer = answer_in<directory::HouseProfileNow, directory::Answer>(outcome))
                   profile_ = std::move(answer->profile);
                 json_.clear();
@@ -66,7 +65,6 @@ void ProfileCache::read_shop() {
 
 void ProfileCache::read_currency() {
   if (std::exchange(reading_currency_, true)) return;
-  if (!link_->has_level(directory::AskSaleSummaries::kSince)) return read_usual_currency();
   link_->look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSaleSummaries{}), {},
               [this](const client::Outcome& outcome) {
                 const auto found = answer_in<directory::SaleSummaries, directory::Answer>(outcome);

@@ -34,7 +34,7 @@ class SaleSearch {
     index->waiting.push_back(visit);
     if (!builds) return;
     index->edition = edition;
-    read(reader, index, {}, true);
+    read(reader, index, {});
   }
 
  private:
@@ -51,22 +51,18 @@ class SaleSearch {
     visit->answer(json_response(json_of(SearchResult{index.lots.find(visit->request.query["q"])})));
   }
 
-  /// A cluster that has not been upgraded refuses to list descriptions. Its lots are then found by the other fields.
-  static void read(const Reader& reader, const std::shared_ptr<Index>& index, const std::string& after,
-                   bool described) {
-    const Bytes question = described ? wire::encode_as<sale::Question>(sale::AskDescribedLots{after})
-                                     : wire::encode_as<sale::Question>(sale::AskLots{after});
-    reader.ask(question, [reader, index, after, described](const client::Outcome& outcome) {
+  static void read(const Reader& reader, const std::shared_ptr<Index>& index, const std::string& after) {
+    const Bytes question = wire::encode_as<sale::Question>(sale::AskDescribedLots{after});
+    reader.ask(question, [reader, index](const client::Outcome& outcome) {
       const auto page = answer_in<sale::Lots, sale::Answer>(outcome);
-      if (!page && described && !is_outage(outcome)) return read(reader, index, after, false);
       if (page && !page->lots.empty()) {
         for (const sale::LotEntry& lot : page->lots)
           index->lots.add(lot.terms.number, lot.terms.title + ' ' + lot.terms.maker,
                           lot.terms.category + ' ' + lot.terms.description);
-        return read(reader, index, page->lots.back().terms.number, described);
+        return read(reader, index, page->lots.back().terms.number);
       }
       index->ready = page.has_value();
-      index->failed = !page || !described;
+      index->failed = !page;
       for (const Visit& visit : std::exchange(index->waiting, {}))
         page ? respond(*index, visit) : visit->answer(refusal_for(outcome));
     });

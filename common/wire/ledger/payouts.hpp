@@ -280,7 +280,9 @@ struct PayoutCheck {
   std::vector<LotWarning> warnings = {};
   people::BankAccount last_paid = {};  ///< Of the person's latest booked transfer that did not come back.
   people::BankAccount returned = {};   ///< Of their latest booked transfer, if it came back.
-  GAVEL_FIELDS(settlement, warnings, last_paid, returned);
+  std::uint64_t bank_line = 0;         ///< The open debit that causes the settlement's hold, or 0.
+  GAVEL_FIELDS(settlement, warnings, last_paid, returned, bank_line);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::explained_debits) ? 5 : 4; }
 };
 
 struct PayoutChecks {

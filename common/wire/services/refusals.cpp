@@ -2,7 +2,6 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/describe.hpp"
-#include "common/wire/services/released_refusals.hpp"
 #include "common/wire/services/replies.hpp"
 
 namespace gavel::wire {
@@ -94,10 +93,7 @@ std::string code_of_verdict(const files::FileRefused& reply) {
 template <class Reply>
 std::string code_of_reply(const Reply& reply) {
   std::string code;
-  if constexpr (kHasCode<Reply>) {
-    code = reply.code;
-    if constexpr (requires { reply.message; }) code = code_or_released(reply.code, reply.message);
-  }
+  if constexpr (kHasCode<Reply>) code = reply.code;
   return code.empty() ? code_of_verdict(reply) : code;
 }
 

@@ -26,8 +26,6 @@ std::vector<ledger::StatementLine> stored_lines(World& world, bool only_open) {
 
 bank::LedgerView view_with_lines(World& world) {
   bank::LedgerView books = read_bank_view(world);
-  books.keeps_lines = true;
-  books.keeps_all_debits = has(world.options.level, Feature::kept_debits);
   books.explains_debits = has(world.options.level, Feature::explained_debits);
   books.lines = stored_lines(world, false);
   for (const PayoutFile& file : world.payout_files)
@@ -89,13 +87,16 @@ void import_next_statement(World& world) {
   if (!file.problem.empty()) throw std::runtime_error(file.problem);
   auto proposals = bank::match_lines(file.lines, books).value();
   bank::compare_with_kept_lines(proposals, books);
+  const bool keeps_all_debits = has(world.options.level, Feature::kept_debits);
+  for (bank::Proposal& one : proposals)
+    if (!keeps_all_debits && ledger::is_unmatched_debit(one.kept)) one.is_new = false;
   std::uint64_t last = books.lines.size();
   for (ledger::KeepBankLines& command : bank::lines_to_keep(proposals)) {
     command.last = last;
     last = send_about_bank(world, command).as<ledger::BankLinesKept, ledger::BankReply>().last;
   }
   for (const bank::Proposal& one : proposals) world.saw("a line repeats in another format", one.kept.duplicate_of != 0);
-  if (!books.keeps_all_debits) return;
+  if (!keeps_all_debits) return;
   books.lines = stored_lines(world, false);
   check_debits_are_lines(world, books.lines);
   bank::compare_with_kept_lines(proposals, books);

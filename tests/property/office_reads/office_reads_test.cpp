@@ -369,7 +369,7 @@ TEST_CASE("office reads: a bank import reports that it cannot read the account h
   unpaid.document.party.person = run.put("Ann");
   unpaid.payments.push_back({.amount = -100});
   REQUIRE(ledger::balance_of(unpaid) > 0);
-  bank::LedgerView books{.documents = {unpaid}, .keeps_lines = true};
+  bank::LedgerView books{.documents = {unpaid}};
   bank::StatementFile file;
   file.lines.push_back({.amount = {-100, unpaid.document.currency}});
   run.failing_kind = people::AskBankAccount::kKind;

@@ -68,9 +68,8 @@ export async function refundNotes(invoice) {
 
 /** Asks before a payout that a debit may have made already. The hold names its bank line. @param {string} number */
 export async function confirmDespiteDebits(number) {
-  const { hold } = await gavel.get(`/api/ledger/settlements/${encodeURIComponent(number)}/warnings`);
-  if (hold.includes('bank line '))
-    await doubleCheck(`${wordsFor({ message: hold })} ${t('Confirm only if this is a further payout.')}`);
+  const { hold, has_debit } = await gavel.get(`/api/ledger/settlements/${encodeURIComponent(number)}/warnings`);
+  if (has_debit) await doubleCheck(`${wordsFor({ message: hold })} ${t('Confirm only if this is a further payout.')}`);
 }
 
 /** @param {string[]} lots */

@@ -41,9 +41,7 @@ struct StatementRoom : PartyRoom {
             fetch<ledger::TransferredPayments, ledger::TransferAnswer, ledger::TransferQuestion>(ledger::AskTransfers{})
                 .payments,
         .known = fetch<ledger::KnownBankLines>(ledger::AskBankLines{}).lines,
-        .keeps_lines = has(level, Feature::open_bank_lines),
         .lines = fetch<ledger::StatementLines>(ledger::AskStatementLines{}).lines,
-        .keeps_all_debits = has(level, Feature::kept_debits),
         .holders = holders,
         .explains_debits = has(level, Feature::explained_debits),
         .consignors = consignors};
@@ -67,6 +65,13 @@ struct StatementRoom : PartyRoom {
       for (const std::size_t i : batch.proposals) proposals[i].status = bank::Status::booked;
     }
     bank::compare_with_kept_lines(proposals, before);
+    // The clients of older levels sent fewer lines.
+    for (bank::Proposal& one : proposals)
+      if (one.is_new &&
+          !has(level, ledger::is_unmatched_debit(one.kept) ? Feature::kept_debits : Feature::open_bank_lines)) {
+        one.is_new = false;
+        if (one.state == ledger::BankLineState::open) one.state.reset();
+      }
     for (ledger::KeepBankLines& command : bank::lines_to_keep(proposals)) {
       command.last = books().lines.size();
       REQUIRE(submit<ledger::BankCommand>(command) == "");
