@@ -6,6 +6,7 @@
 #include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/seller_links.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/unicode/country.hpp"
 
@@ -54,7 +55,7 @@ const char* obstacle_to_receipt(const sale::LotEntry& lot, bool is_return, bool 
 
 ClusterResult<std::vector<sale::LotEntry>> consigned_lots(cli::Cluster* cluster, cli::RemoteSale& sale,
                                                           const ConsignmentFilter& filter) {
-  auto all = sale.catalogue();
+  auto all = cluster != nullptr ? catalogue_with_linked_sellers(sale) : sale.catalogue();
   if (!all) return all;
   const auto records = seller_records(cluster, *all);
   if (!records) return fail(records.error());
@@ -64,8 +65,8 @@ ClusterResult<std::vector<sale::LotEntry>> consigned_lots(cli::Cluster* cluster,
 
   std::set<std::string> moved;
   if (filter.is_return) {
-    const auto moves = cli::empty_before_upgrade(
-        cli::read_pages(sale, handover::AskMoves{}, &handover::AskMoves::from, &handover::LotMoves::moves));
+    const auto moves =
+        cli::read_pages(sale, handover::AskMoves{}, &handover::AskMoves::from, &handover::LotMoves::moves);
     if (!moves) return fail(moves.error());
     for (const handover::LotMove& one : *moves)
       if (is_away(one.state)) moved.insert(one.lot);

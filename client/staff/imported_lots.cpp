@@ -43,7 +43,7 @@ void remark_on_known_lots(cli::Cluster& cluster, const std::string& sale_id, off
   std::vector<const sale::LotTerms*> added;
   for (const office::CatalogueLine& line : plan.lines)
     if (line.finding == office::Finding::added && !line.lot.seller.empty()) added.push_back(&line.lot);
-  if (added.empty() || !has(cluster.level().value_or(kLevel), Feature::lot_handover)) return;
+  if (added.empty()) return;
   const auto sales = cluster.sales();
   if (!sales) return plan.remarks.push_back("cannot search the other sales for these lots: " + sales.error().message);
   KnownLots known;

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/staff/parties.hpp"
+#include "client/staff/seller_links.hpp"
 #include "common/requests/directory.hpp"
 #include "common/unicode/search.hpp"
 
@@ -36,7 +37,7 @@ cli::ClusterResult<void> add_lots_in(cli::Cluster& cluster, cli::RemoteSale remo
     listed.insert(mine->other_paddles.begin(), mine->other_paddles.end());
     for (const sale::MyLot& lot : mine->lots) found.lots.push_back({remote.id(), title, lot.title, lot.view, lot.fate});
   }
-  const auto catalogue = remote.catalogue();
+  const auto catalogue = catalogue_with_linked_sellers(remote);
   if (!catalogue) return cli::fail(catalogue.error());
   for (const sale::LotEntry& lot : *catalogue)
     if (is_seller_name_of(person, lot.terms.seller))
@@ -50,7 +51,7 @@ cli::ClusterResult<PersonLots> person_lots(cli::Cluster& cluster, const people::
                                            const PersonLotsQuery& query) {
   const std::uint32_t end = query.page * kArchivesPerPage;
   const std::uint32_t count = std::min(end, kArchivesPerPage);
-  const auto archives = cli::empty_before_upgrade(cluster.call(directory::AskArchives{end - count, count}));
+  const auto archives = cluster.call(directory::AskArchives{end - count, count});
   if (!archives) return cli::fail(archives.error());
   auto sales = query.page == 0 ? cluster.current_sales() : std::vector<directory::Sale>();
   if (!sales) return cli::fail(sales.error());

@@ -34,6 +34,10 @@ Result<void> check_description(const LotTerms& lot, const std::string& which) {
     return no_text(which + "a condition report", kMaxConditionReport);
   if (!is_user_text(lot.marks, 0, kMaxMarks)) return no_text(which + "a mark", kMaxMarks);
   if (!is_plain_text(lot.picture, 0, kMaxAddress)) return no_text(which + "a picture's address", kMaxAddress);
+  std::string files;
+  for (const std::string& name : lot.picture_files.value_or(std::vector<std::string>())) files.append(name) += ';';
+  if (!is_plain_text(files, 0, kMaxPictureFileBytes))
+    return no_text(which + "the list of picture files", kMaxPictureFileBytes);
   const bool is_address =
       lot.picture.empty() || lot.picture.starts_with("https://") || lot.picture.starts_with("http://");
   if (lot.picture_hash.empty() ? !is_address : lot.picture_hash.size() != kHashBytes)
@@ -82,6 +86,7 @@ bool is_same_offer(const LotTerms& before, LotTerms after) {
   after.estimate_high = before.estimate_high;
   after.picture = before.picture;
   after.picture_hash = before.picture_hash;
+  after.picture_files = before.picture_files;
   after.maker = before.maker;
   after.category = before.category;
   after.condition = before.condition;

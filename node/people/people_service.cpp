@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/person_details.hpp"
+#include "common/text/person_merge.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/services/refusals.hpp"
@@ -154,6 +155,10 @@ Reply PeopleService::on(const Context& context, const MergePeople& merge) {
   if (!duplicate || !into) return no_such_person({duplicate ? merge.into : merge.duplicate});
   if (merge.duplicate == merge.into)
     return person_conflict("person_repeated"_code, merge.into, "is given twice. Name two different people");
+  // After another merge, an ID leads to another record.
+  if (merge.seen && (duplicate->id != merge.duplicate || into->id != merge.into ||
+                     *merge.seen != SeenRecords{.duplicate = duplicate->revision, .into = into->revision}))
+    return with_code("edit_conflict"_code, Refused{Refusal::conflict, kEditConflict});
   if (duplicate->id == into->id) return Saved{{into->id}, false};
   for (const Person* person : {&*duplicate, &*into})
     if (person->state == State::deleting)
@@ -164,11 +169,12 @@ Reply PeopleService::on(const Context& context, const MergePeople& merge) {
   if (duplicate->merged_ids.size() + into->merged_ids.size() >= kMaxMergedIds)
     return person_conflict("merge_too_large"_code, into->id,
                            "would have more than " + std::to_string(kMaxMergedIds) + " merged records");
-  Person merged = merged_person(*into, *duplicate);
-  if (check(merged.staff))
+  auto merged = merged_by_choice(*into, *duplicate, merge.take);
+  if (!merged) return Refused{Refusal::bad_field, merged.error().message, "take"};
+  if (check(merged->staff))
     return with_code("merge_too_large"_code,
                      Refused{Refusal::conflict, "the notes are too long to be combined. Shorten them"});
-  records_.merge(context, *duplicate, std::move(merged));
+  records_.merge(context, *duplicate, *std::move(merged));
   return Saved{{into->id}, true};
 }
 

@@ -60,6 +60,11 @@ Result<void> check_seller_has_not_bid(const SaleBook& book, const Lot& lot, cons
   return {};
 }
 
+bool is_correction(LotTerms before, const LotTerms& after) {
+  before.picture_files = after.picture_files;
+  return before != after;
+}
+
 Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::string& reason, bool imported,
                        Level level) {
   if (auto sound = check_lot(after, book.terms()); !sound) return sound;
@@ -70,7 +75,7 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   const auto known = book.find(after.number);
   // A restore can lose a lot that has moved since.
   if (auto why = known ? "" : why_gone(book, after.number); !why.empty()) return fail("lot_moved"_code, std::move(why));
-  if (!known || book.lot(*known).terms() == after) return {};
+  if (!known || !is_correction(book.lot(*known).terms(), after)) return {};
   const Lot& lot = book.lot(*known);
   if (auto fits = (imported ? check_imported : check_correction)(lot.terms(), lot.state(), lot.size() > 0, after);
       !fits)
@@ -239,6 +244,9 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
       ++added;
     if (const auto known = book_->find(lot.number); known && !lot.live) lot.live = book_->lot(*known).terms().live;
     if (!lot.is_live()) lot.live.reset();
+    if (const auto known = book_->find(lot.number); known && !lot.picture_files)
+      lot.picture_files = book_->lot(*known).terms().picture_files;
+    if (lot.picture_files && lot.picture_files->empty()) lot.picture_files.reset();
     if (auto fits = check_put(*book_, lot, reason, imported, context.level); !fits) return done_if(fits);
     if (const auto known = book_->find(lot.number); known && has(context.level, Feature::lot_handover))
       if (auto reaches = check_consignment_change(*book_, book_->lot(*known).terms(), lot); !reaches)
@@ -258,6 +266,10 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
       late.insert(known.value_or(static_cast<LotIndex>(book_->size())));
     if (!known) identify_new_lot(*book_, book_->add(lot), context.time);
     if (!known || book_->lot(*known).terms() == lot) continue;
+    if (!is_correction(book_->lot(*known).terms(), lot)) {
+      book_->change(*known, [&](Lot& one) { one.correct(lot); });
+      continue;
+    }
     Note note{context.slot, context.time, words_for_correction(book_->lot(*known).terms(), lot), reason};
     if (lot.is_live() && !book_->lot(*known).terms().is_live()) leave_to_clerk(*known);
     book_->change(*known, [&](Lot& one) { one.correct(lot); });

@@ -231,6 +231,7 @@ Outcome Lot::outcome() const {
   Outcome outcome{r.terms, r.state, r.start, r.voided, r.buyer, r.price, r.offered_on, r.entered};
   outcome.terms.seller.clear();
   outcome.terms.live.reset();  // Older programs must be able to check the proof.
+  outcome.terms.picture_files.reset();
   outcome.terms.billing.commission.reset();
   outcome.terms.billing.ownership = Ownership::consigned;
   if (r.state == State::withdrawn) outcome.voided.clear();  // Withdrawal implies that all bids are void.

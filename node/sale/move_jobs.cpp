@@ -29,7 +29,6 @@ class MoveJobs final : public outbox::Source {
   explicit MoveJobs(const SaleService& sale) : Source({.interval = 250ms, .lists_new = true}), sale_(sale) {}
 
   bool list(const View& view, Jobs& due) override {
-    if (!has(view.level, Feature::lot_handover)) return true;
     seen_ = moves().changes;
     if (!knows_its_moves(book())) {
       const directory::Sale* own = listed(view, book().terms().sale);
@@ -57,7 +56,6 @@ class MoveJobs final : public outbox::Source {
     Move move = {};
     LotIndex lot = 0;
     GroupId group = {};  ///< Not set for the shop.
-    Level level = kFirstLevel;
   };
 
   const SaleBook& book() const { return sale_.book(); }
@@ -107,7 +105,7 @@ class MoveJobs final : public outbox::Source {
         due.push_back({"keep " + job_of(move),
                        report(move, {"sale " + move.to.sale + " is archived or lost, so it cannot return the lot"})});
       } else if ((is_open || target != nullptr) && busy_targets.insert(move.to.sale).second) {
-        contact(move, target ? target->group : GroupId{}, view.level, due);
+        contact(move, target ? target->group : GroupId{}, due);
       }
     }
     if (!unrecorded.empty()) due.push_back(record(std::move(unrecorded)));
@@ -126,7 +124,7 @@ class MoveJobs final : public outbox::Source {
     return {std::move(key), outbox::Command{ServiceKind::ledger, std::move(body), std::move(then)}};
   }
 
-  void contact(const Move& move, GroupId group, Level level, Jobs& due) const {
+  void contact(const Move& move, GroupId group, Jobs& due) const {
     // A restored target has a new group.
     const std::string job = job_of(move) + ' ' + std::to_string(group.value);
     if (move.state == handover::MoveState::recalling)
@@ -134,7 +132,7 @@ class MoveJobs final : public outbox::Source {
                        next.push_back({job, report(move, reply)});
                      })});
     else if (const auto index = book().find(move.lot))
-      due.push_back({job, send_picture({job, move, *index, group, level}, 0)});
+      due.push_back({job, send_picture({job, move, *index, group}, 0)});
   }
 
   /// If the picture does not arrive, the target refuses the lot.
@@ -154,7 +152,7 @@ class MoveJobs final : public outbox::Source {
 
   outbox::Command send_lot(const Delivery& delivery) const {
     LotTerms terms = book().lot(delivery.lot).terms();
-    if (!has(delivery.level, Feature::gala_corrections)) terms.live.reset();
+    terms.picture_files.reset();  // The other sale's files may have the same names.
     Move move = delivery.move;
     handover::Consignment consignment = std::exchange(move.consignment, {}).value_or(consignment_of(book(), terms));
     consignment.move = move.key;

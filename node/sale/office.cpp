@@ -116,15 +116,20 @@ std::string reason_required() {
 }
 
 Reply SaleService::on(const Context& context, const Register& registration, Events& /*events*/) {
-  if (const auto& seen = registration.seen;
-      seen && (seen->paddle == 0 || book_->paddle_of(seen->name) != seen->paddle ||
-               Participant(*book_, seen->paddle, context.level).limit() != seen->limit))
+  const auto& seen = registration.seen;
+  const bool expects_no_paddle = seen && seen->paddle == 0 && has(context.level, Feature::chosen_details);
+  if (seen && !expects_no_paddle &&
+      (seen->paddle == 0 || book_->paddle_of(seen->name) != seen->paddle ||
+       Participant(*book_, seen->paddle, context.level).limit() != seen->limit))
     return refused("edit_conflict"_code, kEditConflict);
   if (registration.limit.value_or(0) < 0 || registration.limit > kMaxAmount)
     return refused("bidding_limit_invalid"_code,
                    worded(released::kInvalidBidderLimit, "the bidding limit must be between 0 and {0}",
                           {format({kMaxAmount, book_->terms().limit.currency})}));
   const auto admission = admission_for(*book_, registration, context.level);
+  if (expects_no_paddle && admission &&
+      (book_->paddle_of(admission->name) != 0 || book_->paddle_of_person(admission->person) != 0))
+    return refused("edit_conflict"_code, kEditConflict);
   Done admitted = admit(*book_, admission, registration.paddle, [&](Bidder& bidder) {
     bidder.limit = registration.limit.value_or(bidder.limit);
     bidder.cover = book_->cover_of(registration.cover);

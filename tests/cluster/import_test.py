@@ -210,6 +210,33 @@ class Commands(sales_test.SaleTest):
             (self.directory / "terms.txt").write_text("Łódź\r\n", "utf-16")
             self.assertEqual(self.data(command + " terms.txt")[key], "Łódź")
 
+    @no_faults
+    def test_later_pictures(self) -> None:
+        """a missing picture stops an import, later files follow the Picture column, and a repeated import keeps the consignor"""
+        self.typed("sale add winter Winter")
+        (self.directory / "lots.csv").write_text("Lot,Title,Start,Seller,Picture\n1,Jug,5,Carl Consign,Day1\\a.PNG\n"
+                                                 "2,Cup,5,Carl Consign,day2/a.png\n3,Rug,5,,1.png\n")
+        self.assertRegex(self.typed("sale import winter lots.csv", REJECTED), "(?s)cannot find the picture day2/a.png.*--no-pictures")
+        self.typed("sale import winter lots.csv --no-pictures")
+        for name in ("day1/a.png", "day2/a.png", "1.png"):
+            path = self.directory / "photos" / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(sales_test.PICTURE + name.encode())
+        self.assertIn("cannot tell", self.typed("sale photos winter photos/day1", REJECTED))
+        self.assertEqual([(row["lot"], row["file"]) for row in self.data("sale photos winter photos --dry-run")],
+                         [("1", "photos/day1/a.png"), ("2", "photos/day2/a.png"), ("3", "photos/1.png")])
+        self.typed("sale photos winter photos")
+        self.typed("person add --name 'C. Consign' --phone 111 --email old@example.org")
+        self.typed("person add --name Carl --phone 222 --email new@example.org")
+        self.typed("person confirm winter --seller 'Carl Consign' --person 2")
+        self.assertIn("keeps the phone 111 and deletes 222", self.typed("person merge 2 1 --take email --yes"))
+        self.assertEqual([self.data("person show 1")[key] for key in ("phone", "email")], ["111", "new@example.org"])
+        self.assertIn("0 changed, 3 unchanged; nothing was imported", self.typed("sale import winter lots.csv --pictures photos"))
+
+        (self.directory / "more.csv").write_text("Lot,Title,Start,Seller\n4,Map,5,Carl Consign\n")
+        self.typed("sale import winter more.csv")
+        self.assertEqual([row["lot"] for row in self.data("sale export winter consignments --bidder 1")], ["1", "2", "4"])
+
     def test_large_files(self) -> None:
         """every row of a long list is read, and a small workbook that unpacks to gigabytes of cells is refused"""
         (self.directory / "many.csv").write_text("Name\n" + "".join(f"Guest {number}\n" for number in range(20_100)))

@@ -256,7 +256,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual([await recordOf('Carla Diaz'), (await recordOf('Marco Diaz')).account], [before, '']);
   });
 
-  await claim('an import names a guest whose address it replaces, and its checkbox unlinks her', async () => {
+  await claim('an import names a guest whose address it replaces, and waits until staff decide about her account', async () => {
     await admin.post('/api/person/reset', { email: 'eve@example.org' });
     await shows(await useLoginLink('eve', 'eve@example.org'), 'h1', 'You are logged in');
     const office = await openOffice('sales/second/bidders');
@@ -264,11 +264,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const buffer = Buffer.from(guestList('second', { 'Dev Patel': devs, 'Eve Lin': 'eve@example.net' }));
     await office.getByLabel('Drop a spreadsheet').setInputFiles({ name: 'guests.csv', mimeType: 'text/csv', buffer });
     await shows(office, 'p', /still has access to their record: Eve Lin$/);
-    await press(office, 'Import');
-    await shows(office, 'dialog', /Keep the old accounts linked.*Eve Lin/s);
-    await shows(office, 'dialog', new RegExp(`neither address logs in.*${(await recordOf('Eve Lin')).account} \\(Eve Lin\\).*no password`));
-    await look(office, 'guest-import-question');
-    await press(office, 'Cancel');
+    await shows(office, 'p', new RegExp(`neither address logs in.*${(await recordOf('Eve Lin')).account} \\(Eve Lin\\)`));
+    assert.ok(await office.getByRole('button', { name: 'Import', exact: true }).isDisabled());
+    await assert.rejects(admin.post('/api/people/import', { file: buffer.toString('base64'), sale: 'second', commit: true }), /old address would keep/);
     assert.equal((await recordOf('Eve Lin')).details.email, 'eve@example.org');
     await office.getByLabel('Unlink their accounts').check();
     await look(office, 'guest-import');

@@ -1,17 +1,23 @@
-// The back office's imports stop at lost prices and replaced records, and words for none do not remove tax.
+// The back office's imports, merges and walk-ins lose nothing silently, and words for none do not remove tax.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { browserFor, fillIn, logIn, look, press, shows } from './browser.js';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
 import { inHouse } from './house.js';
 
 /** @param {string[]} lines */
 const sheet = (...lines) => ({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
 
+const logo = readFileSync(new URL('../../tools/docs/sample/logo.png', import.meta.url));
+/** Each version is a different file. @param {string} name */
+const picture = (name, version = name) => ({ name, mimeType: 'image/png', buffer: Buffer.concat([logo, Buffer.from(version)]) });
+
 await inHouse({ nodes: 1 }, async (house, claim) => {
   for (const line of ['ledger house --name House --address Street', 'ledger tax use us', 'ledger tax set --checked',
     'sale add winter Winter --currency USD --premium 25 --tax-treatment standard', 'lot add winter/1 --title Clock --start 1000']) await house.gavel(line);
   const { url } = await house.web();
-  const page = await (await browserFor(house))(`${url}/office`);
+  const open = await browserFor(house);
+  const page = await open(`${url}/office`);
   await page.click('main button.main');
   await logIn(page, 'office');
   const admin = await house.client(url, 'office');
@@ -78,12 +84,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('a photograph is found without its accents, unless they tell two files apart', async () => {
-    const buffer = readFileSync(new URL('../../tools/docs/sample/logo.png', import.meta.url));
     await page.goto(`${url}/office#/sales/gala/import`);
     await page.getByLabel('Drop a spreadsheet').setInputFiles(sheet('Lot,Title,Start,Picture', '6,Pub,5,bar.png', '7,Map,5,LODZ.PNG', '8,Cub,5,BÄR.png'));
-    await page.getByLabel('Drop photographs').setInputFiles(['Łódź.png', 'Bär.png', 'Bar.png'].map(name => ({ name, mimeType: 'image/png', buffer })));
+    await page.getByLabel('Drop photographs').setInputFiles(['Łódź.png', 'Bär.png', 'Bar.png'].map(name => picture(name)));
     await press(page, 'Import');
     await shows(page, '#notice', 'Rows imported: 3');
+    await shows(page, 'h2', 'Lots: 6');
     const { lots } = await admin.get('/api/sales/gala/catalogue');
     assert.deepEqual(lots.slice(-3).map(lot => lot.photos.map(photo => photo.name)), [['Bar.png'], ['Łódź.png'], ['Bär.png']]);
   });
@@ -103,5 +109,139 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       assert.doesNotMatch(await page.innerText('body'), /is not UTF-8/);
       await look(page, `office-encoding-${picture}`);
     }
+  });
+
+  const catalogue = async () => (await admin.get('/api/sales/spring/catalogue')).lots;
+  const photoNames = async () => (await catalogue()).map(lot => lot.photos.map(photo => photo.name).join());
+  const spring = sheet('Lot,Title,Start,Consignor,Picture', '1,Jug,5,Carl Consign,day1/IMG.png', '2,Bowl,5,Carl Consign,Day2\\img.PNG', '3,Cup,5,,1.png');
+  const openImport = async () => {
+    await page.goto(`${url}/office#/sales/spring/lots`);
+    await shows(page, '#screen:not([inert]) h2', 'Lots: ');
+    await follow(page, 'Import a spreadsheet');
+    await page.getByLabel('Drop a spreadsheet').setInputFiles(spring);
+  };
+  const chooseFolder = async (/** @type {string} */ name, /** @type {string[]} */ ...paths) => {
+    for (const path of paths.map(one => `${house.directory}/${name}/${one}`)) {
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, picture(path).buffer);
+    }
+    await page.getByLabel('Or choose a folder').setInputFiles(`${house.directory}/${name}`);
+  };
+
+  await claim('a sheet that was imported without pictures still decides which lot gets a file', async () => {
+    await house.gavel('sale add spring Spring --draft');
+    await openImport();
+    await press(page, 'Import without pictures');
+    await shows(page, 'h2', 'Lots: 3');
+    await page.getByLabel('Drop photographs').setInputFiles(picture('IMG.png'));
+    await shows(page, 'dialog', /No files were added.*cannot tell day1\/IMG.png from Day2\/img.PNG/);
+    await press(page, 'Close');
+    await page.getByLabel('Drop photographs').setInputFiles(picture('1.png'));
+    await shows(page, '#notice', 'Done Photographs added: 1 of 1');
+    assert.deepEqual(await photoNames(), ['', '', '1.png']);
+  });
+
+  await claim('a repeated import keeps its consignors, stops at a missing file, and survives a network drop', async () => {
+    await fillIn(page, 'Add consignors to People');
+    const before = await catalogue();
+    await openImport();
+    await chooseFolder('day1', 'IMG.png');
+    await shows(page, 'tr', /Bowl.*cannot find the picture Day2\/img.PNG/);
+    await shows(page, '.commit', '2 ready, 1 to fix');
+    await look(page, 'office-import-pictures');
+    await chooseFolder('day2', 'IMG.png');
+    await page.getByLabel('Drop photographs').setInputFiles(picture('1.png', 'retouched'));
+    await shows(page, '.drop', 'with the lots: 3');
+    assert.equal(await page.locator('.st', { hasText: 'Unchanged' }).count(), 3);
+    await page.route('**/photos?*', async route => {
+      await route.fetch();
+      await page.context().setOffline(true);
+      await route.abort();
+      setTimeout(() => page.context().setOffline(false), 2000);
+    }, { times: 1 });
+    await press(page, 'Import');
+    await shows(page, '#notice', 'Done Rows imported: 3. Photographs added: 3 of 3');
+    const after = await catalogue();
+    assert.deepEqual(after.map(lot => lot.terms), before.map(lot => lot.terms));
+    assert.match(after[0].terms.seller, /^person:/);
+    assert.deepEqual(await photoNames(), ['IMG.png', 'IMG.png', '1.png']);
+    assert.equal(new Set([...before, ...after].flatMap(lot => lot.photos.map(photo => photo.hash))).size, 4);
+  });
+
+  await claim('an import is incomplete if a file is broken, or if staff stop the upload', async () => {
+    await openImport();
+    await page.getByLabel('Drop photographs').setInputFiles({ ...picture('2.png'), buffer: Buffer.from('text') });
+    await press(page, 'Import');
+    await shows(page, 'dialog', /Photographs added: 0 of 1.*2.png.*Try again/);
+    await look(page, 'office-upload-failed');
+    await press(page, 'Close');
+    await shows(page, '#notice', 'Incomplete');
+    await openImport();
+    await page.getByLabel('Drop photographs').setInputFiles([picture('2.png'), picture('2-2.png')]);
+    await page.route('**/photos?*', route => press(page, 'Stop the upload').then(() => route.continue()), { times: 1 });
+    await press(page, 'Import');
+    await shows(page, '#notice', /Incomplete.*Photographs added: 1 of 2/);
+    assert.deepEqual(await photoNames(), ['IMG.png', 'IMG.png,2.png', '1.png']);
+  });
+
+  const named = async (/** @type {string} */ q) => (await admin.get('/api/people/search', { q })).people;
+  const address = (/** @type {string} */ street) => ({ street, city: 'Chicago', region: 'IL', country: 'US' });
+
+  await claim('a merge keeps the chosen details, and asks again after a colleague’s change', async () => {
+    const older = { name: 'Bo Berg', email: 'bo@example.org', phone: '555 0100', billing: address('Old road 1') };
+    const newer = { ...older, email: 'bo.new@example.org', billing: address('New road 2') };
+    const { ids } = await admin.command('/api/people', { people: [{ details: older }, { details: newer }] });
+    await page.goto(`${url}/office#/people`);
+    await press(page, 'Merge: Bo Berg');
+    await read(page, 'dialog', /Old road 1.*New road 2/);
+    await admin.command('/api/people', { people: [{ id: ids[1], details: { ...newer, phone: '555 0199' } }] });
+    await submit(page);
+    await read(page, 'dialog', /A colleague has just changed.*555 0199/);
+    await look(page, 'office-merge');
+    await submit(page, { 'bo.new@example.org': true, 'New road 2': true });
+    await page.getByRole('button', { name: 'Merge: Bo Berg' }).waitFor({ state: 'detached' });
+    assert.deepEqual((await named('Berg')).map(({ id, details }) => [id, details.email, details.phone, details.billing.street]),
+      [[ids[0], 'bo.new@example.org', '555 0100', 'New road 2']]);
+    await page.goto(`${url}/office#/people/${ids[0]}`);
+    await shows(page, 'dd', /Chicago\sIL/);
+  });
+
+  await claim('a walk-in keeps typed details, replaces no paddle unasked, and leaves no stray record', async () => {
+    const { ids: [person] } = await admin.command('/api/people', { people: [{ details: { name: 'Wim Walk', phone: '555 0111' } }] });
+    const save = () => page.locator('dialog').first().locator('button.main').click();
+    const enter = async (/** @type {Record<string, string>} */ values) => {
+      for (const [field, text] of Object.entries(values)) await page.locator(`[data-field=${field}] input`).fill(text);
+      await save();
+    };
+    const isWim = () => shows(page, 'dialog', 'same person').then(() => submit(page, { 'Wim Walk': true }));
+    await page.goto(`${url}/office#/sales/gala/bidders`);
+    await press(page, 'Register a walk-in');
+    await enter({ name: 'Nina New', paddle: '1' });
+    await shows(page, 'dialog .wrong', 'is taken');
+    assert.deepEqual(await named('Nina'), []);
+
+    await enter({ name: 'Wim Walk', email: 'wim@example.org', phone: '555 0122', paddle: '17' });
+    await isWim();
+    await shows(page, 'dialog', /555 0111.*555 0122/);
+    await admin.post('/api/sales/gala/paddles', { person, paddle: 5 });
+    await submit(page, { '555 0122': true });
+    await shows(page, 'dialog .wrong', 'A colleague has just changed');
+    await save();
+    await isWim();
+    await shows(page, 'dialog', 'Keep paddle 5');
+    await look(page, 'office-walk-in');
+    await submit(page, { 'Replace paddle 5 with 17': true });
+    await shows(page, '#notice', 'Paddle 17');
+    assert.deepEqual((await named('Wim')).map(({ details }) => [details.email, details.phone]), [['wim@example.org', '555 0122']]);
+  });
+
+  await claim('German staff read an import’s remarks and errors in German', async () => {
+    const german = await open(`${url}/office`, { locale: 'de-DE', storageState: await page.context().storageState() });
+    await german.goto(`${url}/office#/sales/spring/import`);
+    await german.locator('.drop input[accept^=".xlsx"]').setInputFiles(
+      sheet('Los;Titel;Startpreis;Limit;Regal', '7;Uhr;viel;;oben', '7;Vase;5;;unten', '8;Krug;5,00;9,999;oben'));
+    for (const text of ["Startpreis: 'viel' ist kein Betrag; schreiben Sie etwa", 'Zeile 2 hat dieselbe Losnummer; für ein Konvolut', "Spalten, die nicht importiert werden: 'Regal'"])
+      await shows(german, 'main', text);
+    await look(german, 'office-import-german');
   });
 });

@@ -6,7 +6,7 @@ import { inHouse, root } from './house.js';
 /** Routes that a bidder may use although they are documented as needing a login. All others are for staff. */
 const ofBidders = RegExp('^(GET /api/(settings|settings/archiving|settings/profile|sales/{sale}/terms)|POST .*/sessions|\\w+ /api/(account|person|shop|likes)(/.*)?'
   + '|POST /api/ledger/pay|GET /api/ledger/(documents|checkouts).*|\\w+ /api/sales/{sale}/(register|mine|notices|invoices.*|room/.*|lots/{lot}/(bids|respond|receipt)))$');
-const ofClerks = ['GET /api/accounts', 'GET /api/people', 'POST /api/people', 'POST /api/people/approve', 'POST /api/people/import', 'GET /api/people/invalid-tax', 'GET /api/people/accounts-without-role', 'GET /api/settings/nodes',
+const ofClerks = ['GET /api/accounts', 'GET /api/people', 'POST /api/people', 'POST /api/people/approve', 'POST /api/people/complete', 'POST /api/people/import', 'GET /api/people/invalid-tax', 'GET /api/people/accounts-without-role', 'GET /api/settings/nodes',
   'GET /api/people/duplicates', 'GET /api/people/search', 'POST /api/people/lookup', 'GET /api/ledger/pledges', 'POST /api/ledger/pledges/remove',
   ...['GET bidders', 'GET bidders/search', 'POST bidders', 'GET catalogue', 'GET desk', 'POST desk', 'POST intervene', 'GET labels', 'GET lots/{lot}/book', 'POST paddles',
     'GET paddles', 'GET absentee-bids', 'POST lots/{lot}/knock-down', 'POST results', 'POST results/import', 'POST pledges']

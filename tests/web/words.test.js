@@ -89,7 +89,17 @@ const sources = ['node', 'tools/payment', 'common/wire', 'client/staff', 'client
     .map(file => read(`${root}${folder}/${file}`))).join();
 const [stored] = read(`${pages}/all/server_words.js`).split('const meanings');
 const fixedParts = [...stored.matchAll(/phrase\(\s*(['"])(.+?)\1/g)].flatMap(found => found[2].split(/\{\d\}|[:,] /));
-assert.deepEqual(fixedParts.filter(part => !sources.includes(part.trim())), []);
+const ofOlderReleases = ["the consignor's record was linked"];
+assert.deepEqual(fixedParts.filter(part => !sources.includes(part.trim()) && !ofOlderReleases.includes(part)), []);
+
+// An import's messages are translated clause by clause. The source builds each clause from one or more literals.
+const importSource = ['client/office', 'client/sheet', 'client/staff', 'common/base', 'common/sale', 'common/text', 'common/unicode'].flatMap(folder =>
+  readdirSync(root + folder, { recursive: true }).filter(file => file.endsWith('.cpp')).map(file => read(`${root}${folder}/${file}`))).join();
+const literals = [...importSource.replace(/"\s+"/g, '').matchAll(/"((?:[^"\\\n]|\\.)*)"/g)].map(found => found[1]).join('\n') + '\n';
+const isWritten = (text, start = '') => literals.includes(start + text)
+  || [...text].some((_, i) => i > 0 && literals.includes(`${start}${text.slice(0, i)}\n`) && isWritten(text.slice(i), '\n'));
+const [clauses] = read(`${pages}/office/import_words.js`).split('const terms');
+assert.deepEqual([...clauses.matchAll(/phrase\(\s*(['"])(.+?)\1/g)].flatMap(found => found[2].split(/\{\d\}|[:,] /)).filter(part => !isWritten(part.trim())), []);
 
 // The reason of a failed payment can begin with a marker that the payment protocol fixes.
 const [, marker] = read(`${root}common/wire/payment.hpp`).match(/kNoCheckout = "([^"]+)"/);

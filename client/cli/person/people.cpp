@@ -14,6 +14,7 @@
 #include "client/staff/changed_addresses.hpp"
 #include "client/staff/person_lots.hpp"
 #include "common/text/bank_details.hpp"
+#include "common/text/person_merge.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/ledger/person_ref.hpp"
 
@@ -200,7 +201,6 @@ void list_duplicates(Context& context, const TypedWords& /*typed*/) {
 }
 
 void warn_of_two_bank_accounts(Context& context, people::PersonId duplicate, people::PersonId into) {
-  if (need(context.cluster().level()) < people::AskBankAccount::kSince) return;
   const auto account_of = [&context](people::PersonId person) {
     const auto stored = context.cluster().call(people::AskBankAccount{person});
     // The merge itself reports a missing role or record.
@@ -216,11 +216,6 @@ void warn_of_two_bank_accounts(Context& context, people::PersonId duplicate, peo
 }
 
 void warn_of_two_guests(Context& context, const people::Person& duplicate, const people::Person& into) {
-  const std::string& lost = duplicate.details.name;
-  const std::string& kept = into.details.name;
-  if (!lost.empty() && !kept.empty() && lost != kept)
-    std::cerr << "gavel: warning: the merge keeps the name " << harmless(kept) << " and deletes " << harmless(lost)
-              << '\n';
   // The merge itself reports a missing role, and needs no sale.
   const auto paddles_of = [&context](const people::Person& person) {
     return staff::person_lots(context.cluster(), person, {}).value_or(staff::PersonLots()).registrations;
@@ -236,6 +231,18 @@ void warn_of_two_guests(Context& context, const people::Person& duplicate, const
                      "lot, void the lower bid, because it still competes\n";
 }
 
+void warn_of_discarded_details(const people::Person& duplicate, const people::Person& into,
+                               const std::vector<std::string>& take) {
+  for (const people::MergeConflict& one : people::merge_conflicts(into, duplicate)) {
+    const bool takes = one.takes_duplicate || std::ranges::count(take, one.field) > 0;
+    const bool is_address = one.field == "billing" || one.field == "delivery";
+    std::cerr << "gavel: warning: the merge keeps the " << one.field << (is_address ? " address " : " ")
+              << harmless(takes ? one.of_duplicate : one.of_into) << " and deletes "
+              << harmless(takes ? one.of_into : one.of_duplicate)
+              << (takes || one.is_fixed ? "" : ". To keep that instead, add --take " + one.field) << '\n';
+  }
+}
+
 void merge_people(Context& context, const TypedWords& typed) {
   const people::Person duplicate = typed_person(context, typed, "DUPLICATE");
   const people::Person into = typed_person(context, typed, "INTO");
@@ -244,11 +251,17 @@ void merge_people(Context& context, const TypedWords& typed) {
                             "these records are already merged into " + describe_person(into));
     return update_paddles(context, into);
   }
+  people::MergePeople merge{.duplicate = duplicate.id, .into = into.id, .take = sheet::split_at(typed["--take"], ", ")};
+  if (!merge.take.empty()) need(context.cluster().require_level(level_of(Feature::chosen_details)));
+  if (has(need(context.cluster().level()), Feature::chosen_details))
+    merge.seen = {.duplicate = duplicate.revision, .into = into.revision};
+  if (const auto merged = people::merged_by_choice(into, duplicate, merge.take); !merged)
+    fail_with(Exit::usage, "--take: " + merged.error().message);
+  warn_of_discarded_details(duplicate, into, merge.take);
   warn_of_two_bank_accounts(context, duplicate.id, into.id);
   warn_of_two_guests(context, duplicate, into);
   confirm(context, "merge " + describe_person(duplicate) + " into " + describe_person(into) + " permanently?");
-  update_paddles(context, change_person(context, people::MergePeople{duplicate.id, into.id},
-                                        "merged person " + std::to_string(duplicate.id) + " into {}"));
+  update_paddles(context, change_person(context, merge, "merged person " + std::to_string(duplicate.id) + " into {}"));
 }
 
 void link_person(Context& context, const TypedWords& typed) {
@@ -355,9 +368,10 @@ void add_person_commands(args::Command& app, Context& context) {
   const SaleCommand duplicates(person, context, list_duplicates, "duplicates",
                                "List records that are probably the same person (staff)", "person duplicates");
   SaleCommand(person, context, merge_people, "merge", "Merge a duplicate into another record (admin)",
-              "person merge 23 17")
+              "person merge 23 17\nperson merge 23 17 --take email,billing")
       .needs("DUPLICATE", "The record to remove. Its ID then refers to the other one")
-      .needs("INTO", "The record to keep. The duplicate fills its empty fields");
+      .needs("INTO", "The record to keep. The duplicate fills its empty fields")
+      .takes("--take FIELDS", "Keep the duplicate's values of these fields, such as email,phone,billing");
   of_person({person, context, link_person, "link", "Link a person to an account (admin)", "person link 17 john"})
       .needs("ACCOUNT", "The account's name");
   of_person(

@@ -13,10 +13,9 @@
 #include "client/office/import/questions.hpp"
 #include "client/staff/imported_lots.hpp"
 #include "client/staff/imports.hpp"
+#include "client/staff/seller_links.hpp"
 #include "common/sale/picture_type.hpp"
 #include "common/sale/terms.hpp"
-#include "common/unicode/names.hpp"
-#include "common/unicode/unicode.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -43,69 +42,34 @@ Result<void> find_file(const std::filesystem::path& path) {
   return fail(ErrorCode::not_found, "cannot find the picture " + path.string());
 }
 
-/// Finds the files that a spreadsheet names. A path that does not exist stands for the only picture in the folder that
-/// has its base name, with or without the extension. Case does not count, and accents count only if they are needed to
-/// tell two pictures apart.
-class PictureFolder {
- public:
-  explicit PictureFolder(std::filesystem::path folder) : folder_(std::move(folder)) {
-    std::error_code error;
-    for (std::filesystem::directory_iterator at(folder_.empty() ? std::filesystem::path(".") : folder_, error);
-         !error && at != std::filesystem::directory_iterator(); at.increment(error)) {
-      const std::filesystem::path name = at->path().filename();
-      const std::string extension = sheet::bare_word(name.extension().string());
-      if (!sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif avif")) continue;
-      for (const std::string& spelling : {name.string(), name.stem().string()}) {
-        by_name_.emplace(unicode::folded(spelling), name.string());
-        by_folding_.emplace(unicode::folded_name(spelling), name.string());
-      }
-    }
-  }
-
-  std::filesystem::path path_of(const std::string& written) const {
-    const std::size_t base = written.find_last_of("/\\") + 1;
-    // A list of paths must not be mistaken for its last one.
-    const bool is_list = written.find_first_of(",;|\n") < base;
-    if (is_list || find_file(folder_ / written)) return folder_ / written;
-    const std::string name = unicode::folded(written.substr(base));
-    if (by_name_.count(name) == 1) return folder_ / by_name_.find(name)->second;
-    const std::string folding = unicode::folded_name(name);
-    return folder_ / (by_folding_.count(folding) == 1 ? by_folding_.find(folding)->second : written);
-  }
-
- private:
-  std::filesystem::path folder_;
-  std::multimap<std::string, std::string> by_name_;
-  std::multimap<std::string, std::string> by_folding_;
-};
-
-PictureFolder picture_folder(const TypedWords& typed) {
-  return PictureFolder(typed.has("--pictures") ? std::filesystem::path(typed["--pictures"])
-                                               : std::filesystem::path(typed["FILE"]).parent_path());
+std::filesystem::path picture_folder(const TypedWords& typed) {
+  return typed.has("--pictures") ? std::filesystem::path(typed["--pictures"])
+                                 : std::filesystem::path(typed["FILE"]).parent_path();
 }
 
-/// The files that the rows name, and then those in the directory of --pictures that are named after a lot.
 std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Comparison& plan) {
-  const PictureFolder folder = picture_folder(typed);
+  const std::filesystem::path folder = picture_folder(typed);
   std::vector<LotFiles> wanted;
   std::vector<std::string> lots;
   for (const office::CatalogueLine& line : plan.lines) {
-    if (line.finding == office::Finding::bad) continue;
     lots.push_back(line.lot.number);
-    if (line.photos.empty()) continue;
-    wanted.push_back({.lot = line.lot.number, .replace_picture = !line.sets_picture});
-    for (const std::string& path : line.photos) wanted.back().files.push_back(folder.path_of(path));
+    if (line.files.empty()) continue;
+    wanted.push_back({.lot = line.lot.number, .replace_picture = !line.photos.empty() && !line.sets_picture});
+    for (const std::size_t file : line.files) wanted.back().files.push_back(folder / plan.picture_files[file].path);
   }
-  if (typed.has("--pictures") && std::filesystem::is_directory(typed["--pictures"]))
-    add_files_by_name(typed["--pictures"], lots, wanted);
+  if (typed.has("--pictures") && std::filesystem::is_directory(folder))
+    warn_of_unused_pictures(folder, plan.picture_files, plan.unused_pictures, lots);
   return wanted;
 }
 
 office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
   office::CatalogueFile file = spreadsheet_of(typed, office::lot_vocabulary());
-  file.find_photo = [folder = picture_folder(typed)](const std::string& name) {
-    return find_file(folder.path_of(name));
+  if (typed.has("--pictures") && typed.has("--no-pictures"))
+    fail_with(Exit::usage, "--pictures cannot be used with --no-pictures");
+  file.list_pictures = [&typed](const std::vector<std::string>& named) {
+    return list_picture_folder(picture_folder(typed), named, typed.has("--pictures"));
   };
+  file.without_pictures = typed.has("--no-pictures");
   file.join_rows = typed.has("--join-rows");
   if (typed.has("--number-from")) file.number_from = static_cast<std::uint32_t>(typed.number("--number-from"));
   return file;
@@ -115,6 +79,8 @@ office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
 office::Comparison plan_import(Context& context, const TypedWords& typed, OpenedSale& opened,
                                office::CatalogueFile file) {
   const auto present = need(opened.sale.catalogue());
+  file.stores_picture_files = has(need(context.cluster().level()), Feature::kept_pictures);
+  file.seller_names = need(staff::names_of_linked_sellers(context.cluster(), opened.sale, present));
   const auto compare = [&] {
     auto plan = office::compare_catalogue(file, opened.view.terms, present);
     if (!plan)
@@ -171,7 +137,8 @@ void import_catalogue(Context& context, const TypedWords& typed) {
   show_preview(context, plan, opened.currency());
   if (!plan.can_be_imported())
     fail_with(Exit::rejected,
-              why_not_imported(typed["FILE"], plan, plan.count(office::Finding::bad), plan.lines.size()));
+              why_not_imported(typed["FILE"], plan, plan.count(office::Finding::bad), plan.lines.size()) +
+                  (plan.lacks_pictures ? "\nName the pictures' directory with --pictures, or add --no-pictures" : ""));
 
   const std::string sum = import_summary(planned_lines(plan));
   const bool changes_lots = !plan.lots_to_send().empty();
@@ -328,6 +295,7 @@ void add_sale_catalogue(const SaleGroups& under, Context& context) {
               "--pictures DIRECTORY",
               "Look for picture files here, and add those that are named after a lot, such as 12A-2.jpg (default: look "
               "in the directory of FILE)")
+          .flag("--no-pictures", "Import no picture files. gavel sale photos can add them later")
           .takes("--reason TEXT", "Give a public reason for changing lots that are open or have bids"),
       office::lot_vocabulary());
   takes_fields(SaleCommand(

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/cli/sale/command.hpp"
+#include "client/office/import/picture_match.hpp"
 #include "common/text/photo_rules.hpp"
 
 namespace gavel::cli {
@@ -43,9 +44,12 @@ ClusterResult<sale::Done> save_lot_photos(Level level, RemoteSale& sale, const s
                                           const std::vector<PhotoChange>& changes, const std::string& reason,
                                           const std::string& lot_id = {});
 
-/// Appends the files of `folder` that are named after one of `lots` to `wanted`, and warns about the other pictures.
-void add_files_by_name(const std::filesystem::path& folder, const std::vector<std::string>& lots,
-                       std::vector<LotFiles>& wanted);
+/// The files in `folder`, in those of its subfolders that occur in the `named` paths, and at those paths themselves.
+std::vector<office::PictureFile> list_picture_folder(const std::filesystem::path& folder,
+                                                     const std::vector<std::string>& named, bool by_name);
+/// `unused` has positions in `files`. Throws Failure{not_found} if the folder cannot be read.
+void warn_of_unused_pictures(const std::filesystem::path& folder, const std::vector<office::PictureFile>& files,
+                             const std::vector<std::size_t>& unused, const std::vector<std::string>& lots);
 
 /// Reports each file that fails on stderr, and continues. Throws Failure if the cluster fails, or at Ctrl-C.
 PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vector<LotFiles>& wanted,

@@ -71,12 +71,33 @@ void change_lot_photos(Context& context, const TypedWords& typed) {
   counts.require_success();
 }
 
+std::vector<LotFiles> files_for_lots(const std::filesystem::path& folder, const std::vector<sale::LotEntry>& catalogue,
+                                     const std::vector<std::string>& lots) {
+  std::vector<std::string> named;
+  for (const sale::LotEntry& lot : catalogue)
+    if (const auto& paths = lot.terms.picture_files) named.insert(named.end(), paths->begin(), paths->end());
+  // Another user may have stored these paths, so they must not lead out of the folder.
+  std::erase_if(named, [](const std::string& path) { return path.find("..") != std::string::npos; });
+  for (std::string& path : named) path.erase(0, path.find_first_not_of('/'));
+  const office::PictureFiles files(list_picture_folder(folder, named, true));
+  const office::PictureMatch match = files.match(catalogue);
+  std::vector<LotFiles> wanted;
+  for (const office::LotPictures& lot : match.lots) {
+    if (!lot.ambiguous.empty())
+      fail_with(Exit::rejected, harmless("nothing was imported. Lot " + lot.lot + ": " + lot.ambiguous.front()));
+    if (!lot.files.empty()) wanted.push_back({.lot = lot.lot});
+    for (const std::size_t file : lot.files) wanted.back().files.push_back(folder / files.all()[file].path);
+  }
+  warn_of_unused_pictures(folder, files.all(), match.unused, lots);
+  return wanted;
+}
+
 void import_folder(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
+  const std::vector<sale::LotEntry> catalogue = need(opened.sale.catalogue());
   std::vector<std::string> lots;
-  for (const sale::LotEntry& lot : need(opened.sale.lots())) lots.push_back(lot.terms.number);
-  std::vector<LotFiles> wanted;
-  add_files_by_name(typed["DIRECTORY"], lots, wanted);
+  for (const sale::LotEntry& lot : catalogue) lots.push_back(lot.terms.number);
+  const std::vector<LotFiles> wanted = files_for_lots(typed["DIRECTORY"], catalogue, lots);
   if (wanted.empty())
     fail_with(Exit::not_found,
               harmless("no picture in " + typed["DIRECTORY"] + " is named after a lot of " + opened.id() +

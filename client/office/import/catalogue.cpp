@@ -7,6 +7,7 @@
 #include <sstream>
 #include <utility>
 
+#include "client/office/import/catalogue_pictures.hpp"
 #include "client/office/import/lot_changes.hpp"
 #include "client/office/import/lot_label.hpp"
 #include "client/office/import/mixed_lots.hpp"
@@ -14,6 +15,7 @@
 #include "common/sale/lot_number.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
+#include "common/unicode/unicode.hpp"
 
 namespace gavel::office {
 namespace {
@@ -80,7 +82,8 @@ class CatalogueReader {
         catalogue_(present),
         sale_(sale),
         reading_{sale.limit.currency, file.decimal_mark},
-        out_{std::move(plan), {}} {
+        out_{std::move(plan), {}},
+        pictures_(file, out_) {
     for (const auto& entry : present) {
       const std::string& number = entry.terms.number;
       present_[sale::lot_key(number)] = &entry;
@@ -122,6 +125,7 @@ class CatalogueReader {
         take(line);
     }
     if (out_.lines.empty()) return fail("there are no lots below the header row");
+    pictures_.assign(catalogue_, out_);
     if (unfilled > 0)
       out_.remarks.push_back("skipped " + std::to_string(unfilled) + (unfilled == 1 ? " line" : " lines") +
                              " without lot data");
@@ -398,9 +402,10 @@ class CatalogueReader {
     return read;
   }
 
-  bool has_photo_named(const sale::LotTerms& lot, const std::string& name) const {
-    const auto known = present_.find(sale::lot_key(lot.number));
-    return known != present_.end() && std::ranges::count(known->second->photos, name, &Photo::name) > 0;
+  bool is_name_of_seller(const std::string& name, const std::string& seller) const {
+    const auto [first, end] = file_.seller_names.equal_range(seller);
+    return std::any_of(first, end,
+                       [&name](const auto& one) { return unicode::folded(one.second) == unicode::folded(name); });
   }
 
   /// A cell has one URL, or file names with semicolons, vertical bars, line breaks or commas between them.
@@ -412,25 +417,8 @@ class CatalogueReader {
       reading_.warnings.push_back("a lot can have only one picture URL, so " + column.label() + " is skipped");
       return {};
     }
-    // A comma can be part of a name, so it separates names only if nothing else does.
-    const bool is_one = file_.find_photo(text) || text == out.lot.picture || has_photo_named(out.lot, text);
-    const char* const separators = text.find_first_of(";|\n") == std::string::npos ? "," : ";|\n";
-    for (std::string path : is_one ? std::vector{text} : split_at(text, separators)) {
-      std::ranges::replace(path = tidied(path, ' '), '\\', '/');
-      if (path.empty()) continue;
-      auto found = file_.find_photo(path);
-      const std::string name = path.substr(path.rfind('/') + 1);
-      if (found)
-        out.photos.push_back(path);
-      else if (name == out.lot.picture)
-        out.sets_picture = true;
-      else if (has_photo_named(out.lot, name))
-        continue;  // The sale has it already.
-      else if (column.match == Match::words)
-        reading_.warnings.push_back(found.error().message + "; the picture is skipped");
-      else
-        return found;
-    }
+    const auto stored = present_.find(sale::lot_key(out.lot.number));
+    pictures_.read(text, column, stored == present_.end() ? nullptr : stored->second, out);
     return {};
   }
 
@@ -443,10 +431,12 @@ class CatalogueReader {
       if (no_buy_now && column.field->key == "buy_now") continue;
       if (column.field->key == "donor" && has_value(line, "seller")) continue;
       const sale::LotTerms so_far = out.lot;
-      const bool lists_photos = column.field->type == FieldType::picture && file_.find_photo;
+      const bool lists_photos = column.field->type == FieldType::picture && file_.list_pictures;
       if (auto read = lists_photos ? read_photos(line, column, out) : read_cell(line, column, out.lot); !read)
         add_to_list(out.words, (column.header.empty() ? column.label() : column.header) + ": " + read.error().message,
                     "; ");
+      if (out.lot.seller != so_far.seller && is_name_of_seller(out.lot.seller, so_far.seller))
+        out.lot.seller = so_far.seller;
       if (out.lot != so_far) add_to_list(changed, column.field->key);
     }
     return changed;
@@ -557,6 +547,7 @@ class CatalogueReader {
   const sale::Terms& sale_;
   Reading reading_;
   Comparison out_;
+  CataloguePictures pictures_;
   const ImportColumn* lot_ = nullptr;
   const ImportColumn* title_ = nullptr;
   std::map<std::string, const sale::LotEntry*> present_;
@@ -581,7 +572,8 @@ std::size_t Comparison::count(Finding finding) const {
 std::vector<sale::LotTerms> Comparison::lots_to_send() const {
   std::vector<sale::LotTerms> lots;
   for (const CatalogueLine& line : lines)
-    if (line.finding == Finding::added || line.finding == Finding::changed) lots.push_back(line.lot);
+    if (line.finding == Finding::added || line.finding == Finding::changed || line.stores_names)
+      lots.push_back(line.lot);
   return lots;
 }
 

@@ -16,15 +16,20 @@ struct CatalogueLine : PlannedLine {
   sale::LotTerms lot = {};
   std::vector<std::string> photos = {};  ///< The picture files that the row names, in order.
   bool sets_picture = false;             ///< The row decides the picture in the terms, so `photos` do not replace it.
+  std::vector<std::size_t> files = {};   ///< The lot's pictures, as positions in Comparison::picture_files.
+  bool stores_names = false;             ///< LotTerms::picture_files changes, which alone does not make a changed lot.
 };
 
 struct Comparison : ColumnPlan {
   std::vector<CatalogueLine> lines;
   std::uint64_t next_free_number = 1;  ///< One above the highest lot number that the sale has.
   bool skips_bad = false;
+  std::vector<PictureFile> picture_files = {};
+  std::vector<std::size_t> unused_pictures = {};  ///< Positions in `picture_files`.
+  bool lacks_pictures = false;                    ///< A line is bad because its picture file is missing.
 
   std::size_t count(Finding finding) const;
-  /// The new and the changed lots.
+  /// The new and the changed lots, and those that store the names of their files.
   std::vector<sale::LotTerms> lots_to_send() const;
   /// False if a bad line is not skipped, or a question must be answered first.
   bool can_be_imported() const;

@@ -1,6 +1,7 @@
 #include "client/office/import/catalogue_file.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <tuple>
@@ -107,7 +108,10 @@ Result<ColumnPlan> columns_in(const CatalogueFile& file, const Vocabulary& vocab
   if (!table) return tl::unexpected(table.error());
   if (!table->fault.empty()) return fail(ErrorCode::too_large, table->fault);
   const std::set<std::size_t> skipped(file.skipped.begin(), file.skipped.end());
-  std::erase_if(table->lines, [&skipped](const SheetRow& line) { return skipped.contains(line.number); });
+  const auto is_skipped = [&skipped](const SheetRow& line) { return skipped.contains(line.number); };
+  std::vector<SheetRow> skipped_rows;
+  std::ranges::copy_if(table->lines, std::back_inserter(skipped_rows), is_skipped);
+  std::erase_if(table->lines, is_skipped);
   for (const CellFix& fix : file.fixes) {
     const auto line = std::ranges::find(table->lines, fix.row, &SheetRow::number);
     if (line == table->lines.end() || fix.column >= sheet::kMostColumns) continue;
@@ -126,7 +130,10 @@ Result<ColumnPlan> columns_in(const CatalogueFile& file, const Vocabulary& vocab
                            "use --no-header" + mappings + ", where each N is the position of that column",
                            "say in the import options that the file has none"));
   }
-  return plan_columns(*std::move(table), header, file.choices, file.find_photo != nullptr, vocabulary, file.audience);
+  auto plan =
+      plan_columns(*std::move(table), header, file.choices, file.list_pictures != nullptr, vocabulary, file.audience);
+  if (plan) plan->skipped = std::move(skipped_rows);
+  return plan;
 }
 
 }  // namespace gavel::office

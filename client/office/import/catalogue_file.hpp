@@ -2,11 +2,13 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "client/office/import/columns.hpp"
+#include "client/office/import/picture_match.hpp"
 
 namespace gavel::office {
 
@@ -21,9 +23,9 @@ struct CellFix {
 /// A file, and what the user said about it. Every member but `bytes` may be empty.
 struct CatalogueFile {
   Bytes bytes;
-  /// Fails if a picture file does not exist. If this is set, CatalogueLine::photos lists the files of any number of
-  /// columns. Otherwise a row can name no new file.
-  std::function<Result<void>(const std::string& path)> find_photo = {};
+  /// Lists the picture files, given the paths that the rows may name. If this is set, CatalogueLine::photos lists the
+  /// files of any number of columns. Otherwise a row can name no new file.
+  std::function<std::vector<PictureFile>(const std::vector<std::string>& named)> list_pictures = {};
   std::string sheet = {};
   std::string encoding = {};
   char decimal_mark = 0;
@@ -36,6 +38,10 @@ struct CatalogueFile {
   bool skip_bad = false;                    ///< Bad rows are left out, and do not stop the import.
   bool join_rows = false;                   ///< Rows with the same lot number are one mixed lot.
   bool replace = false;                     ///< A row may turn a stored lot or person into another one.
+  bool without_pictures = false;            ///< No file is imported, and none is missing.
+  bool stores_picture_files = false;        ///< The cluster has Feature::kept_pictures.
+  /// The names that mean a seller such as "person:17". A row with one of them leaves that seller as it is.
+  std::multimap<std::string, std::string> seller_names = {};
   Audience audience = Audience::command_line;
 };
 

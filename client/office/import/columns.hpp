@@ -99,8 +99,9 @@ struct ColumnPlan {
   std::vector<OpenQuestion> questions;
   std::vector<std::string> remarks;
   std::shared_ptr<const Sheet> table;
-  std::size_t header_line = 0;  ///< The index in Sheet::lines.
-  std::size_t width = 0;        ///< The most cells that a row of a text file may have.
+  std::vector<SheetRow> skipped = {};  ///< The rows that the user has left out. `table` lacks them.
+  std::size_t header_line = 0;         ///< The index in Sheet::lines.
+  std::size_t width = 0;               ///< The most cells that a row of a text file may have.
   Audience audience = Audience::command_line;
 
   std::span<const SheetRow> body() const { return std::span(table->lines).subspan(header_line + 1); }

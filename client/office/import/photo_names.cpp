@@ -51,6 +51,12 @@ std::optional<NamedPlace> place_in_name(std::string stem, const std::map<std::st
 
 }  // namespace
 
+bool has_picture_extension(const std::string& name) {
+  const auto dot = name.rfind('.');
+  return dot != std::string::npos &&
+         sheet::is_among(sheet::bare_word(name.substr(dot)), "jpg jpeg jpe jfif png gif webp tif tiff heic heif avif");
+}
+
 MatchedFiles match_files(const std::vector<std::string>& names, const std::vector<std::string>& lots) {
   std::map<std::string, std::string> by_key;
   for (const std::string& lot : lots) by_key[sale::lot_key(lot)] = lot;
@@ -59,9 +65,8 @@ MatchedFiles match_files(const std::vector<std::string>& names, const std::vecto
   for (const std::string& name : names) {
     const auto dot = name.rfind('.');
     if (name.starts_with('.') || dot == std::string::npos) continue;
-    const std::string extension = sheet::bare_word(name.substr(dot));
     const auto place = place_in_name(name.substr(0, dot), by_key);
-    const bool is_picture = sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif avif");
+    const bool is_picture = has_picture_extension(name);
     if (place && is_picture)
       placed.emplace_back(place->position, name, place->lot);
     else if (place || is_picture)

@@ -9,6 +9,8 @@
 
 namespace gavel::office {
 
+bool has_picture_extension(const std::string& name);
+
 struct MatchedFiles {
   std::map<std::string, std::vector<std::string>> by_lot = {};  ///< By the lot's number as the sale spells it.
   std::vector<std::string> unmatched = {};  ///< Pictures that match no lot, and other files that do.

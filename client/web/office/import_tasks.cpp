@@ -11,6 +11,8 @@
 #include "client/staff/imported_lots.hpp"
 #include "client/staff/imported_payees.hpp"
 #include "client/staff/imports.hpp"
+#include "client/staff/seller_links.hpp"
+#include "client/web/office/chosen_pictures.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {
@@ -39,9 +41,12 @@ struct SheetImport {
   bool skip_bad_rows = false;
   bool join_rows = false;  ///< For lots.
   bool replace = false;
-  bool unlink_changed = false;  ///< For people: unlinks the accounts of the plan's `changed_addresses`.
+  /// For people: whether to unlink the accounts of the plan's `changed_addresses`. Required if there are any.
+  std::optional<bool> unlink_changed = {};
+  /// For lots: the paths of the picture files that the client will upload. If there are none, no file is missing.
+  std::vector<std::string> pictures = {};
   GAVEL_FIELDS(file, sheet, encoding, decimal_mark, columns, fixes, skipped, number_from, default_start, reason,
-               edition, sale, commit, no_header, skip_bad_rows, join_rows, replace, unlink_changed);
+               edition, sale, commit, no_header, skip_bad_rows, join_rows, replace, unlink_changed, pictures);
 };
 
 struct PlannedColumn {
@@ -78,7 +83,10 @@ struct ImportPlan {
   bool ready = false;
   std::vector<std::string> changed_addresses = {};  ///< The guests whose old address has access to their record.
   std::vector<std::string> changed_accounts = {};   ///< Their user names, in the same order.
-  GAVEL_FIELDS(known_fields, columns, questions, rows, remarks, edition, ready, changed_addresses, changed_accounts);
+  std::vector<LotPhotoNames> uploads = {};          ///< The lots that get some of the request's `pictures`.
+  std::vector<std::string> unused_pictures = {};
+  GAVEL_FIELDS(known_fields, columns, questions, rows, remarks, edition, ready, changed_addresses, changed_accounts,
+               uploads, unused_pictures);
 };
 
 office::CatalogueFile spreadsheet_in(TaskCall& call, const SheetImport& request, const office::Vocabulary& vocabulary) {
@@ -135,12 +143,14 @@ ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
   cli::RemoteSale sale = call.open_sale();
   const sale::SaleView view = must(sale.view());
   office::CatalogueFile file = spreadsheet_in(call, request, office::lot_vocabulary());
-  // The client uploads the pictures afterwards, so any name of one picture file is accepted.
-  file.find_photo = [](const std::string& name) -> Result<void> {
-    if (name.find_first_of(",;|\n") == std::string::npos) return {};
-    return fail(ErrorCode::not_found, "cannot use the picture " + name + ", because its name contains a separator");
+  const std::vector<sale::LotEntry> present = must(sale.catalogue());
+  file.list_pictures = [&request](const std::vector<std::string>& /*named*/) {
+    return chosen_pictures(request.pictures);
   };
-  office::Comparison comparison = must(office::compare_catalogue(file, view.terms, must(sale.catalogue())));
+  file.without_pictures = request.pictures.empty();
+  file.stores_picture_files = has(must(call.cluster.level()), Feature::kept_pictures);
+  file.seller_names = must(staff::names_of_linked_sellers(call.cluster, sale, present));
+  office::Comparison comparison = must(office::compare_catalogue(file, view.terms, present));
   staff::remark_on_known_lots(call.cluster, sale.id(), comparison);
   ImportPlan plan = plan_of(comparison, office::lot_vocabulary());
   std::size_t cells = 0;
@@ -148,7 +158,9 @@ ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
     add_planned_row(plan, line, line.lot.title, cells);
     plan.rows.back().lot = line.lot.number;
     plan.rows.back().photos = line.photos;
+    if (!line.files.empty()) plan.uploads.push_back(photo_names_of(line.lot.number, line.files, request.pictures));
   }
+  for (const std::size_t unused : comparison.unused_pictures) plan.unused_pictures.push_back(request.pictures[unused]);
   plan.remarks = comparison.remarks;
   plan.edition = view.edition;
   plan.ready = comparison.can_be_imported();
@@ -173,7 +185,8 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
     add_planned_row(plan, line, line.put.details.name.empty() ? line.put.details.company : line.put.details.name,
                     cells);
   plan.remarks = people.remarks;
-  for (const auto& one : must(staff::plan_changed_addresses(call.cluster, people, request.unlink_changed))) {
+  for (const auto& one :
+       must(staff::plan_changed_addresses(call.cluster, people, request.unlink_changed.value_or(false)))) {
     if (one.holder == staff::AccountHolder::guest) {
       plan.changed_addresses.push_back(office::display_name(one.person));
       plan.changed_accounts.push_back(one.person.account);
@@ -182,7 +195,12 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
       plan.remarks.push_back(staff::describe_kept_login(one));
     }
   }
-  plan.ready = people.can_be_imported();
+  const bool is_undecided = !plan.changed_addresses.empty() && !request.unlink_changed.has_value();
+  plan.ready = people.can_be_imported() && !is_undecided;
+  if (request.commit && is_undecided)
+    throw TaskFailure(cli::ErrorKind::rejected,
+                      "nothing was imported, because a guest's old address would keep its access. To end it, set "
+                      "unlink_changed to true. To keep it, set it to false");
   if (request.commit) must(staff::import_people(call.cluster, std::move(people), registrar));
   return plan;
 }

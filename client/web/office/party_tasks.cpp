@@ -1,5 +1,6 @@
 // Tasks that decide who a bidder or a seller is.
 #include "client/office/people/person_search.hpp"
+#include "client/staff/merges.hpp"
 #include "client/staff/parties.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -71,6 +72,20 @@ LikelyDuplicates find_duplicates(TaskCall& call, const NoFields& /*none*/) {
   return found;
 }
 
+struct MergePair {
+  people::PersonId duplicate = 0;
+  people::PersonId into = 0;
+  GAVEL_FIELDS(duplicate, into);
+};
+
+staff::MergePreview preview_merge(TaskCall& call, const MergePair& pair) {
+  return must(staff::preview_merge(call.cluster, pair.duplicate, pair.into));
+}
+
+staff::DetailConflicts complete_person(TaskCall& call, const staff::TypedDetails& typed) {
+  return must(staff::complete_person(call.cluster, typed));
+}
+
 }  // namespace
 
 void add_party_tasks(Routes& routes) {
@@ -80,6 +95,10 @@ void add_party_tasks(Routes& routes) {
                                             "Match a sale's sellers to people"));
   routes.push_back(task<confirm_choice>("POST", "/api/sales/{sale}/parties/confirm", Access::admin,
                                         "Confirm who a paddle or a seller is"));
+  routes.push_back(task<preview_merge>("GET", "/api/people/merge-preview", Access::admin,
+                                       "List the details of which a merge can keep only one value"));
+  routes.push_back(task<complete_person>("POST", "/api/people/complete", Access::clerk,
+                                         "Fill the empty fields of a record, and list those that differ"));
   routes.push_back(task<find_duplicates>("GET", "/api/people/duplicates", Access::clerk,
                                          "List records that are probably the same person"));
 }

@@ -1,5 +1,4 @@
 // Tasks on a sale's lots and paddles.
-#include "client/office/import/photo_names.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "client/staff/registrar.hpp"
@@ -72,41 +71,28 @@ handover::LotMoves moves_of_sale(TaskCall& call, const NoFields& /*none*/) {
 
 struct PaddleRequest {
   std::uint64_t person = 0;
-  sale::Paddle paddle = 0;                 ///< 0 keeps the person's paddle, or assigns the lowest free one.
-  std::optional<sale::Amount> limit = {};  ///< 0 sets the sale's usual limit.
-  std::optional<sale::SeenPaddle> seen = {};
-  GAVEL_FIELDS(person, paddle, limit, seen);
+  sale::Paddle paddle = 0;                    ///< 0 keeps the person's paddle, or assigns the lowest free one.
+  std::optional<sale::Amount> limit = {};     ///< 0 sets the sale's usual limit.
+  std::optional<sale::SeenPaddle> seen = {};  ///< With paddle 0, the person must not have a paddle yet.
+  bool check_only = false;                    ///< Only checks that a new bidder could get the paddle.
+  GAVEL_FIELDS(person, paddle, limit, seen, check_only);
 };
 
 sale::BidderEntry assign_paddle(TaskCall& call, const PaddleRequest& request) {
   cli::RemoteSale sale = call.open_sale();
+  staff::Registrar registrar = must(staff::Registrar::open(call.cluster, sale));
+  if (request.check_only) {
+    if (request.paddle > sale::kMaxPaddle)
+      throw TaskFailure(cli::ErrorKind::rejected,
+                        "a paddle number must be between 1 and " + std::to_string(sale::kMaxPaddle),
+                        ("paddle_invalid"_code).name);
+    if (const auto free = registrar.check_free(request.paddle); !free)
+      throw TaskFailure(cli::ErrorKind::rejected, free.error().message, ("paddle_taken"_code).name);
+    return {.paddle = request.paddle};
+  }
+  if (request.seen && request.seen->paddle == 0) must(call.cluster.require_level(level_of(Feature::chosen_details)));
   const people::Person person = must(cli::find_person(call.cluster, {request.person}));
-  return must(
-      must(staff::Registrar::open(call.cluster, sale)).add(person, request.paddle, request.limit, request.seen));
-}
-
-struct PhotoNames {
-  std::vector<std::string> names = {};
-  GAVEL_FIELDS(names);
-};
-struct LotPhotoNames {
-  std::string lot = {};
-  std::vector<std::string> names = {};
-  GAVEL_FIELDS(lot, names);
-};
-struct MatchedPhotos {
-  std::vector<LotPhotoNames> lots = {};
-  std::vector<std::string> unmatched = {};
-  GAVEL_FIELDS(lots, unmatched);
-};
-
-MatchedPhotos match_photos(TaskCall& call, const PhotoNames& files) {
-  std::vector<std::string> numbers;
-  for (const sale::LotEntry& lot : must(call.open_sale().lots())) numbers.push_back(lot.terms.number);
-  office::MatchedFiles matched = office::match_files(files.names, numbers);
-  MatchedPhotos reply{{}, std::move(matched.unmatched)};
-  for (auto& [lot, names] : matched.by_lot) reply.lots.push_back({lot, std::move(names)});
-  return reply;
+  return must(registrar.add(person, request.paddle, request.limit, request.seen));
 }
 
 }  // namespace
@@ -124,8 +110,6 @@ void add_sale_tasks(Routes& routes) {
       task<moves_of_sale>("GET", "/api/sales/{sale}/moves", Access::admin, "List the lots that have left a sale"));
   routes.push_back(task<assign_paddle>("POST", "/api/sales/{sale}/paddles", Access::clerk,
                                        "Register a person, or change their paddle or limit"));
-  routes.push_back(task<match_photos>("POST", "/api/sales/{sale}/photo-names", Access::admin,
-                                      "Match the names of picture files to lots"));
 }
 
 }  // namespace gavel::web

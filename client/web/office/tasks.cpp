@@ -123,13 +123,12 @@ Response run_task(const PendingTask& pending, const cli::Settings& settings, sta
 
 class TaskRunner {
  public:
-  TaskRunner(Loop& loop, Link& link, cli::Settings settings)
-      : link_(link), settings_(std::move(settings)), short_tasks_(loop), long_tasks_(loop) {}
+  TaskRunner(Loop& loop, cli::Settings settings)
+      : settings_(std::move(settings)), short_tasks_(loop), long_tasks_(loop) {}
 
   void start(const Call& call, Response (*respond)(TaskCall&)) {
     const Visit& visit = call.visit;
     const Request& request = visit->request;
-    if (!link_.has_level(3)) return visit->answer(needs_upgrade("the back office"));
     Queue& queue = is_long_task(call.route, request.query) ? long_tasks_ : short_tasks_;
     if (queue.seats.use_count() > kMostTasks)
       return visit->answer(
@@ -160,7 +159,6 @@ class TaskRunner {
     Workers workers;
   };
 
-  Link& link_;
   const cli::Settings settings_;
   staff::BookTotalsCache books_;
   staff::PeopleCache records_;
@@ -172,7 +170,7 @@ class TaskRunner {
 
 void start_task(const Call& call, Response (*run)(TaskCall&)) {
   Services& services = call.services;
-  services.state<TaskRunner>(services.loop, call.link(), services.settings).start(call, run);
+  services.state<TaskRunner>(services.loop, services.settings).start(call, run);
 }
 
 Route with_task_limits(Route route) {
@@ -186,7 +184,7 @@ void add_office_routes(Routes& routes) {
   for (const auto add :
        {add_draft_tasks, add_sale_tasks, add_guest_tasks, add_party_tasks, add_people_tasks, add_ledger_tasks,
         add_preview_tasks, add_result_tasks, add_cashier_tasks, add_cluster_tasks, add_import_tasks, add_export_tasks,
-        add_books_tasks, add_bank_tasks, add_list_tasks, add_payout_tasks})
+        add_books_tasks, add_bank_tasks, add_list_tasks, add_payout_tasks, add_photo_tasks})
     add(routes);
 }
 

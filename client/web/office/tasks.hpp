@@ -101,6 +101,7 @@ Route file_task(std::string_view path, std::string_view media_types, Access acce
 
 void add_draft_tasks(Routes& routes);
 void add_sale_tasks(Routes& routes);
+void add_photo_tasks(Routes& routes);
 void add_guest_tasks(Routes& routes);
 void add_party_tasks(Routes& routes);
 void add_payout_tasks(Routes& routes);

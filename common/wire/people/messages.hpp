@@ -47,13 +47,23 @@ struct LinkAccount {
   GAVEL_FIELDS(id, name, seen);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 3 : 2; }
 };
+/// The revisions of the two records that staff compared.
+struct SeenRecords {
+  std::uint64_t duplicate = 0;
+  std::uint64_t into = 0;
+  GAVEL_FIELDS(duplicate, into);
+  bool operator==(const SeenRecords&) const = default;
+};
 /// Fills the empty fields of `into` from `duplicate`, whose ID refers to `into` from then on.
 struct MergePeople {
   static constexpr std::uint64_t kKind = 6502;
   static constexpr Level kSince = 3;
   PersonId duplicate = 0;
   PersonId into = 0;
-  GAVEL_FIELDS(duplicate, into);
+  std::vector<std::string> take = {};    ///< The fields in which the duplicate's value replaces that of `into`.
+  std::optional<SeenRecords> seen = {};  ///< If set, the command fails unless both records are unchanged.
+  GAVEL_FIELDS(duplicate, into, take, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::chosen_details) ? 4 : 2; }
 };
 /// Approves a person as a bidder, or withdraws the approval.
 struct ApprovePerson {

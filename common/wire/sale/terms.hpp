@@ -38,6 +38,8 @@ inline constexpr std::size_t kMaxMaker = 256;
 inline constexpr std::size_t kMaxCategory = 256;
 inline constexpr std::size_t kMaxConditionReport = 8'000;
 inline constexpr std::size_t kMaxMarks = 32;
+/// The limit of LotTerms::picture_files, with one more byte for each name.
+inline constexpr std::size_t kMaxPictureFileBytes = 16'000;
 inline constexpr std::size_t kMaxConditions = 32'000;
 inline constexpr std::size_t kMaxLetterhead = 1'000;
 inline constexpr std::size_t kMaxAddress = 1'000;
@@ -200,11 +202,15 @@ struct LotTerms {
   /// A clerk sells the lot, even if the sale's other lots are timed. A sale stores true or nothing. In a command,
   /// nothing keeps the stored value, so that an older client's edit does not clear it.
   std::optional<bool> live = {};
+  /// The files that the lot's row names in a spreadsheet, so that a later upload finds the lot. Only staff see them.
+  /// As with `live`, a command without this field keeps the stored value. Changing it is no correction of the lot.
+  std::optional<std::vector<std::string>> picture_files = {};
   bool is_live() const { return live.value_or(false); }
   GAVEL_FIELDS(number, title, seller, kind, start_price, reserve, buy_now, steps, floor, fall, every, taxed, quantity,
                description, estimate_low, estimate_high, picture, picture_hash, maker, category, condition, fair_value,
-               marks, billing, live);
+               marks, billing, live, picture_files);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::kept_pictures)) return 26;
     return level < 3 ? 18 : has(level, Feature::charity_sales) ? 25 : 24;
   }
   bool operator==(const LotTerms&) const = default;

@@ -1,11 +1,15 @@
-// Offers staff the records that a walk-in may already have, so that one guest does not get two paddles and two bills.
+// Registers a walk-in. It offers staff the records that the guest may already have, so that one guest does not get two
+// paddles and two bills.
+import { detailChoices, eitherOr } from './detail_choices.js';
 import { checkbox, el } from './dom.js';
 import { foldedName } from './search_words.js';
-import { ask, gavel } from './site.js';
+import { ask, gavel, isStaff } from './site.js';
 import { t } from './words.js';
 
 /** @import { SalePath } from './api.js' */
 /** @import { Api } from './words.js' */
+
+/** @typedef {{details: Partial<Api['Person']['details']> & {name: string}, staff?: Api['Person']['staff']}} Typed */
 
 const MOST_OFFERS = 8;
 
@@ -36,11 +40,17 @@ async function matchingRecords(name, email) {
   return [...new Map(found.flat().map(one => [one.id, one])).values()].slice(0, MOST_OFFERS);
 }
 
+/** @param {SalePath} api @param {Api['Person']} person @returns {Promise<Api['BidderEntry'] | undefined>} */
+async function registrationOf(api, { id, details }) {
+  const { bidders } = await gavel.get(`${api}/bidders/search`, { q: details.email || details.name || details.company });
+  return bidders.find(one => one.person?.id === id)?.bidder;
+}
+
 /** @param {SalePath} api @param {Api['Person']} person */
-async function describeRecord(api, { id, details }) {
+async function describeRecord(api, person) {
+  const { details } = person;
   const name = details.name || details.company;
-  const { bidders } = await gavel.get(`${api}/bidders/search`, { q: details.email || name });
-  const paddle = bidders.find(one => one.person?.id === id)?.bidder.paddle;
+  const paddle = (await registrationOf(api, person))?.paddle;
   return [name, details.email, details.phone, details.billing.city, paddle && t('Paddle {0}', paddle)]
     .filter(Boolean)
     .join(', ');
@@ -51,7 +61,7 @@ async function describeRecord(api, { id, details }) {
  * @param {SalePath} api @param {string} name @param {string} [email]
  * @returns {Promise<number>} the ID of the chosen record, or 0 for a new one
  */
-export async function existingRecord(api, name, email = '') {
+async function existingRecord(api, name, email = '') {
   const people = await matchingRecords(name, email);
   if (!people.length) return 0;
   const option = (/** @type {string} */ label, /** @type {number} */ value) =>
@@ -61,7 +71,7 @@ export async function existingRecord(api, name, email = '') {
   const isAnswered = await ask(
     t('Is this the same person?'),
     [
-      el('p', t('Ask the bidder. An existing record keeps its details, and they get one bill.')),
+      el('p', t('Ask the bidder. With an existing record, they get one bill.')),
       ...options,
       option(t('No, add a new record'), 0),
     ],
@@ -70,4 +80,70 @@ export async function existingRecord(api, name, email = '') {
   );
   if (!isAnswered) throw new Error(t('Not saved'));
   return chosen;
+}
+
+/**
+ * Adds the typed details to a record. Staff decide about each detail and about a paddle that would be replaced.
+ * @param {SalePath} api @param {number} id @param {Typed} typed @param {number} wanted a paddle, or 0
+ * @returns {Promise<{paddle: number, seen?: {paddle: number, name?: string, limit?: number}}>} for the registration
+ */
+async function completeRecord(api, id, typed, wanted) {
+  /** @type {Pick<Api['People'], 'people'>} */
+  const { people } = await gavel.post('/api/people/lookup', { names: [`person:${id}`] });
+  if (!people.length) throw new Error(t('This person does not exist.'));
+  const person = { ...typed, id: people[0].id, revision: people[0].revision };
+  /** @type {[Api['DetailConflicts'], Api['BidderEntry'] | undefined]} */
+  const [{ conflicts }, held] = await Promise.all([
+    gavel.post('/api/people/complete', { person, dry_run: true }),
+    registrationOf(api, people[0]),
+  ]);
+  const differing = conflicts
+    .filter(one => one.field !== 'name' || nameKey(one.of_into) !== nameKey(one.of_duplicate))
+    .map(one => ({ ...one, is_fixed: one.is_fixed || (one.field === 'email' && !isStaff()) }));
+  const details = detailChoices(differing);
+  const paddles =
+    held && wanted !== 0 && wanted !== held.paddle
+      ? eitherOr(t('Paddle'), [
+          t('Keep paddle {0}', held.paddle),
+          t('Replace paddle {0} with {1}', held.paddle, wanted),
+        ])
+      : undefined;
+  const title = t('The record of {0} differs', typed.details.name);
+  if (
+    (paddles || differing.length) &&
+    !(await ask(title, [paddles?.element, ...details.content], t('Continue'), () => {}))
+  )
+    throw new Error(t('Not saved'));
+  await gavel.post('/api/people/complete', { person, take: details.fieldsWith(1) });
+  if (!wanted || (held && paddles?.read() !== 1)) return { paddle: 0 };
+  return { paddle: wanted, seen: held ? { paddle: held.paddle, name: held.name, limit: held.limit } : { paddle: 0 } };
+}
+
+/**
+ * Returns a function that registers a walk-in and returns their paddle. If it is called again with the same name, as
+ * after a refusal, it adds no second record.
+ * @param {SalePath} api
+ */
+export function walkInRegistration(api) {
+  let added = { name: '', id: 0 };
+  /** @param {Typed} typed @param {number} paddle 0 for the next free one */
+  const register = async (typed, paddle) => {
+    const { name, email } = typed.details;
+    const known = name === added.name ? added.id : await existingRecord(api, name, email);
+    if (!known) {
+      if (paddle) await gavel.post(`${api}/paddles`, { paddle, check_only: true });
+      added = { name, id: (await gavel.command('/api/people', { people: [typed] })).ids[0] };
+      return (await gavel.post(`${api}/paddles`, { person: added.id, paddle })).paddle;
+    }
+    const { seen, ...request } = { person: known, ...(await completeRecord(api, known, typed, paddle)) };
+    const registered = await gavel
+      .post(`${api}/paddles`, { ...request, seen })
+      .catch(error => (error.code === 'needs_upgrade' ? gavel.post(`${api}/paddles`, request) : Promise.reject(error)));
+    return registered.paddle;
+  };
+  return (/** @type {Typed} */ typed, /** @type {number} */ paddle) =>
+    register(typed, paddle).catch(error => {
+      if (error.code !== 'edit_conflict') throw error;
+      throw new Error(t('A colleague has just changed this person or their paddle. Submit the form again.'));
+    });
 }

@@ -8,7 +8,7 @@ import { earlyNote, movedNote, readClosedPeriod } from './closing.js';
 import { encodingChoice } from './encodings.js';
 import { base64Of } from './import.js';
 import { invoicePicker } from './invoice_picker.js';
-import { dropTarget, pickFiles } from './photos.js';
+import { dropTarget, pickFiles } from './chosen_files.js';
 import { ListState, action, h, heading, report, rowAction, runTask, screen, section, status, table } from './view.js';
 
 /** @import { Body } from '../all/api.js' */

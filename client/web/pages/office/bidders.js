@@ -3,7 +3,7 @@ import { addressParts } from '../all/address.js';
 import { changeWarning } from '../all/changes.js';
 import { gavel, isStaff, notice } from '../all/site.js';
 import { checkBid } from '../all/slips.js';
-import { existingRecord } from '../all/walk_ins.js';
+import { walkInRegistration } from '../all/walk_ins.js';
 import { t } from '../all/words.js';
 import { isSameLot } from './data.js';
 import { amount, count, edit, editRecord, onlyChanged, rare, required } from './forms.js';
@@ -47,14 +47,10 @@ async function registerWalkIn(sale) {
   const isRequired = (/** @type {string} */ key) => rules.address && addressParts.some(part => part === key);
   rare(Object.fromEntries(Object.entries(others).filter(([key]) => !isRequired(key))));
   const paddle = count(t('Paddle (empty: the next free one)'), 0);
-  // If the registration fails, the next attempt must not add a second record.
-  let added = 0;
-  return edit(t('Register a walk-in'), { name, email, phone, paddle, ...others }, async ({ paddle, ...values }) => {
-    let person = added ? 0 : await existingRecord(sale.api, values.name, values.email);
-    if (!person)
-      person = added = (await gavel.command('/api/people', { people: [{ id: added, ...recordIn(values) }] })).ids[0];
-    await register(sale, { person, paddle });
-  });
+  const registerAs = walkInRegistration(sale.api);
+  return edit(t('Register a walk-in'), { name, email, phone, paddle, ...others }, async ({ paddle, ...values }) =>
+    notice('lead', t('Registered'), t('Paddle {0}', await registerAs(recordIn(values), paddle))),
+  );
 }
 
 /** A deleted person's paddle stays, because bids and documents refer to it. @param {Api['FoundBidder']} row */

@@ -4,7 +4,7 @@ import { gavel, isStaff, whole } from '../all/site.js';
 import { nameKey } from '../all/walk_ins.js';
 import { t } from '../all/words.js';
 import { nameOf, readPeople } from './data.js';
-import { merge } from './parties.js';
+import { merge } from './merge.js';
 import { h, orEmpty, rowAction, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
@@ -26,7 +26,7 @@ export const describeHolder = ({ paddle, person: { details, account, email_verif
     .filter(Boolean)
     .join(', ');
 
-/** Keeps the older record. @param {Holder[]} pair */
+/** Proposes to keep the older record. @param {Holder[]} pair */
 export function mergeHolders(pair) {
   const [newer, older] = pair.map(one => one.person).sort((a, b) => b.id - a.id);
   return merge(newer, older);

@@ -8,7 +8,8 @@ import { sum } from './data.js';
 import { encodingChoice } from './encodings.js';
 import { choice, edit, required, text, tick } from './forms.js';
 import { base64Of } from './import.js';
-import { pickFiles } from './photos.js';
+import { pickFiles } from './chosen_files.js';
+import { importWords } from './import_words.js';
 import { ListState, action, h, rowAction, runTask, screen, section, status, table } from './view.js';
 
 /** @import { Body, SalePath } from '../all/api.js' */
@@ -281,7 +282,7 @@ class ImportedResults {
             one.problem
               ? [
                   status('out', this.request.skip_bad_rows ? t('Skipped') : t('Error')),
-                  h('span.cap', null, one.problem),
+                  h('span.cap', null, importWords(one.problem)),
                 ]
               : one.unchanged
                 ? status('done', t('Unchanged'))
@@ -318,9 +319,9 @@ class ImportedResults {
       h(
         'div',
         null,
-        [mapping.join(' · '), ...plan.remarks].map(line => h('p.cap', null, line)),
+        [mapping.join(' · '), ...plan.remarks.map(importWords)].map(line => h('p.cap', null, line)),
       ),
-      plan.problem ? h('p.wrong', { role: 'alert' }, plan.problem) : this.rows(plan.rows),
+      plan.problem ? h('p.wrong', { role: 'alert' }, importWords(plan.problem)) : this.rows(plan.rows),
       h(
         'div.commit.spread',
         { 'data-unsaved': !this.isDone && request.map.length + request.skipped.length > 0 },

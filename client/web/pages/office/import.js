@@ -1,14 +1,19 @@
 // Imports lots or people from a spreadsheet. The server plans the import again after each change to a column or a row.
 import { el } from '../all/dom.js';
-import { confirmed, explain, notice } from '../all/site.js';
+import { explain, notice } from '../all/site.js';
 import { t } from '../all/words.js';
+import { dropTarget, pathOf, photoChooser, pickFiles, withFiles } from './chosen_files.js';
+import { Sale } from './data.js';
 import { encodingChoice } from './encodings.js';
 import { amount, choice, count, edit, text, tick } from './forms.js';
-import { dropTarget, pickFiles, uploadByName } from './photos.js';
+import { fieldNames, importError, importWords } from './import_words.js';
+import { filesByLot, upload } from './uploads.js';
 import { ListState, action, h, heading, report, runTask, screen, section, status, table } from './view.js';
 
 /** @import { Body, SalePath } from '../all/api.js' */
-/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+const MOST_UNUSED_LISTED = 10;
 
 /** @param {string[]} names */
 const oldAccess = names =>
@@ -20,54 +25,6 @@ const keptLogins = ({ changed_addresses: names, changed_accounts: accounts }) =>
     'While an account stays linked, neither address logs in or gets a login link. The guest must log in with their user name and password, and then verify the new address. User names: {0}',
     names.map((name, i) => `${accounts[i]} (${name})`).join(', '),
   );
-
-/** @returns {Record<string, string>} */
-const fieldNames = () => ({
-  lot: t('Lot number'),
-  title: t('Title'),
-  description: t('Description'),
-  estimate: t('Estimate range'),
-  estimate_low: t('Low estimate'),
-  estimate_high: t('High estimate'),
-  start: t('Start price'),
-  reserve: t('Reserve'),
-  buy_now: t('Buy-now price'),
-  currency: t('Currency'),
-  seller: t('Consignor'),
-  donor: t('Donor'),
-  quantity: t('Quantity'),
-  picture: t('Pictures'),
-  steps: t('Bid increments'),
-  maker: t('Maker'),
-  category: t('Category'),
-  condition: t('Condition report'),
-  fair_value: t('Fair market value'),
-  premium: t('Buyer’s premium'),
-  commission: t('Seller’s commission'),
-  tax_treatment: t('Tax treatment'),
-  kind: t('Type of auction'),
-  tax_on: t('What is taxed'),
-  floor: t('Dutch auction: lowest price'),
-  fall: t('Dutch auction: price step'),
-  every: t('Dutch auction: time between steps'),
-  marks: t('Symbols beside the lot number'),
-  ownership: t('Consigned, own or donated'),
-  resale_right: t('Resale royalty'),
-  live: t('Live or silent'),
-  lot_suffix: t('Letter after the lot number'),
-  no_buy_now: t('No buy-now price'),
-  name: t('Name'),
-  company: t('Company'),
-  email: t('E-mail address'),
-  phone: t('Phone'),
-  paddle: t('Paddle'),
-  reference: t('Customer number'),
-  person: t('Person ID'),
-  bank_account: t('Bank account'),
-  bank_code: t('BIC or bank code'),
-  account_holder: t('Account holder'),
-  notes: t('Staff notes'),
-});
 
 /** @param {File} file @returns {Promise<string>} */
 export const base64Of = file =>
@@ -93,7 +50,7 @@ const emptyRequest = () => ({
   skip_bad_rows: false,
   join_rows: false,
   replace: false,
-  unlink_changed: false,
+  unlink_changed: /** @type {boolean | null} */ (null),
 });
 
 /** @param {Api['PlannedRow']} row */
@@ -117,6 +74,8 @@ class Import {
   list = new ListState();
   isBusy = false;
   isDone = false;
+  /** Stops the upload that is running. @type {AbortController | undefined} */
+  uploading;
   #plans = 0;
 
   /**
@@ -132,18 +91,23 @@ class Import {
     this.sale = sale;
   }
 
+  get fields() {
+    return { ...this.request, ...this.fixed, pictures: this.photos.map(pathOf) };
+  }
+
   /**
    * Returns false, because the screen must not be loaded again.
    * @param {Partial<ReturnType<typeof emptyRequest>>} change
    */
   async update(change) {
+    if (this.isDone) return false;
     const own = ++this.#plans;
     Object.assign(this.request, change);
     this.isBusy = true;
     screen.draw();
-    const outcome = await runTask(this.path, { ...this.request, ...this.fixed }).then(
+    const outcome = await runTask(this.path, this.fields).then(
       plan => ({ plan, problem: '' }),
-      error => ({ plan: undefined, problem: explain(error) }),
+      error => ({ plan: undefined, problem: importError(error, explain(error)) }),
     );
     if (own === this.#plans) Object.assign(this, { ...outcome, isBusy: false });
     screen.draw();
@@ -212,45 +176,55 @@ class Import {
               .map(column => ({ row: row.row, column, text: values[column] })),
           ],
         }),
-      { about: el('p.wrong', row.remark) },
+      { about: el('p.wrong', importWords(row.remark)) },
     );
     return false;
   }
 
-  /** The checkbox can be off the screen, and a later import no longer offers it. @param {Api['ImportPlan']} plan */
-  async confirmOldAccess(plan) {
-    const names = plan.changed_addresses;
-    if (!names.length || this.request.unlink_changed) return true;
-    const content = [
-      el('p', oldAccess(names)),
-      el('p', keptLogins(plan)),
-      el('p', t('If an address was wrong, or a guest has no password, cancel and tick “Unlink their accounts”.')),
-    ];
-    if (await confirmed(t('Keep the old accounts linked?'), content, t('Import anyway'))) return true;
-    document.querySelector('[name=unlink_changed]')?.scrollIntoView({ block: 'center' });
-    return false;
+  /** Leaving the screen stops the upload. @param {Sale} sale @param {[string, File[]][]} lots */
+  async uploadPhotos(sale, lots) {
+    const uploading = (this.uploading = new AbortController());
+    screen.onLeave.push(() => uploading.abort());
+    screen.draw();
+    const reason = this.request.reason || 'the catalogue was imported again';
+    try {
+      // Only a draft's lots can be renumbered, so only they need their IDs.
+      const current = sale.isDraft ? await Sale.load(sale.id) : sale;
+      return await upload(current, lots, { replaces: true, reason, signal: uploading.signal });
+    } catch (error) {
+      return { isComplete: false, summary: explain(error) };
+    } finally {
+      this.uploading = undefined;
+    }
   }
 
   /** @param {Api['ImportPlan']} plan */
   async commit(plan) {
-    if (!(await this.confirmOldAccess(plan))) return false;
+    const [address, { photos, sale }] = [location.hash, this];
     this.isBusy = true;
     screen.draw();
+    /** @type {Api['ImportPlan']} */
+    let done;
     try {
-      const done = await runTask(this.path, { ...this.request, ...this.fixed, edition: plan.edition, commit: true });
-      const rows = done.rows.filter(row => row.finding !== 'bad');
-      if (this.sale && this.photos.length) await uploadByName(this.sale, this.photos, rows);
-      addEventListener('hashchange', () => notice('lead', t('Done'), t('Rows imported: {0}', rows.length)), {
-        once: true,
-      });
-      this.isDone = true;
-      screen.draw();
-      location.hash = this.back;
+      done = await runTask(this.path, { ...this.fields, edition: plan.edition, commit: true });
     } catch (error) {
       report(error);
-      await this.update({});
+      return this.update({});
     }
-    return false;
+    this.isDone = true;
+    const uploaded =
+      sale && done.uploads.length > 0 && (await this.uploadPhotos(sale, filesByLot(done.uploads, photos)));
+    const rows = t('Rows imported: {0}', done.rows.filter(row => row.finding !== 'bad').length);
+    const summary = uploaded ? `${rows}. ${uploaded.summary}` : rows;
+    const tell = () =>
+      !uploaded || uploaded.isComplete
+        ? notice('lead', t('Done'), summary)
+        : notice('out', t('Incomplete'), `${summary}. ${t('To add the rest, import the same files again.')}`);
+    // Staff may be at work on another screen by now.
+    if (location.hash !== address) return tell();
+    addEventListener('hashchange', tell, { once: true });
+    screen.draw();
+    location.hash = this.back;
   }
 
   /** @param {Api['ImportPlan']} plan */
@@ -288,7 +262,7 @@ class Import {
               : field
                 ? status('lead', t('Mapped'))
                 : status('done', t('Left out')),
-            h('span.cap', null, questionOn(index)?.problem),
+            h('span.cap', null, importWords(questionOn(index)?.problem ?? '')),
           ],
         ],
       ],
@@ -304,6 +278,7 @@ class Import {
       same: status('done', t('Unchanged')),
       bad: status('out', this.request.skip_bad_rows ? t('Skipped') : t('To fix')),
     };
+    const pictures = new Map(plan.uploads.map(one => [one.lot, one.names.join(', ')]));
     const rows = plan.rows.toSorted((a, b) => Number(b.finding === 'bad') - Number(a.finding === 'bad'));
     return this.list.paged(rows, some =>
       table(
@@ -322,8 +297,11 @@ class Import {
                   ? t(
                       'This row would replace a different lot or person. Fix its number, skip it, or allow this in the import options.',
                     )
-                  : row.remark,
+                  : importWords(row.remark),
               ),
+              pictures.has(row.lot) &&
+                row.finding !== 'bad' &&
+                h('span.cap', null, t('Pictures: {0}', pictures.get(row.lot))),
               changesOf(row),
             ],
           ],
@@ -347,8 +325,18 @@ class Import {
   /** @param {Api['ImportPlan']} plan */
   changedAddresses(plan) {
     const names = plan.changed_addresses;
-    const onChange = (/** @type {{currentTarget: HTMLInputElement}} */ event) =>
-      this.update({ unlink_changed: event.currentTarget.checked });
+    const option = (/** @type {string} */ label, /** @type {boolean} */ unlink_changed) =>
+      h(
+        'label.check',
+        null,
+        h('input', {
+          type: 'radio',
+          name: 'unlink_changed',
+          checked: this.request.unlink_changed === unlink_changed,
+          onChange: () => this.update({ unlink_changed }),
+        }),
+        label,
+      );
     return (
       (names.length > 0 || this.request.unlink_changed) &&
       section(
@@ -357,14 +345,32 @@ class Import {
         h('p', null, oldAccess(names)),
         h('p', null, keptLogins(plan)),
         h('p', null, t('If the guest has no password, unlink the account.')),
-        h(
-          'label.check',
-          null,
-          h('input', { type: 'checkbox', name: 'unlink_changed', checked: this.request.unlink_changed, onChange }),
-          t('Unlink their accounts'),
-        ),
+        option(t('Unlink their accounts'), true),
+        option(t('Keep their accounts linked'), false),
         h('p.cap', null, t('The guests keep their paddles, bids and invoices. Invite them again after the import.')),
       )
+    );
+  }
+
+  /** @param {Api['ImportPlan']} plan @param {number} naming how many rows name pictures that staff have not chosen */
+  photographs({ uploads, unused_pictures: unused }, naming) {
+    const choose = (/** @type {File[]} */ photos) => {
+      this.photos = photos;
+      return this.update({});
+    };
+    const more = unused.length > MOST_UNUSED_LISTED ? [t('and {0} more', unused.length - MOST_UNUSED_LISTED)] : [];
+    return photoChooser(
+      files => choose(withFiles(this.photos, files)),
+      naming > 0
+        ? h('p', null, t('Rows that name pictures: {0}. Choose the files now, or add them later under Lots.', naming))
+        : h('p', null, t('Photographs to upload with the lots: {0}', uploads.flatMap(one => one.files).length)),
+      unused.length > 0 &&
+        h(
+          'p.wrong',
+          null,
+          t('No lot gets these files: {0}', [...unused.slice(0, MOST_UNUSED_LISTED), ...more].join(', ')),
+        ),
+      this.photos.length > 0 && action(t('Remove the chosen files'), () => choose([]), 'button.link'),
     );
   }
 
@@ -373,11 +379,8 @@ class Import {
     const open = (/** @type {File[]} */ [file]) => this.open(file);
     const bad = plan?.rows.filter(row => row.finding === 'bad').length ?? 0;
     const toFix = request.skip_bad_rows ? 0 : bad;
-    const keepPhotos = (/** @type {File[]} */ files) => {
-      this.photos = files;
-      screen.draw();
-      return false;
-    };
+    const naming = this.photos.length ? 0 : (plan?.rows.filter(row => row.photos.length).length ?? 0);
+    const isUndecided = Boolean(plan?.changed_addresses.length) && request.unlink_changed === null;
     return [
       h(
         'div.drop',
@@ -385,6 +388,8 @@ class Import {
         pickFiles(t('Drop a spreadsheet here, or choose a file'), open, { accept: '.xlsx,.ods,.csv,.tsv,.txt' }),
         h('p.cap', null, this.name || t('An xlsx, ods or CSV file. Nothing changes until you confirm.')),
       ),
+      plan && this.sale && this.photographs(plan, naming),
+      plan && this.changedAddresses(plan),
       this.name &&
         section(
           t('Columns'),
@@ -394,21 +399,12 @@ class Import {
             plan.questions
               .filter(question => question.column === null)
               .map(question =>
-                h('p.wrong', null, question.problem, '. ', t('Map a column, or use the import options.')),
+                h('p.wrong', null, importWords(question.problem), '. ', t('Map a column, or use the import options.')),
               ),
             this.columns(plan),
-            plan.remarks.map(remark => h('p.cap', null, remark)),
+            plan.remarks.map(remark => h('p.cap', null, importWords(remark))),
           ],
         ),
-      plan &&
-        this.sale &&
-        h(
-          'div.drop',
-          dropTarget(keepPhotos),
-          pickFiles(t('Drop photographs here, or choose files'), keepPhotos, { multiple: true }),
-          h('p.cap', null, t('Photographs to upload with the lots: {0}', this.photos.length)),
-        ),
-      plan && this.changedAddresses(plan),
       plan &&
         section(
           t('Rows'),
@@ -418,7 +414,7 @@ class Import {
       plan &&
         h(
           'div.commit.spread',
-          { 'data-unsaved': !this.isDone && request.fixes.length + request.columns.length > 0 },
+          { 'data-unsaved': this.isDone ? Boolean(this.uploading) : request.fixes.length + request.columns.length > 0 },
           h(
             'p',
             { role: 'status' },
@@ -428,15 +424,18 @@ class Import {
               toFix,
               request.skipped.length + bad - toFix,
             ),
+            isUndecided && ['. ', h('b', null, t('Decide about the changed addresses.'))],
           ),
           h(
             'div.line',
             null,
-            h('a.button', { href: this.back }, t('Cancel')),
+            this.uploading
+              ? h('button', { type: 'button', onClick: () => this.uploading?.abort() }, t('Stop the upload'))
+              : h('a.button', { href: this.back }, t('Cancel')),
             h(
               'button.main',
               { type: 'button', disabled: !plan.ready || this.isBusy, onClick: () => this.commit(plan) },
-              t('Import'),
+              naming > 0 ? t('Import without pictures') : t('Import'),
             ),
           ),
         ),

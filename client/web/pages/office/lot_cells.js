@@ -102,7 +102,10 @@ export const titleCell = (sale, lot) =>
     cell('textarea', sale, lot, {
       label: t('Title'),
       show: terms => terms.title,
-      read: typed => ({ title: typed.replaceAll('\n', ' ').trim() }),
+      read(typed) {
+        if (!typed.trim()) throw new Error(t('A lot needs a title.'));
+        return { title: typed.replaceAll('\n', ' ').trim() };
+      },
     }),
   );
 

@@ -1,6 +1,7 @@
 // A sale's lots as a table that staff edit in place.
 import { picturesOf } from '../all/photos.js';
 import { t } from '../all/words.js';
+import { dropTarget, photoChooser } from './chosen_files.js';
 import { lotChooser } from './chosen_lots.js';
 import { linkConsignors, unknownConsignors } from './consignors.js';
 import { corrections, stateOf } from './corrections.js';
@@ -8,7 +9,8 @@ import { nameOf, personFinder, readPeople, sum } from './data.js';
 import { amountColumn, titleCell } from './lot_cells.js';
 import { addLot, editLot, hasOnlyGifts } from './lot_form.js';
 import { lotsAway, moveActions, movedLot } from './moves.js';
-import { arrangePhotos, dropTarget, pickFiles, upload, uploadByName } from './photos.js';
+import { arrangePhotos } from './photos.js';
+import { upload, uploadByName } from './uploads.js';
 import { ListState, action, h, rowAction, section, table } from './view.js';
 
 /** @import { Lot, Sale } from './data.js' @import { Draw, View } from './view.js' @import { Api } from '../all/words.js' */
@@ -98,10 +100,8 @@ export async function lotsTab(sale) {
       sale.lots.length > 0 &&
         !sale.view.archived && [
           h('p.quiet', null, totalWorth(sale)),
-          h(
-            'div.drop',
-            dropTarget(addFiles),
-            pickFiles(t('Drop photographs here, or choose files'), addFiles, { multiple: true }),
+          photoChooser(
+            addFiles,
             h(
               'p.cap',
               null,

@@ -19,7 +19,7 @@ import {
   text,
 } from './forms.js';
 import { lotsAway } from './moves.js';
-import { pickFiles } from './photos.js';
+import { pickFiles } from './chosen_files.js';
 import { reopenLots } from './reopening.js';
 import { readLedgerSettings } from './tax.js';
 import { termFacts, termFields } from './terms.js';

@@ -1,39 +1,16 @@
 // Bidders, consignors and records whose identity staff must decide.
 import { stateCheck } from '../all/changes.js';
-import { el } from '../all/dom.js';
-import { confirmed, gavel, isStaff, whole } from '../all/site.js';
-import { isGenerated } from '../all/user_names.js';
+import { gavel, isStaff, whole } from '../all/site.js';
 import { t } from '../all/words.js';
-import {
-  currentPerson,
-  existing,
-  nameOf,
-  personFinder,
-  readPeople,
-  readShownName,
-  searchPeople,
-  shownName,
-} from './data.js';
-import { edit, requireUnchanged } from './forms.js';
-import { twoGuestsNotes } from './merge_notes.js';
+import { existing, nameOf, personFinder, readPeople, readShownName, searchPeople, shownName } from './data.js';
+import { edit } from './forms.js';
+import { describe, merge } from './merge.js';
 import { remoteChoice } from './remote.js';
 import { h, rowAction, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
 
 const MOST_ROWS = 20;
-
-export const describe = (/** @type {Api['Person']} */ person) =>
-  [
-    nameOf(person),
-    person.details.billing.city,
-    (nameOf(person) !== person.details.email && person.details.email) || person.details.phone,
-    person.staff.reference || t('Person {0}', person.id),
-    person.account && (isGenerated(person.account) ? t('Has a login') : `${t('Account')} ${person.account}`),
-    person.account && !person.email_verified && t('Not verified'),
-  ]
-    .filter(Boolean)
-    .join(', ');
 
 /**
  * A field that reads a person's ID, or the key of a fixed option.
@@ -142,44 +119,6 @@ export async function doubts(sale, { sellers, findings }) {
         ],
       ]),
     );
-}
-
-/** @param {Api['Person'][]} pair the duplicate first */
-async function twoAccountsNote(pair) {
-  /** @type {string[]} */
-  const [lost, kept] = await Promise.all(
-    pair.map(({ id }) =>
-      gavel
-        .get('/api/people/bank-account', { person: id })
-        .then(({ bank_account: { number, bank } }) => `${number.replace(/[ -]/g, '').toUpperCase()} ${bank}`.trim()),
-    ),
-  );
-  if (!lost || !kept || lost === kept) return undefined;
-  return el('p.wrong', t('The records have different bank accounts. The merge keeps {0} and deletes {1}.', kept, lost));
-}
-
-/** @param {Api['Person']} duplicate @param {Api['Person']} into */
-export async function merge(duplicate, into) {
-  const warning = t(
-    'A merge cannot be undone. An account gets the documents of both records, so first make sure that they are the same person.',
-  );
-  if (
-    !(await confirmed(
-      t('Merge'),
-      [
-        el('p', describe(duplicate)),
-        el('p', describe(into)),
-        el('p', warning),
-        await twoAccountsNote([duplicate, into]),
-        ...(await twoGuestsNotes(duplicate, into)),
-      ],
-      t('Merge'),
-    ))
-  )
-    return false;
-  const identityOf = (/** @type {Api['Person']} */ person) => [describe(person), person.account];
-  for (const person of [duplicate, into]) requireUnchanged(identityOf(person), identityOf(await currentPerson(person)));
-  return gavel.command('/api/people/merge', { duplicate: duplicate.id, into: into.id });
 }
 
 export async function duplicates() {

@@ -209,7 +209,7 @@ export async function personScreen(id) {
       notice('watch', t('Done'), t('This may not stop their bids. To stop them, an admin selects Block.'));
   };
   const { details, staff } = person;
-  const { street, postcode, city, country } = details.billing;
+  const { street, postcode, city, region, country } = details.billing;
   return () => [
     heading(
       nameOf(person),
@@ -227,7 +227,7 @@ export async function personScreen(id) {
         [t('Company'), details.company],
         [t('E-mail address'), details.email],
         [t('Phone'), details.phone],
-        [t('Address'), [street, `${postcode} ${city}`.trim(), country].filter(Boolean).join('\n')],
+        [t('Address'), [street, `${postcode} ${city}`.trim(), region, country].filter(Boolean).join('\n')],
       ]),
       facts([
         [t('Account'), person.account],

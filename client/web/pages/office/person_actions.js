@@ -5,7 +5,8 @@ import { confirmed, gavel } from '../all/site.js';
 import { fromServer, t } from '../all/words.js';
 import { currentPerson, listAccounts, nameOf, readPeople } from './data.js';
 import { edit, editRecord, requireUnchanged, text } from './forms.js';
-import { merge, personChoice } from './parties.js';
+import { merge } from './merge.js';
+import { personChoice } from './parties.js';
 import { editRights, setBlocked } from './rights.js';
 import { action, h, status } from './view.js';
 

@@ -17,14 +17,14 @@ import {
   text,
   tick,
 } from './forms.js';
-import { pickFiles } from './photos.js';
+import { pickFiles } from './chosen_files.js';
 import { houseAccountSection, readHouseAccount } from './house_account.js';
 import { problemsSection, readFindings, readinessSection } from './readiness.js';
 import { editRights, roleChoice } from './rights.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
 import { taxRulesSection } from './tax_rules.js';
 import { defaultTermsSection } from './terms.js';
-import { describe } from './parties.js';
+import { describe } from './merge.js';
 import { personLink } from './people.js';
 import { action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
 

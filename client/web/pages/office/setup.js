@@ -8,7 +8,7 @@ import { countryChoice, documentLanguageChoice, proposalFor } from './countries.
 import { Sale, listSales } from './data.js';
 import { choice, edit, required, text, tick } from './forms.js';
 import { base64Of } from './import.js';
-import { uploadByName } from './photos.js';
+import { filesByLot, upload } from './uploads.js';
 import { exampleCountries, loadExample, readLedgerSettings, saveLedgerSettings } from './tax.js';
 import { action, h, heading, orEmpty, runTask } from './view.js';
 
@@ -86,9 +86,11 @@ async function addSampleSale(currency) {
   const sale = await Sale.load('sample').catch(() =>
     runTask('/api/sales', { sale: 'sample', title: t('Sample sale'), currency }).then(() => Sale.load('sample')),
   );
-  const request = { file: await base64Of(await sampleFile('lots.csv')), edition: sale.view.edition, commit: true };
-  const { rows } = await runTask(`${sale.api}/import`, request);
-  await uploadByName(sale, await Promise.all(rows.flatMap(row => row.photos).map(sampleFile)), rows);
+  const file = await base64Of(await sampleFile('lots.csv'));
+  const pictures = (await runTask(`${sale.api}/import`, { file })).rows.flatMap(row => row.photos);
+  const files = await Promise.all(pictures.map(sampleFile));
+  const { uploads } = await runTask(`${sale.api}/import`, { file, pictures, edition: sale.view.edition, commit: true });
+  await upload(sale, filesByLot(uploads, files));
 }
 
 /** @param {Record<string, {element: HTMLElement}>} fields @param {Record<string, string | boolean>} values */

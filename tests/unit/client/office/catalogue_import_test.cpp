@@ -10,15 +10,49 @@ namespace {
 
 using Names = std::vector<std::string>;
 
-/// Every file exists, unless its name begins with "missing".
-office::Comparison plan_of(const std::string& text, const std::vector<sale::LotEntry>& present = {}) {
+using Lots = std::vector<sale::LotEntry>;
+
+office::CatalogueFile sheet_with(const std::string& text, const Names& paths) {
   office::CatalogueFile file{text};
-  file.find_photo = [](const std::string& path) -> Result<void> {
-    if (path.starts_with("missing") || path.find_first_of(";|,") != std::string::npos)
-      return fail(ErrorCode::not_found, "cannot find the picture " + path);
-    return {};
+  file.stores_picture_files = true;
+  file.without_pictures = paths.empty();
+  file.list_pictures = [paths](const Names& /*named*/) {
+    std::vector<office::PictureFile> files;
+    for (const std::string& path : paths) files.push_back({.path = path});
+    return files;
   };
+  return file;
+}
+
+office::Comparison plan_of(const office::CatalogueFile& file, const Lots& present = {}) {
   return office::compare_catalogue(file, {}, present).value();
+}
+
+/// For each line, its files or its error.
+Names outcome_of(const office::Comparison& plan) {
+  Names lines;
+  for (const office::CatalogueLine& line : plan.lines) {
+    std::string& text = lines.emplace_back(line.finding == office::Finding::bad ? line.words : "");
+    for (const std::size_t file : line.files) text += (text.empty() ? "" : " ") + plan.picture_files[file].path;
+  }
+  return lines;
+}
+
+/// Lot 1 names the first path, lot 2 the second, and so on.
+std::string sheet_naming(const Names& cells) {
+  std::string text = "Lot,Title,Start,Picture\n";
+  for (std::size_t i = 0; i < cells.size(); ++i) text += std::to_string(i + 1) + ",Vase,10,\"" + cells[i] + "\"\n";
+  return text;
+}
+
+Names given(const Names& cells, const Names& paths) {
+  return outcome_of(plan_of(sheet_with(sheet_naming(cells), paths)));
+}
+
+Lots lots_after(const office::Comparison& plan) {
+  Lots lots;
+  for (const sale::LotTerms& terms : plan.lots_to_send()) lots.emplace_back().terms = terms;
+  return lots;
 }
 
 TEST_CASE("files are matched to lots by name, in the order of their numbers") {
@@ -59,30 +93,90 @@ TEST_CASE("an import keeps the photographs that it does not name, and replaces a
 }
 
 TEST_CASE("every picture column is read in order, and a cell can name several files") {
-  const auto plan = plan_of(
+  const std::string text =
       "Lot,Title,Start,Picture,Image 2,ImageFile.3,ExtraImages,Picture credit\n"
       "1,Lamp,10,a.jpg,more\\b.jpg,\"c.jpg, d.jpg\",\"e.jpg; f.jpg|g.jpg\",Ann\n"
-      "2,Vase,10,https://example.org/a.jpg,missing.jpg,f.jpg,https://example.org/b.jpg,\n"
-      "3,Clock,10,missing.jpg,,,,\n");
-  REQUIRE(plan.lines.size() == 3);
-  CHECK(plan.lines[0].photos == Names{"a.jpg", "more/b.jpg", "c.jpg", "d.jpg", "e.jpg", "f.jpg", "g.jpg"});
+      "2,Vase,10,https://example.org/a.jpg,,f.jpg,https://example.org/b.jpg,\n"
+      "3,Clock,10,missing.jpg,lost.jpg,,,\n";
+  const auto plan = plan_of(sheet_with(text, {"a.jpg", "more/b.jpg", "c.jpg", "d.jpg", "e.jpg", "f.jpg", "g.jpg"}));
+  CHECK(outcome_of(plan) ==
+        Names{"a.jpg more/b.jpg c.jpg d.jpg e.jpg f.jpg g.jpg", "f.jpg",
+              "Picture: cannot find the picture missing.jpg; Image 2: cannot find the picture lost.jpg"});
   CHECK(plan.lines[0].lot.picture.empty());
-  CHECK(plan.lines[1].photos == Names{"f.jpg"});
   CHECK(plan.lines[1].lot.picture == "https://example.org/a.jpg");
-  CHECK(plan.lines[2].words == "Picture: cannot find the picture missing.jpg");
-  CHECK(plan.count(office::Finding::bad) == 1);
   CHECK(plan.remarks == Names{"columns that are not imported: 'Picture credit'",
-                              "line 3: cannot find the picture missing.jpg; the picture is skipped",
                               "line 3: a lot can have only one picture URL, so 'ExtraImages' is skipped"});
+}
+
+TEST_CASE("a platform's export imports without the pictures that the platform keeps") {
+  const auto plan = plan_of(sheet_with("Lot,Title,Start,ImageFile.2\n1,Lamp,10,kept.jpg\n", {"notes.txt"}));
+  CHECK(plan.can_be_imported());
+  CHECK(plan.remarks == Names{"line 2: cannot find the picture kept.jpg; the picture is skipped"});
 }
 
 TEST_CASE("an exported catalogue imports without the files that the sale already has") {
   sale::LotEntry present;
   present.photos = photos_named({"missing-1.jpg", "missing-2.jpg"});
   present.terms.number = "1";
-  const auto plan = plan_of("lot,picture\n1,missing-1.jpg; missing-2.jpg\n", {present});
+  const auto plan = plan_of(sheet_with("lot,picture\n1,missing-1.jpg; missing-2.jpg\n", {"notes.txt"}), {present});
   CHECK(plan.lines.at(0).finding == office::Finding::same);
   CHECK(plan.lines.at(0).photos.empty());
+  CHECK(plan.lots_to_send().empty());
+}
+
+TEST_CASE("folders tell files of one name apart, and a file never serves a row that names another folder") {
+  const Names cells{"day1/IMG.jpg", "Day2\\img.JPG"};
+  CHECK(given(cells, {"all/day2/IMG.jpg", "all/day1/IMG.jpg"}) == Names{"all/day1/IMG.jpg", "all/day2/IMG.jpg"});
+  CHECK(given(cells, {"day1/IMG.jpg"}) == Names{"day1/IMG.jpg", "Picture: cannot find the picture Day2/img.JPG"});
+  for (const Names& loose : {Names{"IMG.jpg"}, Names{"IMG.jpg", "IMG.jpg"}})
+    for (const std::string& line : given(cells, loose)) CHECK_THAT(line, Catch::StartsWith("cannot tell "));
+  CHECK_THAT(given({"IMG.jpg"}, {"day1/IMG.jpg", "day2/IMG.jpg"})[0], Catch::StartsWith("several files fit"));
+  CHECK_THAT(given({""}, {"day1/1.jpg", "day2/1.jpg"})[0], Catch::StartsWith("several files are named 1.jpg"));
+  CHECK(given({"a.jpg"}, {"all/old/a.jpg", "all/a.jpg"}) == Names{"all/a.jpg"});
+  CHECK(given({"logo.png", "LOGO"}, {"all/logo.png"}) == Names{"all/logo.png", "all/logo.png"});
+}
+
+TEST_CASE("a path finds its file in another case, Unicode form or spelling, unless that file is another row's") {
+  CHECK(
+      given({"C:\\Photos\\A.JPG", "\u00c9", "LODZ.png", "x, y.jpg", "p/b.jpg;q/c.jpg", "1-2.jpg"},
+            {"a.jpg", "e\u0301.jpg", "Łódź.png", "x, y.jpg", "b.jpg", "c.jpg", "12.jpg"}) ==
+      Names{"a.jpg", "e\u0301.jpg", "Łódź.png", "x, y.jpg", "b.jpg c.jpg", "Picture: cannot find the picture 1-2.jpg"});
+  CHECK(given({"Bar.png", "BÄR.png"}, {"Bär.png"}) == Names{"Picture: cannot find the picture Bar.png", "Bär.png"});
+  CHECK_THAT(given({"a"}, {"a.jpg", "a.png"})[0], Catch::StartsWith("several files fit"));
+}
+
+TEST_CASE("a file that a skipped or bad row names goes to no other lot") {
+  office::CatalogueFile file = sheet_with(sheet_naming({"", "1.jpg"}), {"1.jpg", "1-2.jpg", "2.jpg"});
+  SECTION("skipped") { file.skipped = {3}; }
+  SECTION("bad") { file.fixes = {{.row = 3, .column = 0, .text = ""}}; }
+  CHECK(outcome_of(plan_of(file)).at(0) == "1-2.jpg");
+}
+
+TEST_CASE("a lot remembers the files of its row, and importing the sheet again sends nothing") {
+  const Names paths = GENERATE(Names{}, Names{"1.jpg", "c.jpg"});
+  const office::CatalogueFile file = sheet_with(sheet_naming({"", "1.jpg", "c.jpg"}), paths);
+  const Lots lots = lots_after(plan_of(file));
+  REQUIRE(lots.size() == 3);
+  CHECK(lots[2].terms.picture_files.has_value() == paths.empty());
+  const office::PictureMatch later = office::PictureFiles({{"1.jpg"}}).match(lots);
+  CHECK(later.lots[0].files.empty());
+  CHECK(later.lots[1].files == std::vector<std::size_t>{0});
+  CHECK(plan_of(file, lots).lots_to_send().empty());
+
+  const auto corrected = plan_of(sheet_with(sheet_naming({"", "b.jpg"}), {"b.jpg", "1.jpg"}), lots);
+  CHECK(outcome_of(corrected) == Names{"1.jpg", "b.jpg"});
+  CHECK(corrected.count(office::Finding::same) == 2);
+  CHECK(corrected.lots_to_send().at(0).picture_files == Names{"b.jpg"});
+}
+
+TEST_CASE("a repeated import keeps a linked consignor, but a different name replaces them") {
+  office::CatalogueFile file{"Lot,Title,Start,Consignor\n1,Vase,10,Carl Consign\n2,Lamp,10,Dora Dahl\n"};
+  Lots lots = lots_after(plan_of(file));
+  for (sale::LotEntry& lot : lots) lot.terms.seller = "person:21";
+  file.seller_names = {{"person:21", "carl consign"}};
+  const auto plan = plan_of(file, lots);
+  CHECK(plan.lines.at(0).finding == office::Finding::same);
+  CHECK(plan.lines.at(1).lot.seller == "Dora Dahl");
 }
 
 }  // namespace

@@ -81,7 +81,8 @@ TEST_CASE("the table of lot fields exports every member of a lot, and import rea
              std::get<I>(dutch.fields()) == std::get<I>(unset.fields())) +
             ...);
   };
-  CHECK(is_unset(std::make_index_sequence<sale::LotTerms::fields_at(kLevel)>()) == 1);  // Only picture_hash.
+  CHECK(is_unset(std::make_index_sequence<sale::LotTerms::fields_at(kLevel)>()) ==
+        2);  // Only picture_hash and picture_files.
 
   const auto plan = compare_catalogue({exported(records, "catalogue")}, records.view.terms, {}).value();
   CHECK(plan.can_be_imported());
@@ -106,7 +107,7 @@ TEST_CASE("an import reads only the picture files that its caller provides") {
   CatalogueFile file{"lot,title,start,picture\n1,Jug,5," __FILE__};
   const auto plan = [&] { return compare_catalogue(file, small_sale().view.terms, {}).value(); };
   CHECK_THAT(plan().lines.at(0).words, Contains("cannot find the picture"));
-  file.find_photo = [](const std::string& /*path*/) { return Result<void>(); };
+  file.list_pictures = [](const std::vector<std::string>& /*named*/) { return std::vector<PictureFile>{{__FILE__}}; };
   CHECK(plan().lines.at(0).photos == std::vector<std::string>{__FILE__});
   CHECK(plan().lots_to_send().at(0).picture_hash.empty());
 }
@@ -123,7 +124,7 @@ TEST_CASE("the printed catalogue has the dates that are fixed, in the sale's tim
   CHECK_THAT(as_page(records, "catalogue"), !Contains("Starts") && !Contains("Closes"));
   records.cluster_zone = "Asia/Tokyo";
   records.view.start = kEveningInLondon;
-  records.lots[0].view.end = kEveningInLondon + 2h;
+  records.view.last_end = records.lots[0].view.end = kEveningInLondon + 2h;
   CHECK_THAT(as_page(records, "catalogue"), Contains("Starts: 2 Jan 2026, 05:00 JST\nCloses: 2 Jan 2026, 07:00 JST"));
   records.view.terms.zone = "Europe/Berlin";
   records.lots[2].view.end = kEveningInLondon + 4h;

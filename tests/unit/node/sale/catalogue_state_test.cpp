@@ -38,6 +38,36 @@ std::set<files::Hash> files_of(const Service& service) {
   return all;
 }
 
+TEST_CASE("the names of a lot's files are private, need no reason, and survive an edit without them") {
+  sale::Saleroom room;
+  sale::LotTerms lot = sale::lot_from("1", 100);
+  room.done(sale::PutLot{lot, {}});
+  room.done(sale::Schedule{room.now, room.now + 1h, {}});
+  room.bid("1", "ann", 100);
+  const auto stored = [&room] {
+    return room
+        .answer<sale::Catalogue>(sale::Query{wire::encode_any(sale::Question(sale::AskCatalogue{})), kLevel, true})
+        .lots.at(0)
+        .terms;
+  };
+  lot.picture_files = Names{"day1/a.jpg"};
+  room.done(sale::PutLot{lot, {}});
+  CHECK(room.question<sale::Story>(sale::AskStory{"1"}).notes.empty());
+
+  lot.picture_files.reset();
+  lot.title = "A lamp";
+  room.done(sale::PutLot{lot, "a better title"});
+  CHECK(stored().picture_files == Names{"day1/a.jpg"});
+  room.pass(2h);
+  const auto story = room.question<sale::Story>(sale::AskStory{"1"});
+  CHECK_FALSE(story.lot.terms.picture_files);
+  CHECK_FALSE(story.outcome.value().terms.picture_files);
+
+  lot.picture_files = Names{};
+  room.done(sale::PutLot{lot, {}});
+  CHECK_FALSE(stored().picture_files);
+}
+
 TEST_CASE("a lot keeps its photographs in order, and lists show only the first") {
   PhotographedSale room;
   room.done(room.uploaded("1", {"front", "back"}));

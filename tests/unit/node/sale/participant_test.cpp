@@ -45,6 +45,16 @@ TEST_CASE("two paddles are listed with the limits and waiting bids that apply at
   CHECK(room.mine().limit == (room.level == 6 ? 50'000 : 60'000));
 }
 
+TEST_CASE("a registration that expects no paddle does not replace the one that a colleague has just given") {
+  Saleroom room;
+  const auto walk_in = [](Paddle paddle) {
+    return Register{.bidder = "person:1", .person = 1, .paddle = paddle, .seen = SeenPaddle{}};
+  };
+  CHECK(room.done(walk_in(5)).paddle == 5);
+  CHECK(room.ask(walk_in(7)).code == "edit_conflict");
+  CHECK(room.done(Register{.bidder = "person:1", .person = 1}).paddle == 5);
+}
+
 TEST_CASE("two paddles that competed before their merge keep that price, and the audit verifies") {
   TwoPaddleRoom room;
   room.maximum("1", "person:1", 80);

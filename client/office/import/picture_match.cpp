@@ -1,0 +1,158 @@
+#include "client/office/import/picture_match.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "client/office/import/photo_names.hpp"
+#include "client/sheet/text_file.hpp"
+#include "common/unicode/names.hpp"
+#include "common/unicode/unicode.hpp"
+
+namespace gavel::office {
+namespace {
+
+using FoldedPath = std::vector<std::string>;
+
+std::string picture_stem(const std::string& name) {
+  return has_picture_extension(name) ? name.substr(0, name.rfind('.')) : name;
+}
+
+bool is_in_subfolder(const FoldedPath& inner, const FoldedPath& outer) {
+  return inner.size() > outer.size() && std::equal(outer.begin(), outer.end() - 1, inner.begin());
+}
+
+bool has_same_folders(const FoldedPath& one, const FoldedPath& other) {
+  return std::equal(one.begin(), one.end() - 1, other.begin(), other.end() - 1);
+}
+
+std::string several_files_fit(const std::string& path) {
+  return "several files fit the picture " + path + "; keep only one of them, or name its folder";
+}
+
+}  // namespace
+
+std::vector<std::string> folded_path(const std::string& path) {
+  FoldedPath parts;
+  for (const std::string& part : sheet::split_at(path, "/\\"))
+    if (part != ".") parts.push_back(unicode::folded(part));
+  if (parts.empty()) parts.emplace_back();
+  return parts;
+}
+
+PictureFiles::PictureFiles(std::vector<PictureFile> files) : files_(std::move(files)) {
+  for (std::size_t file = 0; file < files_.size(); ++file) {
+    const std::string& name = folded_.emplace_back(folded_path(files_[file].path)).back();
+    for (const std::string& spelling : std::set{name, picture_stem(name)})
+      by_folded_name_.emplace(unicode::folded_name(spelling), file);
+  }
+}
+
+std::vector<PictureFiles::Fit> PictureFiles::best_fits(const std::string& path) const {
+  const FoldedPath wanted = folded_path(path);
+  // A list of paths must not be mistaken for its last one.
+  const bool is_list = path.find_first_of(",;|\n") < path.find_last_of("/\\") + 1;
+  std::vector<Fit> fits;
+  for (auto [at, end] = by_folded_name_.equal_range(unicode::folded_name(wanted.back())); at != end; ++at) {
+    const FoldedPath& file = folded_[at->second];
+    const auto [in_path, in_file] = std::mismatch(wanted.rbegin() + 1, wanted.rend(), file.rbegin() + 1, file.rend());
+    if (in_path != wanted.rend() && (is_list || in_file != file.rend())) continue;
+    const Fit fit{.file = at->second,
+                  .is_literal = files_[at->second].path == path,
+                  .folders = static_cast<std::size_t>(in_path - wanted.rbegin()) - 1,
+                  .has_accents = wanted.back() == file.back() || wanted.back() == picture_stem(file.back())};
+    if (!fits.empty() && fit.rank() > fits.front().rank()) fits.clear();
+    if (fits.empty() || fit.rank() == fits.front().rank()) fits.push_back(fit);
+  }
+  // A subfolder often has earlier versions or thumbnails of the same files.
+  std::erase_if(fits, [this, all = fits](const Fit& fit) {
+    return std::ranges::any_of(
+        all, [&](const Fit& other) { return is_in_subfolder(folded_[fit.file], folded_[other.file]); });
+  });
+  return fits;
+}
+
+void PictureFiles::add_named(const std::string& path, const FitsByPath& fits,
+                             const std::multimap<std::size_t, std::string>& claimants, LotPictures& lot) const {
+  const std::vector<Fit>& own = fits.at(path);
+  if (own.empty()) return lot.missing.push_back(path);
+  const Fit& fit = own.front();
+  const FoldedPath wanted = folded_path(path);
+  std::string rival;
+  for (auto [at, end] = claimants.equal_range(fit.file); at != end; ++at) {
+    const Fit& other = fits.at(at->second).front();
+    if (other.has_accents == fit.has_accents && has_same_folders(wanted, folded_path(at->second))) continue;
+    if (own.size() == 1 && other.rank() > fit.rank()) return lot.missing.push_back(path);
+    if (other.rank() == fit.rank()) rival = at->second;
+  }
+  if (!rival.empty())
+    return lot.ambiguous.push_back("cannot tell " + path + " from " + rival +
+                                   "; choose the folder that contains both of their folders");
+  if (own.size() > 1) return lot.ambiguous.push_back(several_files_fit(path));
+  if (std::ranges::count(lot.files, fit.file) == 0) lot.files.push_back(fit.file);
+}
+
+void PictureFiles::add_by_name(const std::vector<PictureClaim>& claims,
+                               const std::multimap<std::size_t, std::string>& claimants, PictureMatch& match) const {
+  std::map<std::string, std::vector<std::size_t>> free;
+  for (std::size_t file = 0; file < files_.size(); ++file)
+    if (const std::string& path = files_[file].path; files_[file].by_name && !claimants.contains(file))
+      free[path.substr(path.find_last_of("/\\") + 1)].push_back(file);
+  std::vector<std::string> names;
+  names.reserve(free.size());
+  for (const auto& [name, files] : free) names.push_back(name);
+  std::vector<std::string> lots;
+  for (const PictureClaim& claim : claims)
+    if (!claim.lot.empty()) lots.push_back(claim.lot);
+  // The first claim of a number decides its spelling, and match_files takes the last.
+  std::ranges::reverse(lots);
+  MatchedFiles matched = match_files(names, lots);
+  for (std::size_t i = 0; i < claims.size(); ++i) {
+    const auto found = matched.by_lot.extract(claims[i].lot);
+    if (!found || !claims[i].receives) continue;
+    for (const std::string& name : found.mapped()) {
+      if (free[name].size() > 1)
+        match.lots[i].ambiguous.push_back("several files are named " + name + "; keep only one of them");
+      else
+        match.lots[i].files.push_back(free[name].front());
+    }
+  }
+  for (const std::string& name : matched.unmatched)
+    if (!has_picture_extension(name)) match.unused.push_back(free[name].front());
+}
+
+PictureMatch PictureFiles::match(const std::vector<PictureClaim>& claims) const {
+  FitsByPath fits;
+  std::multimap<std::size_t, std::string> claimants;
+  for (const PictureClaim& claim : claims)
+    for (const std::string& path : claim.paths)
+      if (!fits.contains(path))
+        for (const Fit& fit : fits[path] = best_fits(path)) claimants.emplace(fit.file, path);
+
+  PictureMatch match;
+  for (const PictureClaim& claim : claims) {
+    LotPictures& lot = match.lots.emplace_back(LotPictures{.lot = claim.lot});
+    if (!claim.receives) continue;
+    for (const std::string& path : claim.paths) add_named(path, fits, claimants, lot);
+    lot.named = lot.files.size();
+  }
+  add_by_name(claims, claimants, match);
+
+  std::set<std::size_t> used;
+  for (const LotPictures& lot : match.lots) used.insert(lot.files.begin(), lot.files.end());
+  for (std::size_t file = 0; file < files_.size(); ++file)
+    if (const std::string& name = folded_[file].back();
+        !used.contains(file) && has_picture_extension(name) && !name.starts_with('.'))
+      match.unused.push_back(file);
+  std::ranges::sort(match.unused, {}, [this](std::size_t file) -> const std::string& { return files_[file].path; });
+  return match;
+}
+
+PictureMatch PictureFiles::match(std::span<const sale::LotEntry> lots) const {
+  std::vector<PictureClaim> claims;
+  for (const sale::LotEntry& lot : lots)
+    claims.push_back({.lot = lot.terms.number, .paths = lot.terms.picture_files.value_or(std::vector<std::string>())});
+  return match(claims);
+}
+
+}  // namespace gavel::office

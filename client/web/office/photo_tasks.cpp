@@ -1,0 +1,73 @@
+// The steps before and after the upload of many photographs: finding their lots, and replacing earlier versions.
+#include <algorithm>
+
+#include "client/office/import/photo_names.hpp"
+#include "client/web/office/chosen_pictures.hpp"
+#include "client/web/office/tasks.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct PhotoNames {
+  std::vector<std::string> names = {};
+  GAVEL_FIELDS(names);
+};
+struct MatchedPhotos {
+  std::vector<LotPhotoNames> lots = {};
+  std::vector<std::string> unmatched = {};
+  std::vector<std::string> ambiguous = {};  ///< One message for each file whose lot is unclear.
+  GAVEL_FIELDS(lots, unmatched, ambiguous);
+};
+
+MatchedPhotos match_photos(TaskCall& call, const PhotoNames& request) {
+  const std::vector<sale::LotEntry> lots = must(call.open_sale().catalogue());
+  const office::PictureMatch match = office::PictureFiles(chosen_pictures(request.names)).match(lots);
+  MatchedPhotos reply;
+  for (const office::LotPictures& lot : match.lots) {
+    if (!lot.files.empty()) reply.lots.push_back(photo_names_of(lot.lot, lot.files, request.names));
+    reply.ambiguous.insert(reply.ambiguous.end(), lot.ambiguous.begin(), lot.ambiguous.end());
+  }
+  for (const std::size_t file : match.unused) reply.unmatched.push_back(request.names[file]);
+  return reply;
+}
+
+struct ImportedPhotos {
+  std::vector<PhotoRef> photos = {};
+  std::string reason = {};
+  std::string lot_id = {};
+  GAVEL_FIELDS(photos, reason, lot_id);
+  static constexpr FieldNote kNotes[]{{"photos", "The photographs that were just uploaded to the lot, in order"}};
+};
+
+sale::Done replace_earlier_photos(TaskCall& call, const ImportedPhotos& request) {
+  cli::RemoteSale sale = call.open_sale();
+  const std::string& lot = call.named.at("lot");
+  const Photos present = must(sale.call(sale::AskStory{lot})).lot.photos;
+  Photos named;
+  for (const PhotoRef& uploaded : request.photos) {
+    const auto photo = std::ranges::find(present, uploaded.hash, &Photo::hash);
+    if (photo == present.end())
+      throw TaskFailure(cli::ErrorKind::rejected, "lot " + lot + " no longer has this photograph; upload it again",
+                        ("unknown_photo"_code).name);
+    named.push_back(*photo);
+  }
+  const Photos merged = office::merged_photos(present, named);
+  if (merged == present) return {};
+  sale::SetPhotos set{.lot = lot, .append = true, .lot_id = request.lot_id, .seen = std::vector<PhotoRef>()};
+  if (merged.size() < present.size())
+    set.reason = request.reason.empty() ? "a photograph was replaced" : request.reason;
+  for (const Photo& photo : merged) set.order.push_back({photo.hash});
+  for (const Photo& photo : present) set.seen->push_back({photo.hash});
+  return must(sale.call(set));
+}
+
+}  // namespace
+
+void add_photo_tasks(Routes& routes) {
+  routes.push_back(task<match_photos>("POST", "/api/sales/{sale}/photo-names", Access::admin,
+                                      "Match the names of picture files to lots"));
+  routes.push_back(task<replace_earlier_photos>("POST", "/api/sales/{sale}/lots/{lot}/imported-photos", Access::admin,
+                                                "Let uploaded photographs replace the lot's others of the same name"));
+}
+
+}  // namespace gavel::web
