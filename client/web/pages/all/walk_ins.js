@@ -9,7 +9,7 @@ import { t } from './words.js';
 /** @import { SalePath } from './api.js' */
 /** @import { Api } from './words.js' */
 
-/** @typedef {{details: Partial<Api['Person']['details']> & {name: string}, staff?: Api['Person']['staff']}} Typed */
+/** @typedef {{details: {name: string, email?: string}}} Typed A record, which may have further details and notes. */
 
 const MOST_OFFERS = 8;
 

@@ -76,11 +76,7 @@ export const photoChooser = (take, ...content) =>
   h(
     'div.drop',
     dropTarget(take),
-    h(
-      'div.line',
-      null,
-      pickFiles(t('Drop photographs here, or choose files'), take, { multiple: true }),
-      pickFiles(t('Or choose a folder'), take, { webkitdirectory: true }),
-    ),
+    pickFiles(t('Drop photographs here, or choose files'), take, { multiple: true }),
+    pickFiles(t('Or choose a folder'), take, { webkitdirectory: true }),
     ...content,
   );
