@@ -81,7 +81,7 @@ TEST_CASE("a cluster goes on from a backup on new nodes, with every bid, and tak
 }
 
 TEST_CASE("a restore gives an overdue auction the time that it had left, whatever the new machine's clock says") {
-  Former former(GENERATE(kFirstLevel, kLevel));
+  Former former(GENERATE(kOldestServedLevel, kLevel));
   const auto backup = former.backup({kDirectoryGroup, former.lamp.group});
   const WallTime announced = former.lamp.terms.end;
   const Duration left = announced - wire::snapshot_in(*backup.find(former.lamp.group))->stamp;
@@ -173,16 +173,12 @@ TEST_CASE("slots of a life that goes on from a backup lie above those of an earl
 }
 
 TEST_CASE("a node of the first release that was away begins anew before anything that it holds is overwritten") {
-  Former former(kFirstLevel);
-  const auto backup = former.backup({kDirectoryGroup, former.lamp.group});
-  former.world.call(1, "ann", command(former.lamp.group, former.session, 6, bid_of(9000)));
-  auto& world = former.world;
+  SmallWorld world;
+  found(world, 3, [](NodeSetup& s) { s.level = kFirstLevel; });
+  const wire::Archive backup{"gavel", world.now().wall, {taken(world, 1, kDirectoryGroup)}};
   for (const std::uint64_t uid : {1, 2, 3}) world.kill(uid);
   world.start(11, true, [&](NodeSetup& s) { s.restore = backup; });
-  REQUIRE(world.run_until([&] {
-    const auto* lamp = world.node(11).replica(former.lamp.group);
-    return lamp && lamp->leads();
-  }));
+  REQUIRE(world.run_until([&] { return world.node(11).replica(kDirectoryGroup)->leads(); }));
   const auto written = [&](std::uint64_t uid) { return world.at(uid).disk.recover()->at(kDirectoryGroup); };
   for (const std::uint64_t uid : {2, 3}) {
     world.start(uid);
