@@ -239,21 +239,27 @@ void Attendance::look_around(const order::Replica* replica) {
   look_at_ = bus::steady_now() + (settled ? kLater : kSoon);
 }
 
-/// Names the members without data, if all members respond, and those with data are too few to elect a leader.
+/// Names the members that have started empty, if all members respond, and the others are too few to elect a leader.
+/// An empty member can fetch the log from a survivor, but it has a new ID, and so no vote.
 std::string Attendance::members_lacking_quorum(const order::Replica* replica) const {
   const TimePoint now = bus::steady_now();
   if (replica && replica->leader(now)) return {};
-  std::size_t with_data = 0;
+  const bool knows_voters = replica && !replica->blank();
+  const auto can_vote = [&](Uid uid) {
+    if (knows_voters && !replica->config().is_voter(uid)) return false;
+    if (uid == self_.uid) return knows_voters;
+    return linked_.at(uid).has_data && now < linked_.at(uid).heard + Seat::kGone;
+  };
   std::string names;
   for (const Seat& seat : seats_.all()) {
-    const bool is_own = &seat == &seats_.own();
-    if (!is_own && !(seat.responds(now) && knows(seat.member))) return {};
-    if (is_own ? replica && !replica->blank() : linked_.at(seat.member.uid).has_data)
-      ++with_data;
-    else
-      names += (names.empty() ? "" : ", ") + seat.name;
+    if (&seat != &seats_.own() && !(seat.responds(now) && knows(seat.member))) return {};
+    if (!can_vote(seat.member.uid)) names += (names.empty() ? "" : ", ") + seat.name;
   }
-  return with_data > 0 && with_data < seats_.majority() ? names : "";
+  std::size_t votes = can_vote(self_.uid) ? 1 : 0;
+  for (const auto& [uid, link] : linked_) votes += can_vote(uid) ? 1 : 0;
+  const std::size_t quorum = knows_voters ? replica->config().voters.size() / 2 + 1 : seats_.majority();
+  const bool is_new = !knows_voters && votes == 0;
+  return votes < quorum && !is_new ? names : "";
 }
 
 void Attendance::check_for_lost_data(const order::Replica* replica) {
@@ -261,10 +267,9 @@ void Attendance::check_for_lost_data(const order::Replica* replica) {
   lacks_data_since_ = names.empty() ? kNever : std::min(lacks_data_since_, bus::steady_now());
   if (lacks_data_since_ > bus::steady_now() - kFirstLeader) return lost_data_.clear();
   const std::string text =
-      "the group cannot elect a leader, because too few members have its data. The data directory is empty at " +
-      names +
-      ". If their former directories still exist, start the members on them. Otherwise restore the group from a backup "
-      "(group::restore_backup), which you can also take from a surviving member (group::backup_stopped_member)";
+      "the group cannot elect a leader, because too many members have lost their data: " + names +
+      ". If their former directories still exist, start them on those. Otherwise restore the group from a backup with "
+      "group::restore_backup. group::backup_stopped_member can take one from a surviving member";
   if (std::exchange(lost_data_, text) != text) log_(text);
 }
 

@@ -1,5 +1,7 @@
 // Backups of running and stopped members, and their restore.
 #include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <catch2/catch.hpp>
 #include <csignal>
@@ -274,6 +276,23 @@ TEST_CASE_METHOD(BackedUp, "a backup that cannot be written leaves the earlier f
   for (int i = 0; i < 4096; ++i) backup.snapshot.state.append(mebibyte);
   CHECK_THAT(error_of(write_backup(backup, file)), Contains("4 GiB"));
   CHECK((files_below(folder.path()) == files));
+}
+
+TEST_CASE("the next backup removes what a killed one has left, whatever its name") {
+  const store::Directory folder;
+  Backup backup{.name = "group", .group = {}, .made = {}, .snapshot = {}};
+  backup.snapshot.state = Bytes(100'000, 'x');
+  const pid_t child = ::fork();
+  if (child == 0) {
+    const FileSizeLimit limit(50'000);
+    std::signal(SIGXFSZ, [](int) { ::_exit(0); });
+    (void)write_backup(backup, folder.path() + "/monday");
+    ::_exit(0);
+  }
+  REQUIRE(::waitpid(child, nullptr, 0) == child);
+  REQUIRE_FALSE(fs::is_empty(folder.path()));
+  REQUIRE(write_backup(backup, folder.path() + "/tuesday"));
+  CHECK(files_below(folder.path()).size() == 1);
 }
 
 TEST_CASE("a state machine with a file gets no backup, and neither does a directory without a log") {

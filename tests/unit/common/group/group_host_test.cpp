@@ -56,6 +56,32 @@ TEST_CASE("whoever lost its disk takes the place of who it was, and founds no se
   CHECK(members.list(lost) == "a,b,c");
 }
 
+TEST_CASE("when a quorum has lost its data, every member says so and names the restore") {
+  Members members(3);
+  members.ask(0, "a");
+  for (const std::size_t i : {1U, 2U}) members.kill(i);
+  if (GENERATE(false, true)) {  // A restarted survivor gives its log to nobody.
+    members.kill(0);
+    members.start(0);
+  }
+  for (const std::size_t i : {1U, 2U}) {
+    fs::rename(members.data(i), members.data(i) + "-lost");
+    members.start(i);
+  }
+  const auto names_restore = [&](std::size_t i) { return members.at(i).trouble().find("backup") != std::string::npos; };
+  REQUIRE(members.until([&] { return names_restore(0) && names_restore(1) && names_restore(2); }));
+  for (const std::size_t i : {0U, 1U, 2U})
+    CHECK_THAT(members.at(i).trouble(),
+               Catch::Contains("their data: " + members.address(1) + ", " + members.address(2)));
+
+  members.kill(1);
+  fs::remove_all(members.data(1));
+  fs::rename(members.data(1) + "-lost", members.data(1));
+  members.start(1);
+  CHECK(members.list(2) == "a");
+  CHECK(members.until([&] { return !names_restore(0) && !names_restore(1) && !names_restore(2); }));
+}
+
 TEST_CASE("a group grows, and a member moves, by a new list") {
   Members members(4, 1);
   members.ask(0, "a");
