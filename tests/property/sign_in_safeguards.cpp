@@ -176,8 +176,11 @@ TEST_CASE("a verified address stays in use until its replacement is verified") {
     CHECK(house.tell(people::RequestVerification{"ann"}) == already_verified);
   }
   SECTION("another account's address cannot be taken") {
-    house.sign_up_verified("ben", "ben@example.org");
+    house.sign_up("ben", "ben@example.org");
+    house.deliver();
+    // Once Ben has verified the address, Ann would get no link.
     house.enter("ann", "ben@example.org");
+    REQUIRE(house.verify("ben", "ben@example.org") == ok);
     house.deliver();
     CHECK(house.verify("ann", "ben@example.org") == address_taken);
     CHECK(house.owner_of("ann@example.org") == "ann");
