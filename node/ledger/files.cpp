@@ -8,6 +8,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/person_ref.hpp"
 #include "common/wire/people/notices.hpp"
+#include "common/wire/visit.hpp"
 #include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
@@ -319,31 +320,47 @@ DocumentFiles::DocumentFiles(SQLite::Database& database, shop::RowSum& sum, Look
 DocumentFiles::~DocumentFiles() = default;
 
 Bytes DocumentFiles::apply(const Context& context, BytesView command) {
-  static_assert(std::variant_size_v<filing::Command> == 10, "handle the new request, then update this count");
   const wire::Decoded<filing::Command> decoded(command, context.level);
   if (!decoded)
     return filing_reply(
         with_code("malformed"_code, filing::FilingRefused{"malformed command: " + decoded.error().message}));
-  if (const auto* attach = decoded.get_if<filing::AttachFile>()) return state_->attach(context, *attach);
-  if (const auto* attach = decoded.get_if<filing::AttachFileAsOperator>()) return state_->attach(context, *attach);
-  if (const auto* again = decoded.get_if<filing::ReplaceLostFile>())
-    return state_->attach(context, *again, again->lost);
-  if (const auto* send = decoded.get_if<filing::SendDocuments>()) return state_->send(context, *send);
-  if (const auto* send = decoded.get_if<filing::SendReceipt>()) return state_->send_receipt(context, send->number);
-  if (const auto* set = decoded.get_if<filing::SetAutomaticMail>()) state_->set_automatic(set->on);
-  if (const auto* queued = decoded.get_if<filing::DocumentMailQueued>()) state_->forget_mail(queued->through);
-  return filing_reply(filing::DocumentsSent{});
+  const auto done = [] { return filing_reply(filing::DocumentsSent{}); };
+  return wire::visit<Bytes>(
+      *decoded,
+      [&](const wire::OneOf<filing::AttachFile, filing::AttachFileAsOperator> auto& attach) {
+        return state_->attach(context, attach);
+      },
+      [&](const filing::ReplaceLostFile& again) { return state_->attach(context, again, again.lost); },
+      [&](const filing::SendDocuments& send) { return state_->send(context, send); },
+      [&](const filing::SendReceipt& send) { return state_->send_receipt(context, send.number); },
+      [&](const filing::SetAutomaticMail& set) {
+        state_->set_automatic(set.on);
+        return done();
+      },
+      [&](const filing::DocumentMailQueued& queued) {
+        state_->forget_mail(queued.through);
+        return done();
+      },
+      // PaymentLinks::apply has handled these.
+      [&](const wire::OneOf<filing::AddPaymentLink, filing::PayByLink, filing::ExpirePaymentLinks> auto&) {
+        return done();
+      });
 }
 
 Bytes DocumentFiles::query(BytesView question) const {
-  static_assert(std::variant_size_v<filing::Question> == 5, "handle the new request, then update this count");
   const wire::Decoded<filing::Question> decoded(question);
-  if (const auto* ask = decoded.get_if<filing::AskUnfiled>()) return state_->unfiled(*ask);
-  if (const auto* ask = decoded.get_if<filing::AskUnfiledAsOperator>()) return state_->unfiled(*ask);
-  if (const auto* ask = decoded.get_if<filing::AskDocumentAsOperator>()) return state_->find(*ask);
-  if (decoded.get_if<filing::AskUnqueuedMail>()) return state_->unqueued_mail();
-  return filing_answer(
-      with_code("malformed"_code, filing::FilingRefused{"malformed query: " + decoded.error().message}));
+  const auto malformed = [](const std::string& why) {
+    return filing_answer(with_code("malformed"_code, filing::FilingRefused{"malformed query: " + why}));
+  };
+  if (!decoded) return malformed(decoded.error().message);
+  return wire::visit<Bytes>(
+      *decoded,
+      [&](const wire::OneOf<filing::AskUnfiled, filing::AskUnfiledAsOperator> auto& ask) {
+        return state_->unfiled(ask);
+      },
+      [&](const filing::AskDocumentAsOperator& ask) { return state_->find(ask); },
+      [&](const filing::AskUnqueuedMail&) { return state_->unqueued_mail(); },
+      [&](const filing::AskLinkedInvoice&) { return malformed("only the payment links answer it"); });
 }
 
 void DocumentFiles::on_issued(const Context& context, const Document& document, bool is_migrated) {

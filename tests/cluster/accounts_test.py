@@ -126,7 +126,7 @@ class Accounts(keys_test.KeyedClusterTest):
         self.typed("ann", "bid lamp 101")
         self.typed("ann", "logout")
         self.typed("ann", "bid lamp 110", NOT_AUTHORISED)
-        shell = self.typed("ann", "shell", NOT_AUTHORISED, f"login ann\n{PASSWORD}\nchat lobby\nbid lamp 120\nlogout\nbid lamp 130")
+        shell = self.typed("ann", "shell", NOT_AUTHORISED, f"login ann\n{PASSWORD}\nroom chat lobby\nbid lamp 120\nlogout\nbid lamp 130")
         self.assertIn("accepted: 120.00 EUR", shell)
         self.typed("ann", "shell", stdin=f"login ann\n{PASSWORD}\nbid lamp 140\naccount alias crow\nbid lamp 150")
         own, aliased = self.data("eve", "auction history lamp")[-2:]

@@ -1,11 +1,16 @@
 // Whatever anybody sends to a sale, in whatever order: what it keeps beside the lots is what a fresh look at them
 // finds, and the proof of every lot that has ended holds.
 #include <catch2/catch.hpp>
+#include <optional>
+#include <set>
 #include <string>
 
 #include "common/base/random.hpp"
 #include "common/sale/proof.hpp"
+#include "common/wire/ledger/handover.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/sale/sale_service.hpp"
+#include "tests/property/unplayed_commands.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -22,17 +27,23 @@ class Play {
       const Duration outage(random_.between(0, 20'000'000));
       now_ = now_ + outage;
       sale.on_view({slot_, now_, {}, {}}, {Uid{1}, {Uid{1}}, outage}, events);
+      if (restored_) restored_->on_view({slot_, now_, {}, {}}, {Uid{1}, {Uid{1}}, outage}, events);
       return;
     }
     Bytes bytes = wire::encode_any(command());
     if (random_.chance(0.02)) bytes[pick(bytes.size())] = static_cast<char>(random_.between(-128, 127));
-    const auto reply = sale.apply({slot_, now_, SessionId{7}, RequestNumber{slot_.value}}, bytes, events);
+    const Context context{slot_, now_, SessionId{7}, RequestNumber{slot_.value}};
+    const auto reply = sale.apply(context, bytes, events);
     REQUIRE(wire::decode_any<Reply>(reply).has_value());
+    if (restored_) REQUIRE(bool(restored_->apply(context, bytes, events) == reply));
+    if (wire::refusal_code_in(reply).empty()) accepted.insert(wire::claimed_kind(bytes).value_or(0));
   }
 
   /// One that knows the lots alone agrees in all that was kept in step with them.
-  void compare_with_restored() const {
-    const auto again = SaleService::read(*sale.snapshot().joined());
+  /// It then gets the same commands, which shows whether the snapshot lacks something.
+  void compare_with_restored() {
+    if (restored_) CHECK(restored_->snapshot() == sale.snapshot());
+    auto again = SaleService::read(*sale.snapshot().joined());
     if (!again) FAIL(again.error().message);
     CHECK(again->snapshot() == sale.snapshot());
     CHECK(again->next_deadline() == sale.next_deadline());
@@ -42,6 +53,7 @@ class Play {
     }
     for (LotIndex i = 0; i < sale.book().size(); ++i)
       CHECK(again->book().lot(i).view(now_) == sale.book().lot(i).view(now_));
+    restored_.emplace(*std::move(again));
   }
 
   void verify() const {
@@ -55,6 +67,7 @@ class Play {
   }
 
   SaleService sale{terms()};
+  std::set<std::uint64_t> accepted;
 
  private:
   static Terms terms() {
@@ -138,6 +151,7 @@ class Play {
     }
   }
 
+  std::optional<SaleService> restored_;
   Random random_;
   WallTime now_{1'000'000'000};
   Slot slot_;
@@ -147,6 +161,7 @@ class Play {
 
 TEST_CASE("whatever is sent to a sale, what it keeps beside its lots fits them, and the proofs hold") {
   std::size_t sold = 0;
+  std::set<std::uint64_t> accepted;
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     INFO("seed " << seed);
     Play play(seed);
@@ -155,10 +170,17 @@ TEST_CASE("whatever is sent to a sale, what it keeps beside its lots fits them, 
       if (i % 20 == 0) play.compare_with_restored();
     }
     play.verify();
+    accepted.merge(play.accepted);
     for (LotIndex i = 0; i < play.sale.book().size(); ++i)
       sold += play.sale.book().lot(i).state() == State::sold ? 1 : 0;
   }
   CHECK(sold > 100);
+  // The restores of the house's model and the released samples cover the commands of earlier levels.
+  constexpr Level kFirstCheckedLevel = 10;
+  INFO("no play has an accepted command of these kinds; generate them in Play::command");
+  CHECK_THAT(unplayed_commands<Command>(accepted, kFirstCheckedLevel) +
+                 unplayed_commands<handover::Command>(accepted, kFirstCheckedLevel),
+             Catch::Equals(""));
 }
 
 }  // namespace gavel::sale

@@ -329,6 +329,16 @@ class Commands(unittest.TestCase):
         self.assertEqual(run.returncode, 0, run.stderr)
         self.assertIn("ann is the high bidder at 25.00 EUR", run.stdout)
 
+    def test_the_shell_keeps_no_value_of_a_line_for_the_next(self):
+        lines = ["auction item add Jug --start 20 --id kept-1 --increment 7", "auction item add Jug --start 20 --id kept-2",
+                 "auction start kept-1 --order raft", "auction start kept-2", "sale add kept-3 Sale --premium 17",
+                 "sale add kept-4 Sale"]
+        run = subprocess.run([GAVEL, "shell"], input="\n".join(lines), env=self.environment, capture_output=True, text=True, timeout=60)
+        self.assertEqual(run.stderr, "")
+        self.assertEqual(["7.00" in self.gavel("auction", "item", "show", item) for item in ("kept-1", "kept-2")], [True, False])
+        self.assertEqual([row["order"] for row in self.data("auction", "list") if row["id"].startswith("kept-")], ["raft", "sequencer"])
+        self.assertEqual(["17" in str(self.data("sale", "show", sale)["premium"]) for sale in ("kept-3", "kept-4")], [True, False])
+
     def test_an_unknown_outcome_names_the_command_that_finds_out(self):
         self.start("doubt")
         shell = subprocess.Popen([GAVEL, "--as", "ann", "--timeout", "4", "shell"], env=self.environment, text=True,

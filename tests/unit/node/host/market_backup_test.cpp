@@ -92,6 +92,9 @@ TEST_CASE("whoever does not ask for the database gets the state alone, and leave
   CHECK(exporter.ask(0).message.empty());
   exporter.wait_for(state.size);  // and then nobody goes on
   exporter.backups.run(at(20s));
+  // The copying thread may still own the copy for a moment after it has reported the size.
+  for (int waits = 0; waits < 60'000 && copies() > 0; ++waits)
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
   CHECK(copies() == 0);
 }
 

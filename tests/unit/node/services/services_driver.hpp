@@ -63,6 +63,11 @@ inline chat::Secret secret_of(char letter) { return {Bytes(chat::kSecretBytes, l
 /// Everybody's secret is their name's first letter.
 inline chat::Speaker speaker(const std::string& name) { return {name, secret_of(name.empty() ? '?' : name.front())}; }
 
+template <class... First, class... Second>
+std::variant<First..., Second...> either_of(const std::variant<First...>& first, const std::variant<Second...>& second);
+template <class First, class Second>
+using EitherOf = decltype(either_of(std::declval<First>(), std::declval<Second>()));
+
 struct RoomsPlay {
   using Machine = RoomsService;
   static constexpr SessionId kSession{7};
@@ -92,17 +97,11 @@ struct LikesPlay {
 struct FloorPlay {
   using Machine = FloorService;
   static constexpr SessionId kSession{7};
-  using Command = std::variant<auction::Join, auction::Leave, auction::Bid, auction::Close, chat::Enter, chat::Leave,
-                               chat::Say, chat::Stay, chat::OpenRoom, chat::Invite, chat::Mute, chat::Appoint,
-                               chat::SetRules, chat::Sweep, chat::Call>;
-  using Reply = std::variant<auction::Refused, auction::BidReply, auction::Presence, auction::CloseReply, chat::Refused,
-                             chat::RoomReply>;
-  using Question =
-      std::variant<auction::AskShow, auction::AskHistory, auction::AskResult, chat::AskRoom, chat::AskRooms>;
-  using Answer = std::variant<auction::Refused, auction::Summary, auction::History, auction::ResultAnswer,
-                              chat::Refused, chat::RoomState, chat::NoRoom, chat::Rooms>;
-  using Event = std::variant<auction::NewHighest, auction::Joined, auction::Left, auction::Closed, auction::PutOff,
-                             chat::Said, chat::Invited>;
+  using Command = EitherOf<auction::Command, chat::Command>;
+  using Reply = EitherOf<auction::Reply, chat::Reply>;
+  using Question = EitherOf<auction::Question, chat::Question>;
+  using Answer = EitherOf<auction::Answer, chat::Answer>;
+  using Event = EitherOf<auction::Event, chat::Event>;
   static Machine make() { return Machine(lot_7()); }
   static std::vector<Question> questions() {
     return {auction::AskShow{}, auction::AskHistory{}, auction::AskResult{},
