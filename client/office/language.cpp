@@ -1,11 +1,11 @@
 #include "client/office/language.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <sstream>
 #include <utility>
 
 #include "client/print/zones.hpp"
+#include "common/base/ascii.hpp"
 
 namespace gavel::office {
 namespace {
@@ -41,8 +41,7 @@ const std::map<std::string, Language::Entries>& all_languages() {
 
 Language::Language(std::string_view code, std::string_view fallback) {
   for (const std::string_view wanted : {code, fallback, std::string_view("en")}) {
-    code_ = wanted.substr(0, wanted.find_first_of("-_"));
-    for (char& c : code_) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    code_ = lower_case(wanted.substr(0, wanted.find_first_of("-_")));
     if (all_languages().contains(code_)) break;
   }
   const auto regional = all_languages().find(std::string(fallback));

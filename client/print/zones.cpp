@@ -8,51 +8,19 @@
 #include <optional>
 #include <stdexcept>
 #include <string_view>
-#include <utility>
 
 #include "client/print/output.hpp"
 
 namespace gavel::cli {
 namespace {
 
-/// The former and the current name of each zone that browsers offer under its former name. Debian 13 and Ubuntu 24.04
-/// install the former names only with tzdata-legacy, and an old database lacks some current ones.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 19> kRenamedZones{{
-    {"Africa/Asmera", "Africa/Asmara"},
-    {"America/Buenos_Aires", "America/Argentina/Buenos_Aires"},
-    {"America/Catamarca", "America/Argentina/Catamarca"},
-    {"America/Coral_Harbour", "America/Atikokan"},
-    {"America/Cordoba", "America/Argentina/Cordoba"},
-    {"America/Godthab", "America/Nuuk"},
-    {"America/Indianapolis", "America/Indiana/Indianapolis"},
-    {"America/Jujuy", "America/Argentina/Jujuy"},
-    {"America/Louisville", "America/Kentucky/Louisville"},
-    {"America/Mendoza", "America/Argentina/Mendoza"},
-    {"Asia/Calcutta", "Asia/Kolkata"},
-    {"Asia/Katmandu", "Asia/Kathmandu"},
-    {"Asia/Rangoon", "Asia/Yangon"},
-    {"Asia/Saigon", "Asia/Ho_Chi_Minh"},
-    {"Atlantic/Faeroe", "Atlantic/Faroe"},
-    {"Europe/Kiev", "Europe/Kyiv"},
-    {"Pacific/Enderbury", "Pacific/Kanton"},
-    {"Pacific/Ponape", "Pacific/Pohnpei"},
-    {"Pacific/Truk", "Pacific/Chuuk"},
-}};
-
-const date::time_zone* installed_zone(std::string_view name) {
+const date::time_zone* zone_named(const std::string& name) {
+  if (name.empty() || name == "localtime") return nullptr;
   try {
-    return date::locate_zone(std::string(name));
+    return date::locate_zone(name);
   } catch (const std::runtime_error&) {
     return nullptr;
   }
-}
-
-const date::time_zone* zone_named(const std::string& name) {
-  if (name.empty() || name == "localtime") return nullptr;
-  if (const auto* zone = installed_zone(name)) return zone;
-  for (const auto& [former, current] : kRenamedZones)
-    if (name == former || name == current) return installed_zone(name == former ? current : former);
-  return nullptr;
 }
 
 std::string as_offset(std::chrono::seconds offset) {

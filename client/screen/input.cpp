@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include "common/base/utf8.hpp"
+
 namespace gavel::screen {
 namespace {
 
 bool is_inside_character(const std::string& text, std::size_t at) {
-  return at < text.size() && (text[at] & 0xc0) == 0x80;
+  return at < text.size() && is_continuation_byte(text[at]);
 }
 
 }  // namespace

@@ -2,6 +2,8 @@
 
 #include <bit>
 
+#include "common/base/utf8.hpp"
+
 namespace gavel::screen {
 namespace {
 
@@ -90,7 +92,7 @@ std::optional<Key> KeyDecoder::read_character(char first) {
   std::string bytes(1, first);
   for (int left = std::countl_one(static_cast<unsigned char>(first)) - 1; left > 0; --left) {
     unread_ = source_(kRestDelay);
-    if (!unread_ || (*unread_ & 0xc0) != 0x80) break;
+    if (!unread_ || !is_continuation_byte(*unread_)) break;
     bytes += *std::exchange(unread_, std::nullopt);
   }
   std::string text = displayable(bytes);

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "client/serve/supervisor.hpp"
+#include "common/base/utf8.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -34,9 +35,7 @@ void prepare_findings(const House& house) {
 }
 
 void raise_finding(const House& house, const char* code, const std::string& text, const std::string& subject) {
-  std::size_t size = std::min(text.size(), wire::finding::kLongestText);
-  while (size > 0 && (static_cast<unsigned char>(text[size]) & 0xC0U) == 0x80U) --size;  // Keep UTF-8 sequences whole.
-  std::string line = text.substr(0, size);
+  std::string line(utf8_prefix(text, wire::finding::kLongestText));
   std::ranges::replace(line, '\n', ' ');
   const fs::path file = finding_file(house, code, subject);
   if (finding_has_text(file, line)) return;

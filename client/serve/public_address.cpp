@@ -8,6 +8,7 @@
 #include "client/print/output.hpp"
 #include "client/serve/findings.hpp"
 #include "client/serve/run_once.hpp"
+#include "common/base/ascii.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -28,8 +29,7 @@ struct PublicAddress {
 };
 
 PublicAddress public_address_in(const Config& config) {
-  std::string url = config.site_url();
-  for (char& c : url) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const std::string url = lower_case(config.site_url());
   const bool is_https = url.starts_with("https:");
   const std::size_t start = std::min(url.find(':') + 3, url.size());
   const std::size_t path = std::min(url.find('/', start), url.size());

@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "client/sheet/text_file.hpp"
+#include "common/base/utf8.hpp"
 
 namespace gavel::sheet {
 namespace {
@@ -85,7 +86,7 @@ NumberFormat::NumberFormat(std::string code) {
       // The next character is literal, or only reserves space. It can have several bytes.
       do {
         if (++i < code.size() && c == '\\') literal += code[i];
-      } while (i + 1 < code.size() && (static_cast<unsigned char>(code[i + 1]) & 0xc0U) == 0x80U);
+      } while (i + 1 < code.size() && is_continuation_byte(code[i + 1]));
     } else if (c == '0' || c == '#' || c == '?') {
       if (c == '0') ++(after_point ? decimals : digits);
       rounds_to = rounds_to.value_or(0) + (after_point ? 1 : 0);

@@ -9,6 +9,7 @@
 #include <sstream>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/base/money.hpp"
 
 namespace gavel::sheet {
@@ -77,7 +78,7 @@ std::string bare_word(std::string text) {
       replace_all(text, letter, plain);
   std::string word;
   for (const char c : text) {
-    if (c >= 'A' && c <= 'Z') word += static_cast<char>(c - 'A' + 'a');
+    if (c >= 'A' && c <= 'Z') word += ascii_lower(c);
     if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) word += c;
   }
   return word;

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "client/web/http/headers.hpp"
+#include "common/base/ascii.hpp"
 #include "common/base/refusal_code.hpp"
 
 namespace gavel::web {

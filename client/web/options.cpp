@@ -8,6 +8,7 @@
 #include "client/web/http/exchange.hpp"
 #include "client/web/http/headers.hpp"
 #include "common/args/args.hpp"
+#include "common/base/escape.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/plaintext.hpp"
 #include "common/wire/envelope.hpp"
@@ -44,7 +45,7 @@ std::string is_base_path(const std::string& text) {
   const bool good = text.starts_with('/') && text.find("//") == std::string::npos &&
                     text.find(' ') == std::string::npos &&
                     std::ranges::all_of(split(text, '/'), [](std::string_view segment) {
-                      return !segment.starts_with('.') && url_segment(segment) == segment;
+                      return !segment.starts_with('.') && percent_encoded(segment) == segment;
                     });
   return good ? "" : "invalid path '" + text + "': expected a path of letters, digits and hyphens, such as /auction";
 }

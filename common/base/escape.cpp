@@ -22,4 +22,18 @@ std::string html_escaped(std::string_view text, std::string_view line_break) {
   return html;
 }
 
+std::string percent_encoded(std::string_view text) {
+  constexpr std::string_view kDigits = "0123456789ABCDEF";
+  std::string encoded;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.' ||
+        c == '_' || c == '~')
+      encoded += c;
+    else
+      encoded += {'%', kDigits[byte / 16U], kDigits[byte % 16U]};
+  }
+  return encoded;
+}
+
 }  // namespace gavel

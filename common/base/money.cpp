@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/ascii.hpp"
+
 namespace gavel {
 namespace {
 
@@ -168,8 +170,7 @@ Result<Currency> currency_of(std::string_view word, Currency otherwise) {
                 std::string(sign->codes.substr(0, 3)));
   }
   // Many codes are also words ("all", "top", "try"), so only the expected currency and the first 16 may be lower case.
-  std::string code(word);
-  for (char& c : code) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  const std::string code = upper_case(word);
   const bool any_case = code == otherwise.code() || facts_of_code(code).since == kFirstLevel;
   return Currency::parse(any_case ? code : word);
 }

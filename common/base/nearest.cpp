@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <numeric>
 
+#include "common/base/ascii.hpp"
+
 namespace gavel {
 namespace {
 
 constexpr std::size_t kLongest = 40;
-
-char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
 }  // namespace
 
@@ -18,7 +18,7 @@ std::size_t differences(std::string_view a, std::string_view b) {
   for (const char letter : a) {
     std::size_t diagonal = row[0]++;
     for (std::size_t j = 0; j < b.size(); ++j) {
-      const std::size_t changed = diagonal + (lower(letter) == lower(b[j]) ? 0 : 1);
+      const std::size_t changed = diagonal + (ascii_lower(letter) == ascii_lower(b[j]) ? 0 : 1);
       diagonal = row[j + 1];
       row[j + 1] = std::min({changed, row[j] + 1, row[j + 1] + 1});
     }

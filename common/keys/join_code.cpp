@@ -5,6 +5,7 @@
 #include <cctype>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/base/check.hpp"
 #include "common/bus/clock.hpp"
 
@@ -44,7 +45,7 @@ Result<JoinCode> JoinCode::parse(std::string_view typed) {
     const auto byte = static_cast<unsigned char>(character);
     // A chat program may have replaced the dashes with typographic ones, which are not ASCII.
     if (byte >= 0x80 || std::isalnum(byte) == 0) continue;
-    const auto upper = static_cast<char>(std::toupper(byte));
+    const char upper = ascii_upper(static_cast<char>(byte));
     digits += upper == 'O' ? '0' : upper == 'I' || upper == 'L' ? '1' : upper;
   }
   if (digits.size() != kCodeDigits)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/ascii.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/parties.hpp"
 
@@ -20,10 +21,7 @@ bool is_same_party(const Party& one, const Party& other) {
   return one.person != 0 && other.person != 0 ? one.person == other.person : have_same_name(one, other);
 }
 
-bool have_same_name(const Party& one, const Party& other) {
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; };
-  return std::ranges::equal(one.account, other.account, {}, lower, lower);
-}
+bool have_same_name(const Party& one, const Party& other) { return equal_ignoring_case(one.account, other.account); }
 
 bool is_same_consignor(const Party& one, const Party& other) {
   return both_have_keys(one, other) ? is_same_party(one, other) : have_same_name(one, other);

@@ -2,12 +2,13 @@
 
 #include <algorithm>
 
+#include "common/base/ascii.hpp"
+
 namespace gavel::sale {
 namespace {
 
 constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
-constexpr char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
-constexpr bool is_letter(char c) { return lower(c) >= 'a' && lower(c) <= 'z'; }
+constexpr bool is_letter(char c) { return ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z'; }
 
 /// Takes the digits that `text` begins with, without leading zeros.
 std::string_view take_digits(std::string_view& text) {
@@ -37,7 +38,7 @@ std::string lot_key(std::string_view number) {
     if (is_digit(number.front())) {
       key += take_digits(number);
     } else {
-      key += lower(number.front());
+      key += ascii_lower(number.front());
       number.remove_prefix(1);
     }
   }
@@ -52,7 +53,7 @@ std::weak_ordering compare_lot_numbers(std::string_view a, std::string_view b) {
       if (x.size() != y.size()) return x.size() <=> y.size();
       if (x != y) return x <=> y;
     } else {
-      if (lower(a.front()) != lower(b.front())) return lower(a.front()) <=> lower(b.front());
+      if (ascii_lower(a.front()) != ascii_lower(b.front())) return ascii_lower(a.front()) <=> ascii_lower(b.front());
       a.remove_prefix(1);
       b.remove_prefix(1);
     }

@@ -3,16 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/wire/people/person.hpp"
 
 namespace gavel::sale {
 
-std::string folded_seller(std::string_view seller) {
-  std::string folded(seller);
-  for (char& c : folded)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return folded;
-}
+std::string folded_seller(std::string_view seller) { return lower_case(seller); }
 
 PartyKey typed_seller(const std::string& seller) {
   if (seller.empty()) return {};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/ascii.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::people {
@@ -13,8 +14,7 @@ bool is_iban_digit(char c) { return c >= '0' && c <= '9'; }
 
 std::string in_capitals_without_spaces(std::string number) {
   std::erase(number, ' ');
-  for (char& c : number) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  return number;
+  return upper_case(number);
 }
 
 bool begins_like_iban(const std::string& typed) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/ascii.hpp"
 #include "common/base/bytes.hpp"
 
 namespace gavel::people {
@@ -21,7 +22,7 @@ inline Bytes token_hash(std::string_view token) {
 inline Bytes address_hash(std::string_view email) {
   std::string folded;
   for (const char c : email)
-    if (c != ' ') folded += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    if (c != ' ') folded += ascii_lower(c);
   return token_hash(folded);
 }
 

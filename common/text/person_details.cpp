@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/ascii.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::people {
@@ -48,12 +49,7 @@ bool is_email(std::string_view text) {
          domain.find('.') != std::string_view::npos;
 }
 
-std::string email_key(std::string_view email) {
-  std::string key(email);
-  for (char& c : key)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return key;
-}
+std::string email_key(std::string_view email) { return lower_case(email); }
 
 bool is_country(std::string_view code) {
   constexpr std::string_view kCodes =

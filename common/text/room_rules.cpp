@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/text/legacy/released_words.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
@@ -21,10 +22,7 @@ constexpr std::int64_t kLastMicros = std::int64_t{1} << 60U;
 
 }  // namespace
 
-bool is_auctioneer(std::string_view name) {
-  return std::equal(name.begin(), name.end(), chat::kAuctioneer.begin(), chat::kAuctioneer.end(),
-                    [](char a, char b) { return (a >= 'A' && a <= 'Z' ? a - 'A' + 'a' : a) == b; });
-}
+bool is_auctioneer(std::string_view name) { return equal_ignoring_case(name, chat::kAuctioneer); }
 
 bool is_member_name(std::string_view name) { return is_user_text(name, 1, chat::kMaxName) && !is_auctioneer(name); }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/ascii.hpp"
 #include "common/text/bank_details.hpp"
 
 namespace gavel {
@@ -21,8 +22,7 @@ bool has_bank_code_form(std::string_view code, std::string_view form) {
 std::string compact_bank_code(std::string typed) {
   typed = people::with_plain_spaces(typed);
   std::erase(typed, ' ');
-  for (char& c : typed) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  return typed;
+  return upper_case(typed);
 }
 
 bool is_valid_iban(const std::string& iban, Level level) {

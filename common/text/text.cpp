@@ -1,5 +1,6 @@
 #include "common/text/text.hpp"
 
+#include "common/base/utf8.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/services/directory_records.hpp"
 
@@ -23,7 +24,7 @@ std::string without_non_joiners(std::string_view text) {
     const bool allowed = text.substr(at).starts_with(kNonJoiner) && begins_with_joining_letter(text.substr(previous)) &&
                          begins_with_joining_letter(text.substr(at + kNonJoiner.size()));
     if (allowed) at += kNonJoiner.size();
-    if ((static_cast<unsigned char>(text[at]) & 0xc0U) != 0x80U) previous = at;
+    if (!is_continuation_byte(text[at])) previous = at;
     out += text[at];
   }
   return out;

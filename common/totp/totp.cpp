@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "common/base/check.hpp"
+#include "common/base/escape.hpp"
 
 namespace gavel::totp {
 namespace {
@@ -19,19 +20,6 @@ std::string random_letters(std::string_view alphabet, std::size_t count) {
   std::string letters;
   while (letters.size() < count) letters += alphabet[randombytes_uniform(static_cast<std::uint32_t>(alphabet.size()))];
   return letters;
-}
-
-std::string percent_encoded(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
-  std::string out;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.' || c == '_')
-      out += c;
-    else
-      out += {'%', kDigits[byte >> 4U], kDigits[byte & 15U]};
-  }
-  return out;
 }
 
 }  // namespace

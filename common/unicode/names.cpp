@@ -4,6 +4,7 @@
 
 #include <memory>
 
+#include "common/base/ascii.hpp"
 #include "common/base/check.hpp"
 #include "common/unicode/unicode.hpp"
 
@@ -32,7 +33,7 @@ std::string without_accents(std::string_view text) {
     if (c == '\xcc')  // The first byte of U+0300 to U+033F.
       ++i;
     else
-      plain += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      plain += ascii_lower(c);
   }
   return plain;
 }

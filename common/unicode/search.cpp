@@ -13,6 +13,7 @@
 #include <set>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/unicode/search_terms.hpp"
 #include "common/unicode/unicode.hpp"
 
@@ -143,7 +144,7 @@ std::string search_words(std::string_view text) {
     if (letter >= 0x80)
       append_decomposed(words, letter);
     else if (letter >= 'A' && letter <= 'Z')
-      words += static_cast<char>(letter - 'A' + 'a');
+      words += ascii_lower(static_cast<char>(letter));
     else if ((letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9'))
       words += static_cast<char>(letter);
     else

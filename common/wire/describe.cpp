@@ -1,5 +1,7 @@
 #include "common/wire/describe.hpp"
 
+#include "common/base/utf8.hpp"
+
 namespace gavel::wire {
 namespace {
 
@@ -11,7 +13,7 @@ std::size_t character_at(BytesView bytes) {
   const std::size_t length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
   if (first < 0xc2 || first > 0xf4 || bytes.size() < length) return 0;
   for (std::size_t i = 1; i < length; ++i)
-    if ((byte(i) & 0xc0U) != 0x80) return 0;
+    if (!is_continuation_byte(bytes[i])) return 0;
   return first == 0xc2 && byte(1) < 0xa0 ? 0 : length;
 }
 

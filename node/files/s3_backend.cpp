@@ -16,7 +16,9 @@
 #include <thread>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/base/check.hpp"
+#include "common/base/escape.hpp"
 #include "common/store/file.hpp"
 
 namespace gavel::files {
@@ -38,22 +40,6 @@ constexpr std::chrono::seconds kListingWindow{60};
 std::string trimmed(const std::string& text) {
   const auto first = text.find_first_not_of(" \t\r\n\"");
   return first == std::string::npos ? "" : text.substr(first, text.find_last_not_of(" \t\r\n\"") - first + 1);
-}
-
-std::string upper_case(std::string text) {
-  for (char& letter : text) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
-  return text;
-}
-
-/// libcurl signs the URL as it is written, so a query must already be in the canonical form.
-std::string query_value(const std::string& text) {
-  std::string out;
-  for (const char letter : text) {
-    const bool plain = std::isalnum(static_cast<unsigned char>(letter)) != 0 ||
-                       std::string_view("-._~").find(letter) != std::string_view::npos;
-    out += plain ? std::string(1, letter) : "%" + upper_case(to_hex(Bytes(1, letter)));
-  }
-  return out;
 }
 
 std::string base64_of_md5(const Bytes& md5) {
@@ -200,10 +186,11 @@ class S3Backend final : public Backend {
   Result<std::string> add_page(const std::string& prefix, const std::string& after, const std::string& token,
                                std::size_t limit, Listing& listing) {
     // The parameters are in alphabetical order, as the signature requires.
-    std::string url = bucket_ + "?" + (token.empty() ? "" : "continuation-token=" + query_value(token) + "&") +
+    // libcurl signs the URL as it is written, so the query must already be in the canonical form.
+    std::string url = bucket_ + "?" + (token.empty() ? "" : "continuation-token=" + percent_encoded(token) + "&") +
                       "list-type=2&max-keys=" + std::to_string(limit);
-    if (!prefix_.empty() || !prefix.empty()) url += "&prefix=" + query_value(prefix_ + prefix);
-    if (token.empty() && !after.empty()) url += "&start-after=" + query_value(prefix_ + after);
+    if (!prefix_.empty() || !prefix.empty()) url += "&prefix=" + percent_encoded(prefix_ + prefix);
+    if (token.empty() && !after.empty()) url += "&start-after=" + percent_encoded(prefix_ + after);
     auto got = request("GET", url);
     if (!got) return failed(got.error());
     pugi::xml_document document;

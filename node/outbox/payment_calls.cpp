@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/plain_text.hpp"
+#include "common/base/utf8.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -66,10 +67,7 @@ bool is_final(const payment::Outcome& outcome) {
 }
 
 std::string plain_reason(std::string_view message) {
-  std::size_t size = std::min(message.size(), payment::kMaxReason);
-  // A cut must not split a UTF-8 sequence.
-  while (size > 0 && size < message.size() && (static_cast<unsigned char>(message[size]) & 0xc0U) == 0x80U) --size;
-  std::string text(message.substr(0, size));
+  std::string text(utf8_prefix(message, payment::kMaxReason));
   std::ranges::replace_if(
       text, [](unsigned char byte) { return byte < ' ' || byte == 0x7f; }, ' ');
   text.erase(text.find_last_not_of(' ') + 1);

@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 
+#include "common/base/ascii.hpp"
 #include "common/base/group_view.hpp"
 #include "common/base/plain_text.hpp"
 #include "common/wire/people/person.hpp"
@@ -187,8 +188,7 @@ inline bool is_reason(const std::string& reason) { return is_plain_text(reason, 
 std::string reason_required();
 /// Ignores case, because a catalogue may capitalize the name differently from the account.
 inline bool is_seller(const std::string& bidder, const LotTerms& lot) {
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
-  return std::ranges::equal(bidder, lot.seller, {}, lower, lower);
+  return equal_ignoring_case(bidder, lot.seller);
 }
 inline bool is_seller(const Bidder& bidder, const LotTerms& lot) {
   return is_seller(bidder.name, lot) || (bidder.person != 0 && bidder.person == people::id_in(lot.seller));

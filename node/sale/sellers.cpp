@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/sale/parties.hpp"
 #include "common/text/text.hpp"
 #include "node/sale/parties.hpp"
@@ -12,7 +13,7 @@ namespace gavel::sale {
 namespace {
 
 bool precedes_in_any_case(std::string_view one, std::string_view other) {
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : static_cast<unsigned char>(c); };
+  const auto lower = [](char c) { return static_cast<unsigned char>(ascii_lower(c)); };
   return std::ranges::lexicographical_compare(one, other, {}, lower, lower);
 }
 

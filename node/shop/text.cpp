@@ -4,6 +4,7 @@
 #include <bit>
 #include <set>
 
+#include "common/base/utf8.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/shop/purchase.hpp"
@@ -16,8 +17,7 @@ std::string range(std::uint64_t min, std::uint64_t max) { return std::to_string(
 
 /// Counts the code points of valid UTF-8 by skipping continuation bytes.
 std::size_t characters(std::string_view text) {
-  return static_cast<std::size_t>(
-      std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
+  return text.size() - static_cast<std::size_t>(std::ranges::count_if(text, is_continuation_byte));
 }
 
 /// Removes the first character from the text and returns its code point. Invalid UTF-8 gives some value.

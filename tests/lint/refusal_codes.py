@@ -30,7 +30,9 @@ HAS_CODE = re.compile(r"_code\b|_code_in\(|\bcode\b|\.refusal\b")
 EXEMPT_FILES = re.compile(r"/legacy/|node/sale/(lot|sale_book|notice_board)\.cpp")
 EXEMPT_STATEMENTS = re.compile(r'fail\("the snapshot|fail\(head\.error')
 
-MATCHES_MESSAGE = re.compile(r"""message\??\.(find|starts_with|ends_with|includes|startsWith|endsWith|match)\(["'/][^"'/]*\w \w"""
+# The payment protocol documents the prefix kNoCheckout, and kLength is an HTTP header.
+MATCHES_MESSAGE = re.compile(r"""(message|hold|note\.text)\??\.(find|starts_with|ends_with|includes|startsWith|endsWith|match)\(["'/][^"'/]*\w \w"""
+                             r"""|(message|hold|note\.text)\.(find|starts_with|ends_with)\((?!payment::kNoCheckout|kLength)(\w+::)*k[A-Z]"""
                              r"""|message [!=]==? ["']\w|/\.test\([\w.?]*message|["'] in str\(error\)""")
 STATEMENT = re.compile(r"""(?:"(?:\\.|[^"\\\n])*"|'\\?.'|[^;])+""")
 COMMENT_LINE = re.compile(r"^ *//.*", re.M)

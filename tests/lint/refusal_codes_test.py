@@ -49,6 +49,7 @@ class RefusalCodes(unittest.TestCase):
 
     def test_matching_a_message_is_found(self) -> None:
         for path, source in [("client/a.cpp", 'error.message.starts_with("no lot")'), ("client/a.js", "error.message?.includes('no lot')"),
+                             ("client/a.cpp", "note.text.starts_with(client::kSlow)"), ("client/a.js", "hold.includes('bank line ')"),
                              ("client/a.js", "error.message === 'no lot'"), ("tools/a.py", '"no lot" in str(error)')]:
             self.assert_finds("matches the text of a message", path, source)
 

@@ -6,6 +6,8 @@
 #include <array>
 #include <ctime>
 
+#include "common/base/escape.hpp"
+#include "common/base/utf8.hpp"
 #include "common/unicode/domain.hpp"
 #include "common/unicode/unicode.hpp"
 
@@ -20,10 +22,10 @@ bool is_control(char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x
 bool is_printable_ascii(char c) { return c >= ' ' && c < '\x7f'; }
 bool is_alphanumeric(char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
-std::string escaped_byte(char mark, char c) {
+std::string escaped_byte(char c) {
   constexpr std::string_view kDigits = "0123456789ABCDEF";
   const auto byte = static_cast<unsigned char>(c);
-  return {mark, kDigits[byte / 16U], kDigits[byte % 16U]};
+  return {'=', kDigits[byte / 16U], kDigits[byte % 16U]};
 }
 
 std::string base64(std::string_view bytes) {
@@ -63,7 +65,7 @@ std::string quoted_printable(std::string_view text) {
     if (is_literal)
       out += c;
     else
-      out += escaped_byte('=', c);
+      out += escaped_byte(c);
     column += width;
   }
   return out;
@@ -75,8 +77,8 @@ std::string encoded_words(std::string text) {
   std::ranges::replace_if(text, is_control, ' ');
   std::string out;
   for (std::string_view rest = text; !rest.empty();) {
-    std::size_t size = std::min(kBytesInWord, rest.size());
-    while (size > 1 && size < rest.size() && (static_cast<unsigned char>(rest[size]) & 0xC0U) == 0x80U) --size;
+    // Invalid UTF-8 may have no boundary.
+    const std::size_t size = std::max<std::size_t>(utf8_prefix(rest, kBytesInWord).size(), 1);
     out += (out.empty() ? "=?UTF-8?B?" : "\r\n =?UTF-8?B?") + base64(rest.substr(0, size)) + "?=";
     rest.remove_prefix(size);
   }
@@ -108,9 +110,7 @@ std::string date_text(WallTime time) {
 std::string file_name_parameter(const std::string& name) {
   const auto is_safe = [](char c) { return is_alphanumeric(c) || c == '.' || c == '-' || c == '_'; };
   if (std::ranges::all_of(name, is_safe)) return "filename=\"" + name + '"';
-  std::string text = "filename*=UTF-8''";
-  for (const char c : name) text += is_safe(c) ? std::string(1, c) : escaped_byte('%', c);
-  return text;
+  return "filename*=UTF-8''" + percent_encoded(name);
 }
 
 std::string multipart(std::string_view type, std::string_view boundary, const std::vector<std::string>& parts) {

@@ -4,20 +4,16 @@
 #include <initializer_list>
 #include <sstream>
 
+#include "common/base/ascii.hpp"
+
 namespace gavel::mail {
 namespace {
-
-std::string in_ascii_lower_case(std::string text) {
-  for (char& c : text)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return text;
-}
 
 class RefusalText {
  public:
   /// Addresses are left out, because a visitor chooses the words in theirs.
   explicit RefusalText(const std::string& response) : code_(response.substr(0, 3)) {
-    std::istringstream words(in_ascii_lower_case(response.substr(std::min<std::size_t>(4, response.size()))));
+    std::istringstream words(lower_case(response.substr(std::min<std::size_t>(4, response.size()))));
     for (std::string word; words >> word;) {
       if (text_.empty() && (word.starts_with("4.") || word.starts_with("5."))) status_ = word.substr(2);
       if (word.find('@') == std::string::npos) text_.append(word).append(" ");
@@ -126,10 +122,10 @@ Delivery judge_refusal(SmtpStep step, const std::string& response) {
 }
 
 std::string without_address(std::string response, const std::string& address) {
-  for (const std::string& form : {in_ascii_lower_case(address), in_ascii_lower_case(with_ascii_domain(address))}) {
+  for (const std::string& form : {lower_case(address), lower_case(with_ascii_domain(address))}) {
     constexpr std::string_view kInstead = "recipient";
-    for (auto at = in_ascii_lower_case(response).find(form); at != std::string::npos;
-         at = in_ascii_lower_case(response).find(form, at + kInstead.size()))
+    for (auto at = lower_case(response).find(form); at != std::string::npos;
+         at = lower_case(response).find(form, at + kInstead.size()))
       response.replace(at, form.size(), kInstead);
   }
   return response;

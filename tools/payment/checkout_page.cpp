@@ -28,7 +28,7 @@ std::string page_of(const Entry& entry, const std::string& back) {
 
 }  // namespace
 
-std::string checkout_path(const std::string& key) { return std::string(kCheckoutPath) + url_encoded(key); }
+std::string checkout_path(const std::string& key) { return std::string(kCheckoutPath) + percent_encoded(key); }
 
 HttpResponse serve_checkout_page(Journal& journal, const std::string& site_url, const HttpRequest& request) {
   const bool acts = request.method == "POST";

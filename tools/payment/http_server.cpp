@@ -82,17 +82,4 @@ HttpServer::~HttpServer() {
   if (daemon_) MHD_stop_daemon(daemon_);
 }
 
-std::string url_encoded(const std::string& text) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
-  std::string out;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (byte < 0x80 && (std::isalnum(byte) != 0 || std::string_view("-._~").find(c) != std::string_view::npos))
-      out += c;
-    else
-      out += {'%', kDigits[byte >> 4U], kDigits[byte & 0xfU]};
-  }
-  return out;
-}
-
 }  // namespace gavel::payment

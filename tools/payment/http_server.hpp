@@ -48,7 +48,4 @@ class HttpServer {
   MHD_Daemon* daemon_ = nullptr;
 };
 
-/// Percent-encodes everything but letters, digits and "-._~".
-std::string url_encoded(const std::string& text);
-
 }  // namespace gavel::payment

@@ -18,11 +18,13 @@ class FailoverNotice {
   void observe(Cluster& cluster, const std::string& gateway, const std::string& selected, Uid leader) {
     if (std::exchange(selected_, selected) != selected) leader_ = {};
     // If the gateway was also the leader, the change of leader is the better description.
-    if (!gateway.empty() && !gateway_.empty() && gateway != gateway_ && !text().starts_with(kNewLeader))
+    if (!gateway.empty() && !gateway_.empty() && gateway != gateway_ && bus::steady_now() >= leader_shown_until_)
       show("Reconnected from " + gateway_ + " to " + gateway + ".");
     if (leader && leader_ && leader != leader_) {
       const Names names = cluster.names().value_or(Names());
-      show(kNewLeader + names.of(leader) + " replaced " + names.of(leader_) + ".");
+      // A client cannot tell a failover from a planned leadership transfer, so the notice claims neither.
+      show("Leader " + names.of(leader) + " replaced " + names.of(leader_) + ".");
+      leader_shown_until_ = until_;
     }
     if (!gateway.empty()) gateway_ = gateway;
     if (leader) leader_ = leader;
@@ -31,9 +33,6 @@ class FailoverNotice {
   std::string text() const { return bus::steady_now() < until_ ? text_ : ""; }
 
  private:
-  /// A client cannot tell a failover from a planned leadership transfer, so the notice claims neither.
-  static constexpr const char* kNewLeader = "Leader ";
-
   void show(const std::string& change) {
     text_ = change + " Bidding continues.";
     until_ = bus::steady_now() + 30s;
@@ -43,6 +42,7 @@ class FailoverNotice {
   std::string selected_;
   Uid leader_;
   std::string text_;
+  TimePoint leader_shown_until_ = kLongAgo;
   TimePoint until_ = kLongAgo;
 };
 

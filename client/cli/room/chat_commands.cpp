@@ -7,6 +7,7 @@
 #include "client/print/rows.hpp"
 #include "client/remote/rooms.hpp"
 #include "common/base/nearest.hpp"
+#include "common/base/utf8.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -41,9 +42,7 @@ const SlashHelp& slash_called(const std::string& name) {
 std::string shortened(const std::string& text) {
   constexpr std::size_t kEnough = 40;
   if (text.size() <= kEnough) return text;
-  std::size_t cut = kEnough;
-  while (cut > 0 && (static_cast<unsigned char>(text[cut]) & 0xC0U) == 0x80U) --cut;  // not within a character
-  return text.substr(0, cut) + "...";
+  return std::string(utf8_prefix(text, kEnough)) + "...";
 }
 
 std::vector<std::string> slash_names() {

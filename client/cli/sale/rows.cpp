@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "client/screen/frame.hpp"
+#include "common/base/ascii.hpp"
 #include "common/base/print.hpp"
 #include "common/sale/reckoning.hpp"
 
@@ -30,7 +31,7 @@ Section sale_section(const char* name, const std::string& keys, const std::strin
   std::istringstream words(keys);
   for (std::string key; words >> key;) {
     std::string heading = key;
-    for (char& c : heading) c = c == '_' ? ' ' : static_cast<char>(c - 'a' + 'A');
+    for (char& c : heading) c = c == '_' ? ' ' : ascii_upper(c);
     section.columns.push_back({key, heading, [key](const Row& value) {
                                  const std::string text = shown_value(key, value);
                                  return key == "title" && width_of(text) > kTitleWidth ? fitted(text, kTitleWidth)

@@ -6,6 +6,7 @@
 #include "client/print/output.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/base/utf8.hpp"
 #include "common/unicode/names.hpp"
 
 namespace gavel::bank {
@@ -83,9 +84,8 @@ std::string letters_in(std::string_view text) {
 }
 
 void append_text(std::string& text, std::string_view more) {
-  std::size_t size = std::min(more.size(), kMaxTextBytes - std::min(text.size(), kMaxTextBytes));
-  while (size > 0 && size < more.size() && (more[size] & 0xc0) == 0x80) --size;
-  for (const std::string& word : sheet::split_at(more.substr(0, size), " \t\r\n"))
+  const std::string_view fitting = utf8_prefix(more, kMaxTextBytes - std::min(text.size(), kMaxTextBytes));
+  for (const std::string& word : sheet::split_at(fitting, " \t\r\n"))
     if (word != "NOTPROVIDED") text.append(text.empty() ? "" : " ").append(cli::harmless(word));
 }
 

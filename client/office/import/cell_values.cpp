@@ -9,6 +9,7 @@
 
 #include "client/print/times.hpp"
 #include "client/sheet/markup.hpp"
+#include "common/base/ascii.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::office {
@@ -309,7 +310,7 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
     case FieldType::commission:
       return read_bands(cell, lot.billing.commission, reading);
     case FieldType::tax_treatment:
-      for (char& c : cell.text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      cell.text = lower_case(cell.text);
       lot.billing.tax_treatment = cell.text;
       break;
     case FieldType::ownership:

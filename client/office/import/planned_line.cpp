@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/sheet/text_file.hpp"
+#include "common/base/utf8.hpp"
 
 namespace gavel::office {
 
@@ -13,7 +14,7 @@ FieldChange field_change(std::string_view field, const std::string& before, cons
   const std::size_t from = common + kContextBytes > kShownBytes ? common - kContextBytes : 0;
   const auto excerpt = [from](const std::string& text) {
     const auto boundary = [&text](std::size_t at) {
-      while (at < text.size() && (static_cast<unsigned char>(text[at]) & 0xc0U) == 0x80U) ++at;
+      while (at < text.size() && is_continuation_byte(text[at])) ++at;
       return at;
     };
     const std::size_t end = boundary(from + kShownBytes);

@@ -2,6 +2,7 @@
 
 #include "client/web/api/json.hpp"
 #include "client/web/http/headers.hpp"
+#include "common/base/ascii.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/shop/account.hpp"
 #include "common/wire/shop/logins.hpp"

@@ -5,6 +5,7 @@
 
 #include "client/web/files.hpp"
 #include "client/web/route.hpp"
+#include "common/base/ascii.hpp"
 #include "common/base/version.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/chat.hpp"
@@ -17,8 +18,7 @@ Json reference(const std::string& to) { return {{"$ref", "#/components/" + to}};
 
 std::string capitalized(std::string_view words) {
   std::string name;
-  for (const auto word : split(words, '-'))
-    name.append(1, static_cast<char>(word.front() - 'a' + 'A')).append(word.substr(1));
+  for (const auto word : split(words, '-')) name.append(1, ascii_upper(word.front())).append(word.substr(1));
   return name;
 }
 

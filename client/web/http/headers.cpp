@@ -4,6 +4,7 @@
 #include <array>
 
 #include "client/web/http/exchange.hpp"
+#include "common/base/ascii.hpp"
 
 namespace gavel::web {
 namespace {
@@ -16,12 +17,6 @@ bool is_unreserved(char c) {
 std::string_view without_weak_prefix(std::string_view tag) { return tag.substr(tag.starts_with("W/") ? 2 : 0); }
 
 }  // namespace
-
-std::string lower_case(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return lower;
-}
 
 std::string media_type(std::string_view content_type) {
   const auto parts = split(content_type, ';');
@@ -60,19 +55,6 @@ std::string http_date(std::time_t time) {
   // The names of days and months are English because the program never leaves the C locale.
   std::array<char, 64> text{};
   return {text.data(), std::strftime(text.data(), text.size(), "%a, %d %b %Y %H:%M:%S GMT", &fields)};
-}
-
-std::string url_segment(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
-  std::string encoded;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (is_unreserved(c))
-      encoded += c;
-    else
-      encoded.append({'%', kDigits[byte / 16U], kDigits[byte % 16U]});
-  }
-  return encoded;
 }
 
 }  // namespace gavel::web

@@ -7,8 +7,6 @@
 
 namespace gavel::web {
 
-/// Converts ASCII letters only.
-std::string lower_case(std::string_view text);
 /// Returns the type of a Content-Type value in lower case, without its parameters.
 std::string media_type(std::string_view content_type);
 /// Returns whether an Accept-Encoding value permits gzip.
@@ -19,7 +17,5 @@ bool names_tag(std::string_view if_none_match, std::string_view tag);
 bool is_authority(std::string_view text);
 /// Formats a time as "Sun, 06 Nov 1994 08:49:37 GMT".
 std::string http_date(std::time_t time);
-/// Percent-encodes one segment of a path.
-std::string url_segment(std::string_view text);
 
 }  // namespace gavel::web

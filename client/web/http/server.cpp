@@ -11,6 +11,7 @@
 #include "client/web/http/default_headers.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/http/websocket.hpp"
+#include "common/base/ascii.hpp"
 
 namespace gavel::web {
 namespace {

@@ -10,6 +10,7 @@
 #include "client/web/office/tasks.hpp"
 #include "client/web/photos/temporary_file.hpp"
 #include "client/web/storefront/html.hpp"
+#include "common/base/escape.hpp"
 
 namespace gavel::web {
 namespace {
@@ -148,7 +149,7 @@ Response export_file(TaskCall& call, const ExportFilter& filter) {
                                                       .party = filter.party,
                                                       .lots = filter.lots,
                                                       .prints_empty_list = true}));
-  return export_response(made, url_segment(sale.id()) + '-' + name, format);
+  return export_response(made, percent_encoded(sale.id()) + '-' + name, format);
 }
 
 struct LotLabel {
@@ -167,7 +168,8 @@ LotLabels lot_labels(TaskCall& call, const NoFields& /*none*/) {
   cli::RemoteSale sale = call.open_sale();
   LotLabels all;
   for (const sale::LotEntry& lot : must(sale.lots())) {
-    const std::string url = call.site + "/sales/" + url_segment(sale.id()) + "/lots/" + url_segment(lot.terms.number);
+    const std::string url =
+        call.site + "/sales/" + percent_encoded(sale.id()) + "/lots/" + percent_encoded(lot.terms.number);
     all.labels.push_back({lot.terms.number, lot.terms.title, url, qr_rows(url)});
   }
   return all;

@@ -5,6 +5,7 @@
 #include "client/web/reader.hpp"
 #include "client/web/storefront/html.hpp"
 #include "client/web/storefront/routes.hpp"
+#include "common/base/escape.hpp"
 
 namespace gavel::web {
 namespace {
@@ -32,7 +33,7 @@ void list_lots(const Reader& reader, const std::string& address, const std::stri
               [reader, address, entries = std::move(entries), ready](const client::Outcome& outcome) mutable {
                 const auto lots = answer_in<sale::Lots, sale::Answer>(outcome).value_or(sale::Lots{}).lots;
                 for (const sale::LotEntry& lot : lots)
-                  entries += sitemap_entry("url", address + "/lots/" + url_segment(lot.terms.number));
+                  entries += sitemap_entry("url", address + "/lots/" + percent_encoded(lot.terms.number));
                 if (lots.size() < sale::kMaxList) return ready(std::move(entries));
                 list_lots(reader, address, lots.back().terms.number, std::move(entries), ready);
               });
@@ -45,13 +46,13 @@ void serve_sitemap(const Visit& visit, std::vector<Reader> sales) {
   if (sales.size() > kSalesInOneSitemap) {
     std::string entries;
     for (const Reader& one : sales)
-      entries += sitemap_entry("sitemap", site + "/sitemap.xml?sale=" + url_segment(one.sale));
+      entries += sitemap_entry("sitemap", site + "/sitemap.xml?sale=" + percent_encoded(one.sale));
     return send_sitemap(visit, "sitemapindex", entries);
   }
   gather(
       sales.size(), "",
       [&](std::size_t at, const TextReady& ready) {
-        const std::string address = site + "/sales/" + url_segment(sales[at].sale);
+        const std::string address = site + "/sales/" + percent_encoded(sales[at].sale);
         list_lots(sales[at], address, {}, sitemap_entry("url", address), ready);
       },
       [visit, site](const std::string& entries) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "common/base/utf8.hpp"
+
 namespace gavel::web {
 
 std::string html_paragraphs(std::string_view text) {
@@ -34,8 +36,7 @@ std::string excerpt_of(std::string_view text) {
   if (line.size() <= kLongest) return line;
   std::size_t end = line.rfind(' ', kLongest);
   if (end == std::string::npos || end < kLongest / 2) end = kLongest;
-  while (end > 0 && (static_cast<unsigned char>(line[end]) & 0xC0U) == 0x80U) --end;
-  return line.substr(0, end) + "…";
+  return std::string(utf8_prefix(line, end)) + "…";
 }
 
 std::string filled_in(std::string_view page, const Fields& markup) {

@@ -6,6 +6,7 @@
 #include "client/web/reader.hpp"
 #include "client/web/storefront/html.hpp"
 #include "client/web/storefront/pictures.hpp"
+#include "common/base/escape.hpp"
 
 namespace gavel::web {
 namespace {
@@ -50,7 +51,7 @@ struct Pages::Page {
 
   void describe(const sale::LotEntry& entry) {
     lot = entry.terms.number;
-    path += "/lots/" + url_segment(lot);
+    path += "/lots/" + percent_encoded(lot);
     heading = "Lot " + lot + ", " + entry.terms.title;
     description = entry.terms.description.empty() ? entry.terms.maker : entry.terms.description;
     picture = picture_of(sale, entry, "medium");
@@ -136,7 +137,7 @@ void Pages::serve_sale(std::string_view file, const Fields& named, const Visit& 
   const auto page = std::make_shared<Page>(visit, file);
   page->sale = named.at("sale");
   if (file == "sale" || file == "results")
-    page->path = "/sales/" + url_segment(page->sale) + (file == "results" ? "/results" : "");
+    page->path = "/sales/" + percent_encoded(page->sale) + (file == "results" ? "/results" : "");
   if (named.contains("lot")) page->lot = named.at("lot");
   page->patience.emplace(loop_, [this, weak = std::weak_ptr(page)] {
     if (const auto late = weak.lock()) fail(late, {503}, {});

@@ -2,12 +2,13 @@
 #pragma once
 
 #include "client/web/http/headers.hpp"
+#include "common/base/escape.hpp"
 #include "common/base/hex.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::web {
 
-inline std::string api_of(const std::string& sale) { return "/api/sales/" + url_segment(sale); }
+inline std::string api_of(const std::string& sale) { return "/api/sales/" + percent_encoded(sale); }
 
 /// An address without the base path, an https URL, or nothing.
 inline std::string picture_of(const std::string& sale, const sale::LotEntry& lot, const std::string& size) {

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "common/base/utf8.hpp"
 #include "common/wire/shop/products.hpp"
 
 namespace gavel::products {
@@ -11,7 +12,7 @@ namespace gavel::products {
 inline std::string category_for_lot(std::string category) {
   std::size_t characters = 0;
   for (std::size_t i = 0; i < category.size(); ++i)
-    if ((static_cast<unsigned char>(category[i]) & 0xc0U) != 0x80U && ++characters > kMaxCategory) category.resize(i);
+    if (!is_continuation_byte(category[i]) && ++characters > kMaxCategory) category.resize(i);
   category.erase(category.find_last_not_of(' ') + 1);
   return category.empty() ? "Other" : category;
 }

@@ -2,6 +2,8 @@
 
 #include <string_view>
 
+#include "common/base/ascii.hpp"
+
 namespace gavel::payment::stripe {
 namespace {
 
@@ -36,10 +38,6 @@ Money from_stripe(std::int64_t amount, Currency currency) {
   return {ours >= theirs ? amount * (ours / theirs) : amount / (theirs / ours), currency};
 }
 
-std::string stripe_code(Currency currency) {
-  std::string code(currency.code());
-  for (char& letter : code) letter = static_cast<char>(letter - 'A' + 'a');
-  return code;
-}
+std::string stripe_code(Currency currency) { return lower_case(currency.code()); }
 
 }  // namespace gavel::payment::stripe

@@ -6,7 +6,9 @@
 #include <cctype>
 #include <memory>
 
+#include "common/base/ascii.hpp"
 #include "common/base/check.hpp"
+#include "common/base/escape.hpp"
 #include "common/base/version.hpp"
 #include "tools/payment/http_server.hpp"
 #include "tools/payment/stripe/amounts.hpp"
@@ -53,7 +55,7 @@ ApiError error_of(long status, const json& response, bool should_retry) {
 std::string encoded(const Form& form) {
   std::string text;
   for (const auto& [name, value] : form)
-    text += (text.empty() ? "" : "&") + url_encoded(name) + "=" + url_encoded(value);
+    text += (text.empty() ? "" : "&") + percent_encoded(name) + "=" + percent_encoded(value);
   return text;
 }
 
@@ -68,9 +70,7 @@ std::string metadata_in(const json& object, const char* name) {
 }
 
 Money amount_in(const json& object, const char* name) {
-  std::string code = text_in(object, "currency");
-  for (char& letter : code) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
-  const auto currency = Currency::parse(code);
+  const auto currency = Currency::parse(upper_case(text_in(object, "currency")));
   if (!currency) throw ApiError("Stripe sent an unknown currency", false);
   return from_stripe(object.at(name).get<std::int64_t>(), *currency);
 }
@@ -138,8 +138,7 @@ json Api::send(const std::string& target, const std::string* body, const std::st
   curl_easy_getinfo(curl_, CURLINFO_RESPONSE_CODE, &status);
   json response = json::parse(text, nullptr, false);
   if (status == 200 && response.is_object()) return response;
-  for (char& c : header_text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  throw error_of(status, response, header_text.find("stripe-should-retry: true") != std::string::npos);
+  throw error_of(status, response, lower_case(header_text).find("stripe-should-retry: true") != std::string::npos);
 }
 
 }  // namespace gavel::payment::stripe

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "common/base/escape.hpp"
 #include "common/base/random.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/payment/http_server.hpp"
@@ -211,7 +212,7 @@ void Reconciler::create_session() {
 }
 
 void Reconciler::read_session() {
-  const std::string path = "/v1/checkout/sessions/" + url_encoded(entry_.details.session);
+  const std::string path = "/v1/checkout/sessions/" + percent_encoded(entry_.details.session);
   if (entry_.state != State::pending && !entry_.details.processing) {
     try {
       // Expiring twice is harmless, and a stored 500 must not be replayed, so each attempt has its own key.

@@ -7,6 +7,7 @@
 #include <limits>
 
 #include "client/print/output.hpp"
+#include "common/base/ascii.hpp"
 #include "common/wire/describe.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "tools/sniffer/message/contents.hpp"
@@ -51,8 +52,9 @@ bool add_kinds_named(const std::string& name, bool of_frames, std::set<std::uint
   bool found = false;
   for (const Schema* schema : all_schemas()) {
     if (schema == nullptr || is_frame(schema->kind) != of_frames) continue;
-    if (dot != std::string::npos && !same_word(name.substr(0, dot), wire::service_of_kind(schema->kind))) continue;
-    if (!same_word(name.substr(dot + 1), schema->short_name())) continue;
+    if (dot != std::string::npos && !equal_ignoring_case(name.substr(0, dot), wire::service_of_kind(schema->kind)))
+      continue;
+    if (!equal_ignoring_case(name.substr(dot + 1), schema->short_name())) continue;
     kinds.insert(schema->kind);
     found = true;
   }
@@ -63,7 +65,7 @@ bool add_kinds_named(const std::string& name, bool of_frames, std::set<std::uint
 bool includes_lot(const std::vector<std::string>& lots, const std::vector<Bytes>& numbers, const std::string& sale) {
   for (const Bytes& number : numbers)
     for (const std::string& lot : lots)
-      if (same_word(lot, number) || same_word(lot, sale + "/" + number)) return true;
+      if (equal_ignoring_case(lot, number) || equal_ignoring_case(lot, sale + "/" + number)) return true;
   return false;
 }
 
@@ -80,7 +82,8 @@ bool is_by_bidder(const std::vector<std::string>& bidders, const Seen& seen) {
     const Schema* schema = schema_claimed_by(message);
     if (schema == nullptr || !is_public(*schema, "bidder")) return false;
     const Bytes name = value_at(message, "bidder");
-    return std::ranges::any_of(bidders, [&name](const std::string& bidder) { return same_word(bidder, name); });
+    return std::ranges::any_of(bidders,
+                               [&name](const std::string& bidder) { return equal_ignoring_case(bidder, name); });
   });
 }
 
@@ -173,7 +176,7 @@ Result<void> Filter::take_value(Term& term, const std::string& value) {
     case Key::type: {
       if (const auto number = number_of(value))
         term.kinds.insert(*number);
-      else if (same_word(value, "Heartbeat"))
+      else if (equal_ignoring_case(value, "Heartbeat"))
         term.kinds.insert(wire::Beat::kKind);
       else if (!add_kinds_named(value, true, term.kinds) && !add_kinds_named(value, false, term.kinds))
         return fail(unknown_word(value, "message type", type_names()) +
@@ -303,7 +306,7 @@ bool Filter::matches(const Term& term, const RequestRow& row, const Names& names
       return includes_lot(term.texts, summary_of(row, names).lots, names.group(row.group));
     case Key::bidder:
       return any_of(term.texts,
-                    [&](const std::string& name) { return same_word(name, summary_of(row, names).bidder); });
+                    [&](const std::string& name) { return equal_ignoring_case(name, summary_of(row, names).bidder); });
     case Key::text:
       return any_of(term.texts, [whole = searchable_text(row, names)](const std::string& text) {
         return ::strcasestr(whole.c_str(), text.c_str()) != nullptr;

@@ -7,8 +7,6 @@
 
 namespace gavel::sniffer {
 
-/// The same letters in any case.
-bool same_word(std::string_view a, std::string_view b);
 /// "unknown lane 'ordr'; did you mean order? (batch, order, …)".
 std::string unknown_word(std::string_view written, std::string_view what, const std::vector<std::string>& words);
 
