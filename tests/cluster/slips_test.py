@@ -179,6 +179,28 @@ class Slips(ClusterTest):
         clerk.type("q")
         self.assertEqual(clerk.wait_for_exit(), 0)
 
+    def test_two_clerks(self) -> None:
+        """undo and the hammer are refused after a colleague's step, and the desk shows that step"""
+        self.sale("--live")
+        self.script("sale clerk winter", stdin="nff")
+        clerk = self.screen("sale clerk winter")
+        clerk.wait_for("u undoes the floor bid of 220.00")
+        time.sleep(LOOK)
+        with paused(clerk.pid()):
+            self.script("sale clerk winter", stdin="u")
+            clerk.type("u")
+        clerk.wait_for(r"(?s)latest.*step.*floor\sbid\sof\s200.00.*\n>")
+        time.sleep(LOOK)
+        clerk.press("Escape")
+        clerk.wait_for(r"(?s)\A(?!.*latest)")
+        clerk.type("2400au260ah")  # The clerk's own step needs no reading time.
+        clerk.wait_for("(?s)high bid 200.00.*which paddle")
+        self.script("sale clerk winter", stdin="uuut")
+        clerk.wait_for("u undoes the telephone bid of 200.00")
+        clerk.type("1\r")
+        clerk.wait_for("the high bid has changed")
+        self.assertEqual([(lot["state"], lot["price"]) for lot in self.data("lot list winter")], [("open", "200.00 EUR")])
+
     def test_clerk_enter(self) -> None:
         """after Enter the desk keeps a number, lets a new one replace it, and asks before it uses it as a paddle"""
         self.sale("--live")
@@ -367,7 +389,7 @@ class Slips(ClusterTest):
         self.log_in("ann")
         self.script("bid lot-7 30")
         self.script("bid lot-7 31 --as eve")
-        self.script("shell", stdin=f"login bob\n{PASSWORD}bid lot-7 32\nsay lobby it's me, and it's 5\" tall\n")
+        self.script("shell", stdin=f"login bob\n{PASSWORD}bid lot-7 32\nroom say lobby it's me, and it's 5\" tall\n")
         self.assertEqual([bid["bidder"] for bid in self.data("auction history lot-7")], ["ann", "eve", "bob"])
         self.assertRegex(self.script("room chat lobby --as eve"), "bob.* it's me, and it's 5\" tall")
 

@@ -214,7 +214,7 @@ void run_audit(Context& context, const TypedWords& typed) {
 
 void add_sale_audit(const SaleGroups& under, Context& context) {
   SaleCommand(
-      under.top, context, run_audit, "audit", "Verify from the recorded bids that each lot went to the right bidder",
+      under.sale, context, run_audit, "audit", "Verify from the recorded bids that each lot went to the right bidder",
       "sale audit winter/12A\nsale audit winter/12A --receipt bid.json\nsale audit winter --export winter.audit\n"
       "sale audit winter --file winter.audit")
       .needs("LOT", "A lot, or a sale for all its lots. For a single auction, use gavel cluster verify")

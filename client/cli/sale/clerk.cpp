@@ -1,7 +1,8 @@
 // clerk: the desk of a live sale. Each key applies to the lot as the screen shows it, so the hammer is refused if a bid
-// has arrived that the clerk has not seen.
+// has arrived that the clerk has not seen, and so is an undo after a colleague's step.
 #include <unistd.h>
 
+#include <functional>
 #include <sstream>
 
 #include "client/cli/auction/amounts.hpp"
@@ -45,6 +46,28 @@ void add_desk_lines(screen::Frame& frame, const std::string& text) {
 
 bool same_standing(const sale::LotView& a, const sale::LotView& b) {
   return a.number == b.number && a.price == b.price && a.bids == b.bids && a.leader == b.leader;
+}
+
+std::string describe_step(const sale::ClerkStep& step, const std::string& amount) {
+  switch (step.kind) {
+    case sale::StepKind::opening:
+      return "opening of lot " + step.lot;
+    case sale::StepKind::floor_bid:
+      return "floor bid of " + amount;
+    case sale::StepKind::telephone_bid:
+      return "telephone bid of " + amount;
+    case sale::StepKind::asking_price:
+      return "asking price of " + amount;
+    case sale::StepKind::going:
+      return "call on lot " + step.lot;
+    case sale::StepKind::knock_down:
+      return "hammer at " + amount;
+    case sale::StepKind::sale:
+      return "sale of lot " + step.lot + " for " + amount;
+    case sale::StepKind::pass:
+      break;
+  }
+  return "pass of lot " + step.lot;
 }
 
 /// Draws the amount in digits that are five lines high. Returns an empty string if they are too wide.
@@ -136,20 +159,48 @@ class ClerksDesk {
       message_ = "lot " + hammer_->lot + " is no longer on the desk; press Esc";
     opened_.view = *view;
     if (!view->live.empty()) number_ = view->live;
+    if (const auto read = look_at_steps(); !read) return read;
     if (!number_.empty()) {
       const auto found = opened_.sale.call(sale::AskCatalogue{number_, true});
       if (!found) return fail(found.error());
       lot_ = found->lots.at(0);
+      if (desk_ && desk_->lot && desk_->lot->number == number_) lot_->view = *desk_->lot;
     }
+    if (const auto before = std::exchange(step_at_refusal_, std::nullopt); before && *before != step().id)
+      message_ += step().id.empty() ? "; there is nothing to undo now" : "; the latest step is the " + step_in_words();
     seen_ = changes;
     return {};
   }
 
-  /// Starts the reaction time for each change on the screen, unless the clerk's last key entered that very amount.
+  ClusterResult<void> look_at_steps() {
+    if (!desk_) {
+      const auto level = context_.cluster().level();
+      if (!level) return fail(level.error());
+      if (!has(*level, Feature::named_steps)) return {};
+    }
+    const auto desk = opened_.sale.call(sale::AskDesk{});
+    if (!desk) return fail(desk.error());
+    desk_ = *desk;
+    return {};
+  }
+
+  /// Its ID is empty if there is nothing to undo, and below Feature::named_steps.
+  sale::ClerkStep step() const { return desk_ ? desk_->step.value_or(sale::ClerkStep{}) : sale::ClerkStep{}; }
+  std::string step_in_words() const { return describe_step(step(), opened_.money(step().amount)); }
+  std::optional<std::uint64_t> leading() const { return desk_ ? std::optional(desk_->leading) : std::nullopt; }
+
+  /// Starts the reaction time for each change on the screen, unless the clerk's last key caused that very change.
   void note_what_is_shown() {
-    if (!lot_ || ::isatty(STDIN_FILENO) == 0) return;  // a script does not read the screen
-    const sale::LotView& lot = lot_->view;
+    if (::isatty(STDIN_FILENO) == 0) return;  // a script does not read the screen
     const TimePoint seen_at = bus::steady_now() + kReactionTime;
+    const bool is_new_step = std::exchange(displayed_step_, step().id) != step().id;
+    if (const auto foresees = std::exchange(foresees_step_, nullptr); desk_ && (foresees || is_new_step))
+      step_seen_at_ = foresees && foresees(step()) ? kLongAgo : seen_at;
+    if (!lot_) return;
+    const sale::LotView& lot = lot_->view;
+    // Two bids without a paddle look the same if they have the same amount.
+    if (std::exchange(displayed_leading_, leading()) != leading() && lot.leader == 0 && same_standing(lot, displayed_))
+      standing_seen_at_ = seen_at;
     if (!same_standing(lot, displayed_) && !(own_bid_ && same_standing(lot, *own_bid_))) standing_seen_at_ = seen_at;
     if (lot.number != displayed_.number || (lot.enough != displayed_.enough && lot.enough != own_ask_))
       asking_seen_at_ = seen_at;
@@ -271,6 +322,7 @@ class ClerksDesk {
     } catch (const Failure& failure) {
       message_ = failure.message;
       refused_ = true;
+      step_at_refusal_ = step().id;
     }
     discard_keys_if_slow(pressed);
   }
@@ -281,8 +333,8 @@ class ClerksDesk {
     const auto hammer = std::exchange(hammer_, std::nullopt);
     const auto doubted = std::exchange(doubted_, std::nullopt);
     if (key == '\x1b' || (key == 'n' && doubted)) return;
-    if (key == 'n') return call(sale::Desk{sale::Call::next, entry});
-    if (key == 'u') return call(sale::Desk{sale::Call::undo, {}});
+    if (key == 'n') return take_step(sale::StepKind::opening, sale::Desk{sale::Call::next, entry});
+    if (key == 'u') return undo();
     if (key == 'y' && doubted) return enter_bid(*doubted);
     if (key == 'r' && opened_.view.paused != WallTime{})
       return call(sale::Intervene{{}, sale::Action::resume, {}, "resumed by the clerk"});
@@ -295,15 +347,17 @@ class ClerksDesk {
     if (key == 'r') return call(sale::Intervene{lot.number, sale::Action::resume, {}, "resumed by the clerk"});
     if (key == 'g' || key == 'p' || (key == 'h' && !hammer)) require_seen(standing_seen_at_);
     if ((key == 'f' || key == 't' || key == 'a') && entry.empty()) require_seen(asking_seen_at_);
-    if (key == 'g' || key == 'p')
-      return call(
-          sale::Desk{key == 'g' ? sale::Call::going : sale::Call::pass, lot.number, lot.price.minor, 0, lot.bids});
-    if (key == 'h')
-      return strike(hammer.value_or(sale::Desk{sale::Call::hammer, lot.number, lot.price.minor, 0, lot.bids}), entry);
+    const auto as_seen = [&](sale::Call call) {
+      return sale::Desk{
+          .call = call, .lot = lot.number, .amount = lot.price.minor, .bids = lot.bids, .leading = leading()};
+    };
+    if (key == 'g') return take_step(sale::StepKind::going, as_seen(sale::Call::going));
+    if (key == 'p') return take_step(sale::StepKind::pass, as_seen(sale::Call::pass));
+    if (key == 'h') return strike(hammer.value_or(as_seen(sale::Call::hammer)), entry);
     const Money amount =
         entry.empty() ? Money{lot.enough, opened_.currency()} : read_amount(entry, {}, opened_.currency());
     if (key == 'a') {
-      call(sale::Desk{sale::Call::ask, lot.number, amount.minor});
+      take_step(sale::StepKind::asking_price, sale::Desk{sale::Call::ask, lot.number, amount.minor});
       own_ask_ = amount.minor;
       return;
     }
@@ -314,22 +368,41 @@ class ClerksDesk {
     if (const auto lot = need(opened_.sale.call(command)).lot) number_ = lot->number;
   }
 
+  void take_step(sale::StepKind kind, RequestFor<sale::Done> command) {
+    call(command);
+    foresees_step_ = [kind](const sale::ClerkStep& next) { return next.kind == kind; };
+  }
+
+  void undo() {
+    const sale::ClerkStep shown = step();
+    if (desk_ && shown.id.empty()) fail_with(Exit::rejected, "there is nothing to undo");
+    if (bus::steady_now() < step_seen_at_)
+      fail_with(Exit::rejected, "nothing was undone, because the latest step has just changed to the " +
+                                    step_in_words() + "; check it and press again");
+    call(sale::Desk{.call = sale::Call::undo, .lot = {}, .step = shown.id});
+    foresees_step_ = [position = shown.position](const sale::ClerkStep& next) { return next.position < position; };
+  }
+
   void strike(sale::Desk hammer, const std::string& paddle) {
     if (paddle.empty() && lot_->view.leader == 0 && lot_->view.bids > 0 &&
         lot_->view.reserve != sale::Reserve::not_met) {
-      // An older cluster cannot stop the bidding. It refuses the hammer if another bid arrives.
-      need(empty_before_upgrade(opened_.sale.call(sale::KnockDown{hammer.lot, hammer.amount, hammer.bids})));
+      take_step(sale::StepKind::knock_down, sale::KnockDown{hammer.lot, hammer.amount, hammer.bids, hammer.leading});
       buyers_ = staff::list_buyers(context_.cluster(), opened_.sale).value_or({});
       hammer_ = hammer;
       message_ = "which paddle? type its number, then Enter; u resumes the bidding";
       return;
     }
     hammer.paddle = static_cast<sale::Paddle>(TypedWords{{{"paddle", paddle}}}.number("paddle"));
-    call(hammer);
+    take_step(sale::StepKind::sale, hammer);
   }
 
   void enter_bid(sale::Bid bid) {
     const auto reply = need(opened_.sale.call(bid));
+    const auto kind = bid.via == sale::Via::floor ? sale::StepKind::floor_bid : sale::StepKind::telephone_bid;
+    if (is_recorded(reply.verdict))
+      foresees_step_ = [kind, amount = bid.amount.minor](const sale::ClerkStep& next) {
+        return next.kind == kind && next.amount == amount;
+      };
     if (reply.verdict == sale::Verdict::accepted) {
       if (reply.lot && reply.lot->price == bid.amount) own_bid_ = reply.lot;
       return;
@@ -412,7 +485,8 @@ class ClerksDesk {
     while (!frame.lines.empty() && frame.lines.size() >= extent.rows) frame.lines.erase(frame.lines.begin());
     entry_.draw(frame, "> ", extent.columns);
     frame.lines.back().add(typed_buyer());
-    if (extent.rows > 22) add_desk_lines(frame, std::string("\n") + kDeskKeys);
+    if (frame.lines.size() < extent.rows) line(step().id.empty() ? "" : "u undoes the " + step_in_words(), Ink::faint);
+    if (extent.rows > 22) add_desk_lines(frame, kDeskKeys);
     screen_->draw(frame);
   }
 
@@ -424,7 +498,14 @@ class ClerksDesk {
   std::uint64_t seen_ = 0;                    ///< The board's change count at the last reload.
   std::string number_;
   std::optional<sale::LotEntry> lot_;
+  std::optional<sale::DeskView> desk_;  ///< Absent below Feature::named_steps.
   sale::LotView displayed_;
+  std::optional<std::uint64_t> displayed_leading_;
+  std::string displayed_step_;
+  /// Whether a step is the one that the clerk's last key should lead to. Such a step needs no reading time.
+  std::function<bool(const sale::ClerkStep&)> foresees_step_;
+  std::optional<std::string> step_at_refusal_;  ///< The next reload reports if the step has changed since.
+  TimePoint step_seen_at_ = kLongAgo;
   std::optional<sale::LotView> own_bid_;  ///< The lot after the clerk's last key, if that key entered a bid.
   sale::Amount own_ask_ = 0;              ///< The asking price, if the clerk's last key set it.
   TimePoint standing_seen_at_ = kLongAgo;
@@ -456,7 +537,7 @@ void run_desk(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_clerk(const SaleGroups& under, Context& context) {
-  SaleCommand(under.top, context, run_desk, "clerk", "Run a live sale from the desk (clerk or admin)",
+  SaleCommand(under.sale, context, run_desk, "clerk", "Run a live sale from the desk (clerk or admin)",
               "sale clerk winter")
       .of_sale();
 }

@@ -192,8 +192,7 @@ void add_sale_commands(args::Command& app, Context& context) {
                                             "bid winter/12A --max 400"),
                          SaleCommand::group(app, "lot", "Show and manage the lots of a sale",
                                             "lot list winter\nlot add winter/12A --title \"A lamp\" --start 100\n"
-                                            "lot void winter/12A 7 --reason \"typed 4000 for 400\""),
-                         *app.find_subcommand("sale")};
+                                            "lot void winter/12A 7 --reason \"typed 4000 for 400\"")};
   for (const auto add : {add_sale_setup, add_sale_catalogue, add_sale_watching, add_sale_bidding, add_sale_corrections,
                          add_sale_invoices, add_sale_export, add_sale_view, add_sale_clerk, add_sale_results,
                          add_sale_guests, add_sale_cashier, add_sale_audit, add_sale_receipts})

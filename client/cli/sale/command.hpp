@@ -107,11 +107,10 @@ class ProgressLine {
   std::size_t percent_ = 0;
 };
 
-// The parent commands to which each file adds its own: `gavel sale`, `gavel lot` and `gavel` itself.
+// The parent commands to which each file adds its own: `gavel sale` and `gavel lot`.
 struct SaleGroups {
   args::Command& sale;
   args::Command& lot;
-  args::Command& top;
 };
 void add_sale_setup(const SaleGroups& under, Context& context);
 void add_sale_catalogue(const SaleGroups& under, Context& context);
