@@ -50,6 +50,13 @@ ClusterResult<void> make_journal(DocumentSource& source, const office::Statement
   return {};
 }
 
+/// A printed list has room for one name, and a user name tells its reader nothing.
+void show_real_names(office::Book& book) {
+  for (cli::Row& row : book.rows)
+    for (const char* key : {"bidder", "buyer"})
+      if (row.contains(key) && row.contains("real_name")) row[key] = row["real_name"];
+}
+
 /// Fills in the book and the printed documents of one export.
 class SaleExporter {
  public:
@@ -103,10 +110,16 @@ class SaleExporter {
     if (!request_.printed) office::name_photos(records_);
     if (type.name == "bidders" && source_.cluster() != nullptr)
       if (auto found = identify_bidders(*source_.cluster(), records_.bidders); !found) return found;
+    if (request_.printed && sheet::is_among(request_.name, "auctioneer bidders catalogue results")) {
+      const auto settings = source_.settings();
+      if (!settings) return fail(settings.error());
+      records_.language = settings->issuer.party.language;
+    }
     office::Book book = type.make(records_);
     if (type.name == "bidders") book.columns += " person";
     names->add_column(book);
     if (cli::Cluster* cluster = source_.cluster()) name_people(*cluster, book, request_.printed);
+    if (request_.printed) show_real_names(book);
     if (book.rows.empty() && !records_.seller.empty())
       return fail(ErrorKind::not_found, "no lot has the seller " + cli::harmless(records_.seller));
     if (request_.printed)
@@ -147,9 +160,6 @@ class SaleExporter {
       auto read =
           fetch_pictures(sale_, source_.files(), records_, true, in_step(request_.progress, "reading the pictures"));
       if (!read) return read;
-      const auto settings = source_.settings();
-      if (!settings) return fail(settings.error());
-      records_.language = settings->issuer.party.language;
     }
     return print_lists(source_, office::parts_of(office::documents_of(book, records_, now_)), made_);
   }

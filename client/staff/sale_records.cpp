@@ -86,7 +86,7 @@ void name_people(cli::Cluster& cluster, office::Book& book, bool for_print) {
 
 cli::ClusterResult<void> identify_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders) {
   const auto buyers = with_records(cluster, bidders);
-  if (!buyers && (buyers.error().kind == cli::ErrorKind::not_allowed || cli::needs_upgrade(buyers.error()))) return {};
+  if (!buyers && buyers.error().kind == cli::ErrorKind::not_allowed) return {};
   if (!buyers) return cli::fail(buyers.error());
   for (const Buyer& buyer : *buyers)
     std::ranges::lower_bound(bidders, buyer.entry.paddle, {}, &sale::BidderEntry::paddle)->person = buyer.person.id;
@@ -94,9 +94,14 @@ cli::ClusterResult<void> identify_bidders(cli::Cluster& cluster, std::vector<sal
 }
 
 void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders, bool for_print) {
+  if (for_print) {
+    for (const Buyer& buyer : with_records(cluster, bidders).value_or(std::vector<Buyer>()))
+      std::ranges::lower_bound(bidders, buyer.entry.paddle, {}, &sale::BidderEntry::paddle)->name = buyer.name();
+    return;
+  }
   office::Book names{"bidders", "bidder"};
   for (const sale::BidderEntry& bidder : bidders) names.rows.emplace_back()["bidder"] = bidder.name;
-  name_people(cluster, names, for_print);
+  name_people(cluster, names, false);
   for (std::size_t i = 0; i < bidders.size(); ++i) bidders[i].name = names.rows[i]["bidder"].get<std::string>();
 }
 

@@ -23,7 +23,7 @@ cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* 
 /// a catalogue, which must import again unchanged. The IDs stay if the caller may not read people's records.
 /// A book `for_print` also gets the real names behind the account names that a sign-up generates.
 void name_people(cli::Cluster& cluster, office::Book& book, bool for_print);
-/// The same for the bidders from which a book is going to be made.
+/// The same for the bidders from which a book is going to be made. For print, every bidder gets their real name.
 void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders, bool for_print);
 
 /// The names in the records of a sale's bidders. A book's column `bidder` or `buyer` has the name of the account

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { browserFor, fillIn, follow, logIn, look, press, shows, submit } from './browser.js';
-import { inHouse, root } from './house.js';
+import { eur, inHouse, root } from './house.js';
 
 const sample = `${root}tools/docs/sample`;
 const millimetre = 72 / 25.4;
@@ -58,6 +58,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal(receipt.split('\f').length, 2);
   });
 
+  await claim('the browser prints an office table, and an empty pickup list says why it is empty', async () => {
+    assert.match(textOf('office-table', await page.pdf()), /Winter sale.*Pickup list/s);
+    assert.match(await printed('pickup'), /Issue the invoices first/);
+  });
+
   await claim('each label’s number lies within its label on the printed sheet', async () => {
     await follow(page, 'Lot labels');
     await look(page, 'print-labels');
@@ -88,5 +93,25 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     for (const file of ['returns.pdf?lots=1', 'results.pdf?lots=1']) assert.equal((await get(file)).status(), 400);
     await house.gavel('cluster backup winter --to winter.gavel');
     assert.deepEqual((await house.gavel('sale export winter returns --file winter.gavel')).map(row => row.lot), ['2']);
+  });
+
+  await claim('a German house’s lists have real names, and take no hammer for a closing or an absentee bid', async () => {
+    await house.gavel('ledger house --language de');
+    await house.sale('live', 2);
+    await house.gavel('sale start live --live');
+    const [ann, admin] = [await house.client(url, 'ann', 'live'), await house.client(url, 'office')];
+    await ann.command('/api/person', { details: { name: 'Ann Albers' } });
+    await ann.command('/api/sales/live/lots/2/bids', { amount: eur(1200), maximum: true, meant: true });
+    await admin.command('/api/sales/live/desk', { call: 'next' });
+    await admin.command('/api/sales/live/lots/1/bids', { bidder: '', via: 'floor', amount: eur(150) });
+    await admin.command('/api/sales/live/desk', { call: 'hammer', paddle: 1 });
+    const list = async (/** @type {string} */ name) =>
+      textOf(`${name}-de`, await (await page.request.get(`${url}/api/sales/live/exports/${name}.pdf`)).body());
+    const book = await list('auctioneer');
+    assert.match(book, /Auktionsbuch.*1\.200,00\s\(Bieter\s1\)/s);
+    assert.doesNotMatch(book, /Bieter\s0/);
+    assert.match(await list('bidders'), /Bieternummer.*Ann Albers/s);
+    assert.match(await list('results'), /Ergebnisse.*verkauft.*Gesamt/s);
+    assert.doesNotMatch(await list('catalogue'), /Ende:|endet/);
   });
 });

@@ -7,6 +7,7 @@
 
 #include "client/office/books/marketplaces.hpp"
 #include "client/office/invoice.hpp"
+#include "client/office/language.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/ledger/fixed_terms.hpp"
@@ -223,8 +224,9 @@ Book settlements_book(const SaleRecords& records) {
   return book;
 }
 
-/// "450.00 (paddle 12), 300.00 (paddle 7)": the highest bid of each of the three highest bidders.
-std::string highest_bids(const sale::Bids& all, Currency currency) {
+/// "450.00 (paddle 12), 300.00 (paddle 7)": the highest bid of each of the three highest bidders outside the room.
+std::string highest_bids(const sale::Bids& all, const SaleRecords& records) {
+  const Language words(records.language);
   constexpr std::size_t kShown = 3;
   std::vector<sale::Offer> bids = all.bids;
   std::ranges::stable_sort(bids, std::greater(), &sale::Offer::amount);
@@ -232,9 +234,12 @@ std::string highest_bids(const sale::Bids& all, Currency currency) {
   std::vector<std::string> shown;
   for (const sale::Offer& bid : bids) {
     if (shown.size() == kShown || bid.amount == 0) break;
+    if (bid.via >= sale::Via::floor && !bid.maximum) continue;
     if (std::ranges::count(all.voided, bid.ordinal) > 0 || std::ranges::count(paddles, bid.paddle) > 0) continue;
     paddles.push_back(bid.paddle);
-    shown.push_back(format_amount({bid.amount, currency}) + " (paddle " + std::to_string(bid.paddle) + ")");
+    const Money money{bid.amount, records.currency()};
+    const std::string amount = records.language.empty() ? format_amount(money) : words.amount(money);
+    shown.push_back(words.say("bid_of_paddle", {amount, std::to_string(bid.paddle)}));
   }
   return cli::joined(shown);
 }
@@ -242,7 +247,7 @@ std::string highest_bids(const sale::Bids& all, Currency currency) {
 Book auctioneer_book(const SaleRecords& records) {
   Book book{"auctioneer", "lot title estimate_low estimate_high start reserve currency absentee_bids hammer paddle"};
   std::map<std::string, std::string> bids;
-  for (const auto& [lot, all] : records.bids) bids[lot] = highest_bids(all, records.currency());
+  for (const auto& [lot, all] : records.bids) bids[lot] = highest_bids(all, records);
   for (const auto& lot : records.lots)
     if (lot.view.state != sale::State::withdrawn)
       book.rows.push_back(SaleRow(records.currency())

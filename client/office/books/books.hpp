@@ -30,7 +30,7 @@ struct SaleRecords {
   std::string cluster_zone = {};         ///< Applies to a sale without a time zone.
   /// What the ledger has of the sale. Whatever is empty here comes from the fields above.
   ledger::Books ledger = {};
-  std::string language = {};                           ///< Of the printed catalogue.
+  std::string language = {};                           ///< Of a printed list. Empty for a spreadsheet.
   std::map<std::uint64_t, std::string> cashiers = {};  ///< By the ID of the payment.
 
   Currency currency() const { return view.terms.limit.currency; }

@@ -111,6 +111,7 @@ Document printed_pickup_list(const std::vector<ledger::PickupRow>& rows, const S
   list.table.columns = {{words.say("paddle"), ColumnStyle::key}, {words.say("pickup_buyer")},
                         {words.say("lot"), ColumnStyle::key},    {words.say("description"), ColumnStyle::title},
                         {words.say("pickup_payment")},           {words.say("pickup_signature")}};
+  if (rows.empty()) list.above += '\n' + words.say("pickup_empty");
   for (const ledger::PickupRow& row : rows) {
     const ledger::Delivery& delivery = row.delivery;
     // The balance belongs to the whole invoice, so only its first row shows it.

@@ -15,8 +15,9 @@ namespace {
 /// A list with more columns is printed in landscape.
 constexpr std::size_t kMaxUprightColumns = 7;
 
-Column column_for(std::string key) {
+Column column_for(std::string key, const Language& words) {
   const ColumnStyle style = key == "lot" ? ColumnStyle::key : key == "title" ? ColumnStyle::title : ColumnStyle::text;
+  if (words.entries().contains("column_" + key)) return {words.say("column_" + key), style};
   std::ranges::replace(key, '_', ' ');
   key.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(key.front())));
   return {std::move(key), style};
@@ -27,30 +28,34 @@ void finish(Document& document) {
   document.is_landscape = document.table.columns.size() > kMaxUprightColumns;
 }
 
-Document list_with_all_columns(const Book& book, Currency currency, std::string heading, WallTime now) {
-  const Language english;
-  Document document{.created = now, .heading = std::move(heading), .page_label = english.say("page")};
+Document list_with_all_columns(const Book& book, Currency currency, std::string heading, WallTime now,
+                               const Language& words) {
+  Document document{
+      .language = words.code(), .created = now, .heading = std::move(heading), .page_label = words.say("page")};
   const sheet::Table table = as_table(book, currency);
   const std::vector<sheet::Cell>& keys = table.lines.front().cells;
-  for (const sheet::Cell& key : keys) document.table.columns.push_back(column_for(key.text));
+  for (const sheet::Cell& key : keys) document.table.columns.push_back(column_for(key.text, words));
   for (auto line = table.lines.begin() + 1; line != table.lines.end(); ++line) {
     TableRow& row = document.table.rows.emplace_back();
     for (std::size_t i = 0; i < keys.size(); ++i) {
       const sheet::Cell& cell = line->cells[i];
       if (cell.is_number) document.table.columns[i].style = ColumnStyle::number;
-      row.cells.push_back({cell.is_number && keys[i].text != "paddle" ? english.number(cell.text) : cell.text});
+      if (keys[i].text == "state" && words.entries().contains("state_" + cell.text))
+        row.cells.push_back({words.say("state_" + cell.text)});
+      else
+        row.cells.push_back({cell.is_number && keys[i].text != "paddle" ? words.number(cell.text) : cell.text});
     }
   }
   return document;
 }
 
-void add_blank_column(PrintedTable& table, const char* heading) {
-  table.columns.push_back({heading, ColumnStyle::blank});
+void add_blank_column(PrintedTable& table, std::string heading) {
+  table.columns.push_back({std::move(heading), ColumnStyle::blank});
   for (TableRow& row : table.rows) row.cells.emplace_back();
 }
 
-void add_sums(Book& book) {
-  cli::Row sums = SaleRow().text("title", "Total").row;
+void add_sums(Book& book, const Language& words) {
+  cli::Row sums = SaleRow().text("title", words.say("total")).row;
   for (const std::string& column : sheet::split_at(book.columns, " ")) {
     const std::string key = column + "_minor";
     for (const cli::Row& one : book.rows)
@@ -61,15 +66,16 @@ void add_sums(Book& book) {
 
 /// Prints the given columns of the rows. The book's name becomes the heading.
 Document printed(const SaleRecords& records, Book book, WallTime now, bool with_sums = false) {
-  if (with_sums) add_sums(book);
+  const Language words(records.language);
+  if (with_sums) add_sums(book, words);
   const sale::Terms& terms = records.view.terms;
-  Document document = list_with_all_columns(book, records.currency(), book.name, now);
+  Document document = list_with_all_columns(book, records.currency(), book.name, now, words);
   if (with_sums) document.table.rows.back().style = RowStyle::total;
   const std::size_t first_line = std::min(terms.letterhead.find('\n'), terms.letterhead.size());
   document.brand.name = terms.letterhead.substr(0, first_line);
   if (first_line < terms.letterhead.size())
     document.addresses = {{"", document.brand.name, terms.letterhead.substr(first_line + 1)}};
-  document.above = terms.title + ". Amounts in " + std::string(records.currency().code()) + ".";
+  document.above = words.say("amounts_in", {terms.title, records.currency().code()});
   return document;
 }
 
@@ -110,7 +116,7 @@ Document printed_payments(const SaleRecords& records, std::vector<cli::Row> rows
 }  // namespace
 
 Document printed_list(const Book& book, Currency currency, std::string heading, WallTime now) {
-  Document document = list_with_all_columns(book, currency, std::move(heading), now);
+  Document document = list_with_all_columns(book, currency, std::move(heading), now, Language());
   finish(document);
   return document;
 }
@@ -123,17 +129,19 @@ std::vector<Document> documents_of(const Book& book, const SaleRecords& records,
       documents.push_back(ledger_document(statement_of(records.view, invoice, records.cluster_zone)));
     return documents;
   }
-  const auto add = [&](const char* heading, const char* columns, bool with_sums = false) {
+  const Language words(records.language);
+  const auto add = [&](const std::string& heading, const char* columns, bool with_sums = false) {
     documents.push_back(printed(records, {heading, columns, {}, book.rows}, now, with_sums));
   };
   if (book.name == "catalogue") documents.push_back(printed_catalogue(records, now));
-  if (book.name == "results") add("Results", "lot title state paddle hammer", true);
+  if (book.name == "results") add(words.say("results"), "lot title state paddle hammer", true);
   if (book.name == "bids") add("Bids", "lot ordinal time paddle bidder amount maximum via voided");
   if (book.name == "auctioneer") {
-    add("Auctioneer's book", "lot title estimate_low estimate_high start reserve absentee_bids");
-    for (const char* heading : {"Hammer price", "Buyer"}) add_blank_column(documents.back().table, heading);
+    add(words.say("auctioneers_book"), "lot title estimate_low estimate_high start reserve absentee_bids");
+    for (const char* heading : {"hammer_price", "pickup_buyer"})
+      add_blank_column(documents.back().table, words.say(heading));
   }
-  if (book.name == "bidders") add("Bidders", "paddle bidder limit");
+  if (book.name == "bidders") add(words.say("bidders"), "paddle bidder limit");
   if (book.name == "payments") documents.push_back(printed_payments(records, book.rows, now));
   for (Document& document : documents) finish(document);
   return documents;

@@ -33,8 +33,11 @@ std::string sale_dates(const SaleRecords& records, const Language& words) {
   };
   if (view.start != WallTime{}) add("sale_starts", view.start);
   std::set<WallTime> ends;
+  // Once a live lot has ended, its view has the time of the hammer. That is no closing time.
   for (const sale::LotEntry& lot : records.lots)
-    if (lot.view.state != sale::State::withdrawn && lot.view.end != WallTime{}) ends.insert(lot.view.end);
+    if (lot.view.state != sale::State::withdrawn && lot.view.end != WallTime{} && !lot.terms.is_live() &&
+        (!has_ended(lot.view.state) || view.last_end != WallTime{}))
+      ends.insert(lot.view.end);
   if (!ends.empty()) add(ends.size() == 1 ? "sale_closes" : "first_lot_closes", *ends.begin());
   if (ends.size() > 1) add("last_lot_closes", *ends.rbegin());
   return text;
