@@ -61,7 +61,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     let release;
     const released = new Promise(resolve => release = resolve);
     await desk.route('**/desk', async route => {
-      if (route.request().postDataJSON().call === 'undo' && ++undos) await released;
+      if (route.request().postDataJSON()?.call === 'undo' && ++undos) await released;
       await route.continue();
     });
     await desk.keyboard.press('g');

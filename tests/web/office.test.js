@@ -254,8 +254,7 @@ await inHouse({}, async (house, claim) => {
     await read(page, '#main', 'Floor bid €80');
     await page.click('#floor');
     await read(page, '#have', '€80');
-    await fillIn(page, /^Sell below reserve/, { Reason: 'the seller agrees' });
-    await submit(page, { 'Name, if': 'Fay Gold' });
+    await fillIn(page, /^Sell below reserve/, { Reason: 'the seller agrees', 'Name, if': 'Fay Gold' });
     const { view } = await termsOf('3', '/api/sales/spring');
     assert.deepEqual([view.state, view.price, view.leader], ['sold', eur(80), 1]);
   });

@@ -1,5 +1,5 @@
-// The clerk's desk of a live sale. Each call names the bid that the clerk saw, so that a later one holds the hammer
-// back.
+// The clerk's desk of a live sale. Each request names the bid or the step that the clerk saw, so that the sale refuses
+// it after a later one.
 import { saleUrl } from '../all/config.js';
 import { Display } from '../all/display.js';
 import { $, el, field, fill, set } from '../all/dom.js';
@@ -28,8 +28,9 @@ import { accountButton, loggedIn } from '../all/login.js';
 import { account, ask, complain, explain, gavel, isStaff, notice, recognise, verdictOf } from '../all/site.js';
 import { checkBid } from '../all/slips.js';
 import { renewEndedLogin } from '../all/unsaved.js';
-import { existingRecord } from '../all/walk_ins.js';
+import { walkInRegistration } from '../all/walk_ins.js';
 import { priceIn, t, time, translatePage } from '../all/words.js';
+import { stepInWords, Steps, summaryOf } from './steps.js';
 
 /** @import { Body, Exact, Post, PostPath, SalePath } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
@@ -46,7 +47,7 @@ const lookedUp = new Set();
 /** The reserve of the lot on the desk, and the lot and catalogue that it was read for. */
 let reserve = { as: '', minor: 0 };
 /** A walk-in whose purchase was refused keeps their record for the next attempt. */
-let walkIn = { name: '', person: 0 };
+let registerWalkIn = walkInRegistration(api);
 let queue = Promise.resolve();
 /** After this many milliseconds without a response, the clerk may think that a key did nothing. */
 const slowAfter = 1000;
@@ -56,13 +57,29 @@ let slowUntil = 0;
 let previous = { action: '', hasFailed: false };
 /** The lot on the desk, with its highest bid and its asking price. */
 const display = new Display();
+const steps = new Steps(draw);
 /** These keys record a bid or end a lot, so they apply only to what the clerk saw. */
 const guarded = ['floor', 'telephone', 'hammer', 'pass', 'under'];
 
-const summaryOf = (/** @type {Api['LotView']} */ view) =>
-  [view.number, view.state, view.bids, view.leader, view.price.minor, view.enough].join();
 const tellChanged = () =>
   notice('out', t('Not recorded'), t('The lot has just changed. Check the amounts and press the key again.'));
+
+/** A refusal because the lot was no longer as the clerk saw it. Its message says how the lot stands now. */
+class Outdated extends Error {
+  constructor() {
+    const { lot, step } = steps.view;
+    super(
+      [
+        t('The lot has just changed.'),
+        lot?.bids &&
+          t('Highest bid: {0}.', `${amount(lot.price.minor)}${lot.leader ? `, ${holderOf(lot.leader)}` : ''}`),
+        step && t('Latest step: {0}.', stepInWords(step)),
+      ]
+        .filter(Boolean)
+        .join(' '),
+    );
+  }
+}
 
 /** Returns the lot's latest bids that are not void, newest first. @param {Api['LotView']} view */
 async function latestBids(view) {
@@ -79,7 +96,7 @@ async function latestBids(view) {
 
 /** @param {Api['LotView']} view */
 function bookOf(view) {
-  const as = `${view.state} ${view.bids} ${view.price.minor} ${board.sale.live}`;
+  const as = `${view.state} ${view.bids} ${view.price.minor} ${board.sale.live} ${steps.swaps}`;
   if (isClerk() && books.get(view.number)?.as !== as) {
     const book = { as, bids: books.get(view.number)?.bids ?? [] };
     books.set(view.number, book);
@@ -128,11 +145,21 @@ async function send(path, fields) {
 /**
  * @template {string} Path @template {Body<Path>} Given
  * @param {PostPath<Path>} path @param {Exact<Given, Body<Path>>} fields
- * @param {(result: Api['LotView']) => boolean} [isExpected] whether the clerk can foresee this result
+ * @param {(step: Api['ClerkStep']) => boolean} [foresees] whether the clerk can foresee this as the latest step
+ * @param {(result: Api['LotView']) => boolean} [isExpected] the same for the lot
  */
-async function tell(path, fields, isExpected) {
-  const before = { ...board.views };
-  const { lot, verdict } = /** @type {Partial<Api['BidReply']>} */ (await send(path, fields));
+async function tell(path, fields, foresees, isExpected) {
+  const [before, stepBefore] = [{ ...board.views }, steps.view.step?.id];
+  const { lot, verdict } = /** @type {Partial<Api['BidReply']>} */ (
+    await send(path, fields).catch(async error => {
+      steps.follow();
+      if (!steps.areNamed || !['bid_arrived', 'lot_not_on_desk', 'undo_outdated'].includes(error.code)) throw error;
+      await steps.settled;
+      // Undo also fails if staff have corrected the result, which is no step.
+      throw error.code === 'undo_outdated' && steps.view.step?.id === stepBefore ? error : new Outdated();
+    })
+  );
+  steps.follow(foresees);
   // The next key may come sooner than the board's news of this one.
   if (lot && board.views[lot.number] === before[lot.number]) board.views[lot.number] = lot;
   if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
@@ -141,15 +168,38 @@ async function tell(path, fields, isExpected) {
   if (lot && isExpected?.(lot) && summaryOf(board.views[lot.number]) === summaryOf(lot)) display.markExpected();
 }
 
-/** @param {Body<`${SalePath}/desk`>['call']} call @param {Api['LotView']} seen @param {number} [paddle] */
-const callAt = (call, seen, paddle) =>
-  tell(`${api}/desk`, { call, lot: seen.number, bids: seen.bids, amount: seen.price.minor, paddle }, hasEnded);
+/** @param {Api['ClerkStep']['kind']} kind @returns {(step: Api['ClerkStep']) => boolean} */
+const isStep = kind => step => step.kind === kind;
+
+/** Names the high bid that the clerk sees. @param {Api['LotView']} view */
+async function asSeen(view) {
+  const leading = await steps.leadingOf(view);
+  if (leading === null) throw new Outdated();
+  return { bids: view.bids, amount: view.price.minor, leading };
+}
+
+/** @param {'going' | 'pass' | 'hammer'} call @param {Api['LotView']} view */
+const callAt = async (call, view) =>
+  tell(
+    `${api}/desk`,
+    { call, lot: view.number, ...(await asSeen(view)) },
+    isStep(call === 'hammer' ? 'sale' : call),
+    hasEnded,
+  );
+
+async function undo() {
+  const { step } = steps.view;
+  if (steps.areNamed && !step) throw steps.failure ?? new Error(t('There is nothing to undo.'));
+  await tell(`${api}/desk`, { call: 'undo', step: step?.id }, next => next.position < (step?.position ?? 0));
+  if (step) notice('lead', t('Undone'), stepInWords(step));
+}
 
 /** @param {Api['Offer']['via']} via @param {Api['LotView']} view */
 const bidFrom = (via, view) =>
   tell(
     `${api}/lots/${view.number}/bids`,
     { bidder: '', via, amount: { minor: view.enough, currency }, meant: true },
+    step => step.kind === `${via}_bid` && step.amount === view.enough,
     result => result.leader === 0 && result.price.minor === view.enough,
   );
 
@@ -171,6 +221,8 @@ function askAnother(view) {
     t('Confirm'),
     async ({ typed, reason }) => {
       const price = priceIn(typed, currency);
+      if (view.bids && price.minor <= view.price.minor)
+        throw new Error(t('The asking price must be above the highest bid, {0}.', amount(view.price.minor)));
       await checkBid({ terms: board.lots[view.number], view }, price.minor, board.sale.terms.factor);
       if (!isStaff() && !view.bids && price.minor < board.lots[view.number].start_price.minor)
         throw new Error(t('Only an admin can open a lot below its start price.'));
@@ -181,24 +233,63 @@ function askAnother(view) {
       await tell(
         `${api}/desk`,
         { call: 'ask', lot: view.number, amount: price.minor },
+        isStep('asking_price'),
         result => result.bids === view.bids,
       );
     },
   );
 }
 
+/** The fields in which the clerk says who on the floor has bought the lot. */
+function buyerFields() {
+  const number = field(t('Paddle number'), {
+    name: 'paddle',
+    inputmode: 'numeric',
+    pattern: '[0-9]{1,9}',
+    autocomplete: 'off',
+    required: false,
+  });
+  return [
+    number,
+    paddles.lineFor(number),
+    field(t('Name, if the buyer is not registered'), { name: 'name', autocomplete: 'off', required: false }),
+  ];
+}
+
+/** Returns the paddle from these fields, and registers a walk-in. @param {Record<string, string>} values */
+async function buyerIn(values) {
+  const name = values.name.trim();
+  const paddle = Number(values.paddle);
+  if (!name && !paddle) throw new Error(t('Enter a paddle number or a name.'));
+  return name ? registerWalkIn({ details: { name } }, paddle) : paddle;
+}
+
 /**
- * Stops the bidding and opens a dialog at the same time, so that no typed key is lost. If the clerk cancels the dialog,
- * the lot stays knocked down.
- * @param {Api['LotView']} view @param {Parameters<typeof ask>} question
+ * Stops the bidding, and asks for the floor's paddle and the reason for selling below the reserve. The dialog opens at
+ * once, so that no typed key is lost. If the clerk cancels it, the lot stays knocked down and keeps its reserve.
+ * @param {Api['LotView']} view
  */
-async function knockDownAndAsk(view, ...[title, content, action, submit]) {
-  const knocked = tell(
-    `${api}/lots/${view.number}/knock-down`,
-    { bids: view.bids, amount: view.price.minor },
-    isKnockedDown,
+async function askAndSell(view) {
+  const [lot, price, isBelow] = [view.number, view.price.minor, view.reserve === 'not_met'];
+  const knocked = asSeen(view).then(async seen => {
+    await tell(`${api}/lots/${lot}/knock-down`, seen, isStep('knock_down'), isKnockedDown);
+    return seen;
+  });
+  const answer = ask(
+    isBelow ? t('Sell for {0}, below the reserve', amount(price)) : t('Sold to the floor for {0}', amount(price)),
+    [isBelow && reasonField(t('Reason (bidders can see it)')), ...(view.leader ? [] : buyerFields())],
+    t('Confirm'),
+    async values => {
+      const seen = await knocked;
+      const paddle = view.leader ? 0 : await buyerIn(values);
+      const isOneRequest = seen.leading !== undefined;
+      if (isBelow && !isOneRequest)
+        await putLot(api, lot, one => ({ ...one, reserve: price > one.start_price.minor ? price : 0 }), values.reason);
+      const below_reserve = isOneRequest ? values.reason : undefined;
+      await tell(`${api}/desk`, { call: 'hammer', lot, ...seen, paddle, below_reserve }, isStep('sale'), hasEnded);
+      registerWalkIn = walkInRegistration(api);
+    },
   );
-  const answer = ask(title, content, action, values => knocked.then(() => submit(values)));
   try {
     await knocked;
   } catch (error) {
@@ -208,63 +299,12 @@ async function knockDownAndAsk(view, ...[title, content, action, submit]) {
   return answer;
 }
 
-/** Asks who on the floor has bought the lot, and registers a walk-in. @param {Api['LotView']} view */
-function askForBuyer(view) {
-  const number = field(t('Paddle number'), {
-    name: 'paddle',
-    inputmode: 'numeric',
-    pattern: '[0-9]{1,9}',
-    autocomplete: 'off',
-    required: false,
-  });
-  return knockDownAndAsk(
-    view,
-    t('Sold to the floor for {0}', amount(view.price.minor)),
-    [
-      number,
-      paddles.lineFor(number),
-      field(t('Name, if the buyer is not registered'), { name: 'name', autocomplete: 'off', required: false }),
-    ],
-    t('Confirm'),
-    async values => {
-      const name = values.name.trim();
-      let paddle = Number(values.paddle);
-      if (!name && !paddle) throw new Error(t('Enter a paddle number or a name.'));
-      if (name && name !== walkIn.name) {
-        if (paddles.names.has(paddle)) throw new Error(t('Paddle {0} is taken. Clear the name or the number.', paddle));
-        const known = await existingRecord(api, name);
-        const person = known || (await gavel.command('/api/people', { people: [{ details: { name } }] })).ids[0];
-        walkIn = { name, person };
-      }
-      if (name) ({ paddle } = await gavel.post(`${api}/paddles`, { person: walkIn.person, paddle }));
-      await callAt('hammer', view, paddle);
-      walkIn = { name: '', person: 0 };
-    },
-  );
-}
-
 /** @param {Api['LotView']} view */
-const hammer = view => (view.leader || view.reserve === 'not_met' ? callAt('hammer', view) : askForBuyer(view));
-
-/** Lowers the reserve to the highest bid, and then sells. @param {Api['LotView']} view */
-const sellBelowReserve = async view =>
-  (await knockDownAndAsk(
-    view,
-    t('Sell for {0}, below the reserve', amount(view.price.minor)),
-    [reasonField(t('Reason (bidders can see it)'))],
-    t('Confirm'),
-    ({ reason }) =>
-      putLot(
-        api,
-        view.number,
-        lot => ({ ...lot, reserve: view.price.minor > lot.start_price.minor ? view.price.minor : 0 }),
-        reason,
-      ),
-  )) && hammer({ ...view, reserve: 'met' });
+const hammer = view => (view.leader || view.reserve === 'not_met' ? callAt('hammer', view) : askAndSell(view));
 
 const jump = () =>
   ask(t('Go to a lot'), [field(t('Lot number'), { name: 'lot', autocomplete: 'off' })], t('Confirm'), ({ lot }) =>
-    tell(`${api}/desk`, { call: 'next', lot: lot.trim() }),
+    tell(`${api}/desk`, { call: 'next', lot: lot.trim() }, isStep('opening')),
   );
 
 /** @param {Api['LotView'] | undefined} live */
@@ -276,7 +316,6 @@ const isPaused = live => board.sale.paused > 0 || (live?.state === 'paused' && !
  */
 function actions() {
   const { live, last, next } = atTheDesk();
-  const undo = () => tell(`${api}/desk`, { call: 'undo' });
   if (!isClerk()) return {};
   if (isPaused(live))
     return {
@@ -290,7 +329,7 @@ function actions() {
   const correct = last?.state === 'sold' && (() => correctResult(api, last));
   if (!live)
     return {
-      floor: next.length > 0 && (() => tell(`${api}/desk`, { call: 'next', lot: next[0].number })),
+      floor: next.length > 0 && (() => tell(`${api}/desk`, { call: 'next', lot: next[0].number }, isStep('opening'))),
       jump: next.length > 0 && jump,
       correct,
       undo,
@@ -299,7 +338,7 @@ function actions() {
     hammer: live.bids > 0 && (() => hammer(live)),
     pass: () => callAt('pass', live),
     undo,
-    under: isStaff() && live.bids > 0 && live.reserve === 'not_met' && (() => sellBelowReserve(live)),
+    under: isStaff() && live.bids > 0 && live.reserve === 'not_met' && (() => askAndSell(live)),
     correct,
   };
   if (isKnockedDown(live)) return endings;
@@ -385,7 +424,8 @@ function draw() {
   );
   fill($('calls'), live?.calls ? t('Going twice') : t('Going once'));
   $('hammer').classList.toggle('due', Boolean(live?.calls && live.bids));
-  display.show(live ? summaryOf(live) : next.at(0)?.number, board.sale.paused > 0);
+  fill($('step'), steps.view.step && stepInWords(steps.view.step));
+  display.show(live ? summaryOf(live) : next.at(0)?.number, board.sale.paused > 0, steps.swaps);
   const possible = actions();
   for (const key of keys) key.disabled = !possible[key.id];
 }
@@ -397,8 +437,12 @@ function draw() {
  */
 function press(action, event) {
   const [shown, pressed] = [display.shown, performance.now()];
+  // A second Enter, meant for a dialog, must not press the button that had the focus before it.
+  if ((event.type === 'keydown' || event.detail > 0) && document.activeElement instanceof HTMLElement)
+    document.activeElement.blur();
   queue = queue
     .then(async () => {
+      if (action === 'undo') await steps.settled;
       if (performance.now() - pressed > slowAfter || (action === previous.action && pressed < slowUntil)) {
         // The error of the previous key must stay on the screen.
         if (!previous.hasFailed)
@@ -414,11 +458,16 @@ function press(action, event) {
       // Opening the next lot names no amount, so the clerk may press that key before the hammer shows.
       const isAsSeen = display.wasSeenBefore(event) && (display.shown === shown || !atTheDesk().live);
       if (guarded.includes(action) && !isAsSeen) return tellChanged();
+      if (action === 'undo' && steps.areNamed && !steps.display.wasSeenBefore(event)) throw new Outdated();
       previous = { action, hasFailed: true };
       await act();
       previous.hasFailed = false;
     })
-    .catch(error => (['too_low', 'below_increment'].includes(verdictOf(error)) ? tellChanged() : complain(error)));
+    .catch(error => {
+      if (error instanceof Outdated) notice('out', t('Not recorded'), error.message);
+      else if (['too_low', 'below_increment'].includes(verdictOf(error))) tellChanged();
+      else complain(error);
+    });
 }
 
 const keys = [.../** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('[data-key]'))];
@@ -437,8 +486,10 @@ $('sale').before(homeLink());
 set($('hall'), { href: `${saleUrl(id)}/hall` });
 
 account.onchange = () => {
-  if (isClerk()) fill($('notice'));
-  else if (account.hasEnded)
+  if (isClerk()) {
+    fill($('notice'));
+    void steps.refresh();
+  } else if (account.hasEnded)
     notice('out', t('Your login has ended.'), t('To use the clerk’s desk, log in as a clerk or an admin.'));
   else if (account.me?.totp_missing)
     notice('out', t('Two-step login is required for staff.'), t('Set it up in your account.'));
@@ -447,9 +498,12 @@ account.onchange = () => {
 };
 // Without a sign of the clerk the lot pauses. News drives it too, for a hidden tab's timers hardly run.
 let signed = 0;
-follow(() => {
+follow(changes => {
   draw();
-  if (!isClerk() || watch.now() - signed < Math.min(5000, board.sale.terms.patience / 3 || Infinity)) return;
+  if (!isClerk()) return;
+  const isDue = watch.now() - signed >= Math.min(5000, board.sale.terms.patience / 3 || Infinity);
+  if (isDue || changes?.views || changes?.notes) void steps.refresh();
+  if (!isDue) return;
   signed = watch.now();
   gavel.command(`${api}/desk`, { call: 'here' }).catch(explain);
 });
