@@ -11,6 +11,7 @@
 namespace gavel::host {
 namespace {
 
+/// A few jobs still check lower levels, because the tests of the older rules create their data through them.
 bool delivers_jobs(const Hosted& hosted) {
   return !hosted.observer && leads_surely(*hosted.replica) && hosted.serves() &&
          hosted.replica->level() >= kOldestServedLevel;

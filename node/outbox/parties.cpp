@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/features.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/unicode/country.hpp"
 #include "common/wire/family.hpp"
@@ -76,7 +77,8 @@ void look_up_parties(Sequence& job, const View& view, const std::vector<ledger::
              const wire::Decoded<people::Reply> reply(bytes);
              const auto* found = reply.get_if<people::People>();
              if (found == nullptr || found->people.size() != parties.size()) return job.pause(now);
-             if (!now.is_open(ServiceKind::ledger) || std::ranges::none_of(found->people, lacks_country))
+             if (!has(now.level, Feature::house_country) || !now.is_open(ServiceKind::ledger) ||
+                 std::ranges::none_of(found->people, lacks_country))
                return then(completed(parties, found->people, {}));
              look_up_house_country(job, [parties, records = found->people, then](const std::string& country) {
                then(completed(parties, records, country));

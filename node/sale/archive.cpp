@@ -49,6 +49,7 @@ class ArchiveJobs final : public outbox::Sequence {
     const SaleBook& book = sale_.book();
     if (book.record().archived != WallTime{} || !book.billing().link().requests.empty()) return;
     if (const auto finished = finished_at(book); !finished || view.time < *finished + after) return;
+    if (!has(view.level, Feature::cluster_rules)) return request({});
     if (!view.is_open(ServiceKind::ledger)) return request({.is_automatic = true});
     ask(ServiceKind::ledger, wire::encode_as<ledger::OfficeQuestion>(ledger::AskSaleEntries{book.terms().sale}),
         [this](const outbox::View& /*view*/, BytesView bytes) {

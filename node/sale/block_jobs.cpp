@@ -24,7 +24,7 @@ class BlockJobs final : public outbox::Sequence {
   static constexpr Duration kRecheckInterval = 1min;
 
   void begin(const outbox::View& view) override {
-    if (!view.is_open(ServiceKind::people)) return;
+    if (!has(view.level, Feature::cluster_rules) || !view.is_open(ServiceKind::people)) return;
     const SaleBook& book = sale_.book();
     if (view.time >= recheck_at_ && book.record().archived == WallTime{}) {
       recheck_at_ = view.time + kRecheckInterval;

@@ -21,7 +21,7 @@ class ConsignorJobs final : public outbox::Sequence {
 
  private:
   void begin(const outbox::View& view) override {
-    if (view.directory == nullptr) return;
+    if (!has(view.level, Feature::forgiving_guests) || view.directory == nullptr) return;
     if (sale_.book().record().archived != WallTime{} || !view.is_open(ServiceKind::people)) return;
     if (edition_ != sale_.book().record().edition) list_consignors();
     people::AskInvitees question;

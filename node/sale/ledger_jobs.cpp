@@ -88,9 +88,9 @@ class LedgerJobs final : public outbox::Sequence {
   bool is_urgent() const override { return !link().requests.empty(); }
 
   void begin(const View& view) override {
-    if (book().record().archived != WallTime{}) return;
+    if (view.level < 3 || book().record().archived != WallTime{}) return;
     // A restored sale must not bill a lot that has left it since the backup.
-    if (!knows_its_moves(book())) return;
+    if (has(view.level, Feature::lot_handover) && !knows_its_moves(book())) return;
     const bool is_behind = link().started && passed_ != link().version;
     if (!is_behind && !must_move() && link().requests.empty()) return;
     request_ = link().requests.empty() ? std::nullopt : std::optional(link().requests.front());
@@ -100,8 +100,8 @@ class LedgerJobs final : public outbox::Sequence {
     if (offer_.terms.zone.empty()) offer_.terms.zone = outbox::cluster_zone(view);
     offer_.restored_cluster = outbox::is_restored_cluster(view);
     pages_ = pages_of(book());
-    clear_recalled_consignors(pages_, book());
-    append_party_pages(pages_, book());
+    if (has(view.level, Feature::lot_handover)) clear_recalled_consignors(pages_, book());
+    if (has(view.level, Feature::party_ids)) append_party_pages(pages_, book());
     for (const auto& page : pages_) offer_.pages.push_back(digest_of(wire::encode(page)));
     invoices_ = own_invoices(book());
     if (!invoices_.empty()) offer_.invoices = digest_of(invoices_);

@@ -270,7 +270,9 @@ class IndexJobs final : public outbox::Sequence {
  private:
   void begin(const View& view) override {
     const auto unindexed = ask_products<products::Items>(view, products::AskUnindexed{});
-    if (!unindexed || (!unindexed->next && unindexed->items.empty())) return;
+    if (!unindexed) return;
+    const bool joins = has(view.level, Feature::gala_corrections) && !unindexed->items.empty();
+    if (!unindexed->next && !joins) return;
     send(ServiceKind::products, wire::encode_as<products::Command>(products::IndexItems{}),
          [this](const View& now, BytesView reply) {
            if (wire::claimed_kind(reply) == products::Done::kKind) begin(now);

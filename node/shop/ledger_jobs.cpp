@@ -41,6 +41,7 @@ class InvoicingJobs final : public outbox::Sequence {
   /// Returns nothing if the owners are not known yet.
   static std::optional<std::vector<consigned::GoodsOwner>> owners_of(const outbox::View& view,
                                                                      const Purchase& purchase) {
+    if (!has(view.level, Feature::lot_handover)) return std::vector<consigned::GoodsOwner>();
     const wire::Decoded<consigned::ShopAnswer> answer(view.query(
         ServiceKind::products, wire::encode_as<consigned::ShopQuestion>(consigned::AskGoodsOwners{purchase.number})));
     auto* found = answer.get_if<consigned::GoodsOwners>();

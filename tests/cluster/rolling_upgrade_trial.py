@@ -8,7 +8,6 @@ from typing import Any
 import past_sale
 import plaintext_test
 from advice_nodes_test import NodeAdviceTest
-from faults import heal, inject
 from local_cluster import Node
 from old_view_test import NOT_FOUND, UNAVAILABLE, OldViewTest
 from patient_cluster import COMMAND_LIMIT, PATIENCE
@@ -198,6 +197,7 @@ class OneOldNode(NodeAdviceTest):
 
     def test_unfinished_upgrade(self) -> None:
         """the advice for mixed_versions leads to a healthy cluster"""
+        # The finding compares versions, so common/base/version.hpp must already have the new one.
         self.wait_for_advice("mixed_versions", "upgrade n1")
         self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading")
         node = self.cluster.node(1)
@@ -206,14 +206,9 @@ class OneOldNode(NodeAdviceTest):
         self.restart(node)
         self.assert_healthy()
 
-    def test_alarm_and_downgrade(self) -> None:
-        """the advice for alarm and version_too_old leads to a healthy cluster"""
+    def test_old_joiner(self) -> None:
+        """the advice for version_too_old leads to a healthy cluster"""
         old = self.cluster.node(1)
-        inject(old, delay=1)
-        self.assertIn("fault", self.wait_for("alarm", node=old.name)["what"])
-        heal(self.cluster)
-        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading")
-
         self.stop(old)
         self.cluster.upgraded.add(old.name)
         self.restart(old)

@@ -155,7 +155,7 @@ class OneNodeMissing(SampleTest):
         """two nodes of format 8 serve reads but no commands, until an operator removes the third"""
         self.assertIn("still upgrading its data", self.gavel("--timeout 3 login office", EXIT_NO_QUORUM))
         self.assertEqual(self.gavel("lot show storm/1")["bids"], 1)
-        self.wait_for_health_report("accepts no changes until the data is upgraded")
+        self.wait_for_health_report(r"accepts no changes until the data is upgraded.*\[alarm\]")
         wait_until("the node is listed as down", lambda: "down" in [row["state"] for row in self.gavel("cluster nodes")], PATIENCE, 0.2)
         self.gavel("cluster remove n3 --shrink --yes")
         self.wait_for_newest_level()

@@ -108,6 +108,7 @@ class Manual(unittest.TestCase):
     def test_a_cluster_test_causes_every_code(self) -> None:
         codes = finding_codes()
         tests = "".join(path.read_text() for path in (ROOT / "tests/cluster").glob("*_test.py"))
+        tests += (ROOT / "tests/cluster/rolling_upgrade_trial.py").read_text()  # These need the previous release.
         # Only an injected bug causes this finding, and a cluster test cannot turn one on.
         codes.remove("document_unbalanced")
         self.assertIn('"document_unbalanced"', (ROOT / "tests/unit/node/ledger/sale_corrections_test.cpp").read_text())

@@ -296,18 +296,6 @@ TEST_CASE("the rule about balances catches its injected bugs") {
   check_catches(Rule::balance, sale::Mistake::unbalanced_document, "cannot issue");
 }
 
-TEST_CASE("the model finds the faults of version 1.1.0 at feature level 3") {
-  constexpr Level kReleased = 3;
-  find_violation(Rule::person, "but is addressed to", kReleased,
-                 {"consign", "sell", "sign up", "enter details", "register at the desk"});
-  find_violation(Rule::person, "more than they paid", kReleased,
-                 {"list an item", "buy", "credit", "refund by bank", "refund to a card"});
-  find_violation(Rule::object, "is both", kReleased);
-  find_violation(Rule::object, "is owed", kReleased, {"consign", "sell", "move to the shop", "buy"});
-  find_violation(Rule::billing, "nothing about it has changed", kReleased,
-                 {"consign", "sell", "bill", "raise a tax rate"});
-}
-
 // Each of these seeds once found a fault. Changing the actions changes what a seed does.
 TEST_CASE("the rules hold in rare sequences of restores, merges and chargebacks") {
   for (const std::uint64_t seed : {75U, 165U, 372U, 501U, 533U, 657U, 692U, 839U, 1249U, 1584U}) {

@@ -90,7 +90,7 @@ TEST_CASE("nodes that get their labels with the upgrade of the oldest data regis
   found(world, 3, [](NodeSetup& setup) { setup.level = kFirstLevel; });
   for (const std::uint64_t uid : {1, 2, 3}) world.kill(uid);
   for (const std::uint64_t uid : {1, 2, 3})
-    world.start(uid, false, [](NodeSetup& setup) { setup.failure_domain = "rack of " + setup.name; });
+    world.start(uid, false, [uid](NodeSetup& setup) { setup.failure_domain = "rack-" + std::to_string(uid); });
   CHECK(world.run_until([&] { return world.node(1).directory()->state().placement.domains.size() == 3; }, 20s));
   CHECK(level_at(world, 1) == kLevel);
 }
