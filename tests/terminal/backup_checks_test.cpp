@@ -158,6 +158,35 @@ TEST_CASE("each kind of restore asks for an upgrade if the backup is of a newer 
   }
 }
 
+TEST_CASE("a library's backup is named as such, and nothing advises an upgrade") {
+  wire::SnapshotRecord record;
+  record.service = 1000;
+  record.state = wire::encode(order::AppliedState{Digest{1}, {}, Bytes("a service's state"), kLevel});
+  const store::Directory directory;
+  const std::string path = directory.path() + "/store.backup";
+  write_archive(path, {"group", {}, {{GroupId{77}, {}, share(wire::encode(record))}}});
+  const auto check_advice = [](const std::string& message) {
+    CHECK_THAT(message, Contains("built on Gavel's library") && !Contains("newer") && !Contains("upgrade"));
+  };
+
+  const store::Directory data;
+  const auto by_node = node::read_backup(path, data.path(), [](const std::string& /*note*/) {});
+  REQUIRE_FALSE(by_node);
+  check_advice(by_node.error().message);
+  for (const char* command : {"cluster restore ", "cluster verify --file "}) {
+    Context context;
+    args::Command app;
+    add_commands(app, context);
+    REQUIRE_FALSE(app.parse(split_words(command + path).value()));
+    try {
+      context.action();
+      FAIL("the backup was accepted");
+    } catch (const Failure& failure) {
+      check_advice(failure.message);
+    }
+  }
+}
+
 TEST_CASE("backups at any interval verify each file once in four weeks, in similar shares") {
   const Duration interval = std::chrono::hours(GENERATE(4, 24, 14 * 24));
   const WallTime start{1'800'000'000'000'000};
