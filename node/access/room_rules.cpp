@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "common/base/ascii.hpp"
 #include "common/base/plain_text.hpp"
 #include "common/base/print.hpp"
 #include "common/sale/paddle_name.hpp"
@@ -48,10 +49,7 @@ std::string name_in_sale(const chat::Speaker& who, const customers::SessionNow* 
   const bool is_account = log_in && !has_alias && !who.of_house;
   if (!is_account && !looks_given(chosen)) return chosen;
   // The terms hold the sale's secret, so the name cannot be computed from a guessed account.
-  std::string digits = in_hex(sale::hash_of(Bytes(sale_terms) + who.name).substr(0, 3));
-  std::ranges::transform(digits, digits.begin(),
-                         [](char c) { return c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c; });
-  return "Guest " + digits;
+  return "Guest " + upper_case(in_hex(sale::hash_of(Bytes(sale_terms) + who.name).substr(0, 3)));
 }
 
 std::string shown_name(const chat::Speaker& who, const customers::SessionNow* log_in, const LocalSale& local) {

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/base/check.hpp"
 #include "common/base/digest.hpp"
 #include "common/base/plain_text.hpp"
@@ -140,9 +141,7 @@ void postpone_orphaned_extras(Books& books, const sale::Roster& roster, const Re
 
 std::string name_of(const Agreement& agreement) {
   if (agreement.paddle != 0) return "paddle " + std::to_string(agreement.paddle);
-  std::string name = "consignor " + agreement.party.account;
-  for (char& c : name) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return name;
+  return "consignor " + lower_case(agreement.party.account);
 }
 
 std::string name_with_holder(const Agreement& agreement) {

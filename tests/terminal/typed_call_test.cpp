@@ -110,11 +110,11 @@ TEST_CASE("typed call: pages are read in order, up to the limit") {
 TEST_CASE("typed call: only a request that is too new for the cluster needs an upgrade") {
   House mixed(kOlderLevel, refuse);
   CHECK(mixed.cluster.level().value_or(0) == kOlderLevel);
-  CHECK(mixed.cluster.call(ledger::MarkAdvance{}).error().code == "needs_upgrade");
+  CHECK(mixed.cluster.call(ledger::AskStatementLines{.only_unexplained = true}).error().code == "needs_upgrade");
   CHECK(mixed.cluster.call(ledger::AskSettings{}).error().message == "no");
 
   House upgraded(kLevel, refuse);
-  CHECK(upgraded.cluster.call(ledger::MarkAdvance{}).error().message == "no");
+  CHECK(upgraded.cluster.call(ledger::AskStatementLines{.only_unexplained = true}).error().message == "no");
 }
 
 }  // namespace gavel::cli::typed_call

@@ -7,6 +7,7 @@
 #include "client/office/language.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "common/base/escape.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/directory.hpp"
@@ -24,25 +25,17 @@ namespace {
 
 using cli::ClusterResult;
 
-std::string url_segment(const std::string& text) {
-  constexpr std::string_view kUnreserved = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.~";
-  std::string out;
-  for (const char c : text)
-    out += kUnreserved.find(c) != std::string_view::npos ? std::string(1, c) : "%" + in_hex(BytesView(&c, 1));
-  return out;
-}
-
 bool has_us_formats(const std::string& language, Currency currency) {
   return language.starts_with("en") && currency.code() == "USD";
 }
 
 Fields lot_id_fields(const Gathering& from, const std::string& sale_id, const std::string& number) {
-  const std::string sale_url = from.site + "/sales/" + url_segment(sale_id);
+  const std::string sale_url = from.site + "/sales/" + percent_encoded(sale_id);
   return {{"sale", sale_id},
           {"sale_title", sale_id},
           {"sale_url", sale_url},
           {"number", number},
-          {"lot_url", sale_url + "/lots/" + url_segment(number)}};
+          {"lot_url", sale_url + "/lots/" + percent_encoded(number)}};
 }
 
 /// The lot's first picture on the site. Empty if it has none, or if it cannot be read: the message matters more.
@@ -51,7 +44,7 @@ std::string picture_url_of(const Gathering& from, const std::string& sale_id,
   const auto story = requested.wait();
   if (!story) return {};
   const sale::LotEntry& lot = story->lot;
-  const std::string api = from.site + "/api/sales/" + url_segment(sale_id);
+  const std::string api = from.site + "/api/sales/" + percent_encoded(sale_id);
   if (!lot.photos.empty()) return api + "/photos/" + in_hex(lot.photos.front().hash) + "/small";
   if (!lot.terms.picture_hash.empty()) return api + "/pictures/" + in_hex(lot.terms.picture_hash);
   return lot.terms.picture.starts_with("https://") ? lot.terms.picture : "";
@@ -200,7 +193,7 @@ ClusterResult<void> add_guest_login(const Gathering& from, Content& content) {
   fields["unverified"] = is_verified ? "" : "yes";
   if (!is_verified) fields["login_links"].clear();
   if (!fields["login_links"].empty())
-    fields["login_url"] = fields["sale_url"] + "#email=" + url_segment(from.recipient.email);
+    fields["login_url"] = fields["sale_url"] + "#email=" + percent_encoded(from.recipient.email);
   return {};
 }
 
@@ -226,7 +219,7 @@ ClusterResult<void> add_sale_notice(const Gathering& from, Content& content) {
       .zone = view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone,
       .language = from.language};
   content.values.fields["sale_title"] = view->terms.title;
-  content.values.fields["sale_url"] = from.site + "/sales/" + url_segment(id);
+  content.values.fields["sale_url"] = from.site + "/sales/" + percent_encoded(id);
   if (document.starts_with(kReopened)) return add_reopened_lots(from, about, content);
   if (document.starts_with(kRestored)) return add_backup_time(from, about, content);
   if (document.starts_with(kReturningGuest)) return add_returning_guest(from, about, content);
@@ -385,7 +378,7 @@ ClusterResult<void> gather(const Gathering& from, Content& content) {
   if (is_notice(from.job) && is_sale_notice(from.job.document)) return add_sale_notice(from, content);
   if (is_notice(from.job)) {
     content.values.fields["account_url"] = from.site + "/account/settings";
-    content.values.fields["login_url"] = from.site + "/account#email=" + url_segment(from.recipient.email);
+    content.values.fields["login_url"] = from.site + "/account#email=" + percent_encoded(from.recipient.email);
     return {};
   }
   if (is_invitation(from.job)) return add_invitation(from, content);

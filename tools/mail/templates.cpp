@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/unicode/decoding.hpp"
 
 namespace gavel::mail {
@@ -105,8 +106,7 @@ std::string Templates::language_for(const std::string& name, const std::string& 
   const std::string file = "/" + name + ".txt";
   for (std::string language : {wanted, default_language_, house}) {
     if (find(language + file)) return language;
-    language = language.substr(0, language.find_first_of("-_"));
-    for (char& c : language) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    language = lower_case(language.substr(0, language.find_first_of("-_")));
     if (find(language + file)) return language;
   }
   return "en";

@@ -143,7 +143,7 @@ void import_catalogue(Context& context, const TypedWords& typed) {
   const std::string sum = import_summary(planned_lines(plan));
   const bool changes_lots = !plan.lots_to_send().empty();
   const auto photos = photos_to_import(typed, plan);
-  if (!photos.empty()) require_photos(context);
+  if (!photos.empty()) require_photos();
   std::size_t files = 0;
   for (const LotFiles& lot : photos) files += lot.files.size();
   const std::string planned = sum + (files == 0 ? "" : ", with " + plural(files, "picture file"));
@@ -237,9 +237,8 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
       Photos wanted = photos->photos;
       for (auto kept = present.begin() + (drops_first ? 1 : 0); kept != present.end(); ++kept)
         if (photos->photos.empty() || !is_same_original(kept->hash, wanted.front().hash)) wanted.push_back(*kept);
-      need(save_lot_photos(need(context.cluster().level()), opened.sale, lot.number,
-                           photo_changes(present, wanted, photos->receipts), adds ? "" : typed["--reason"],
-                           adds || known->ids.empty() ? "" : known->ids[0]));
+      need(save_lot_photos(opened.sale, lot.number, photo_changes(present, wanted, photos->receipts),
+                           adds ? "" : typed["--reason"], adds || known->ids.empty() ? "" : known->ids[0]));
     }
   }
   context.output().record(lot_row(opened.id(), now, lot.title).row,

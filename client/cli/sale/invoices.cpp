@@ -15,6 +15,7 @@
 #include "client/remote/card_payments.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/cashier.hpp"
+#include "common/base/ascii.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reductions.hpp"
@@ -191,11 +192,6 @@ void list_invoices(Context& context, const TypedWords& typed) {
   print_invoices(context, statements, lists_own ? "you have no invoices in this sale" : "there are no invoices yet");
 }
 
-std::string in_case(std::string text, int (*convert)(int)) {
-  for (char& c : text) c = static_cast<char>(convert(static_cast<unsigned char>(c)));
-  return text;
-}
-
 /// Opens the sale of an invoice such as "winter-0007" or "winter-R7K2-0001", and returns the invoice's position in it.
 /// With `is_own`, only the user's own invoices are searched.
 std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::string& name, bool is_own) {
@@ -206,13 +202,13 @@ std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::s
                   " is not an invoice number such as winter-0007. List the invoices with gavel sale invoices SALE");
   // A sale ID is in lower case and can contain dashes, and a series is in upper case. If the user typed them otherwise,
   // the list of sales decides whether the last word is a series.
-  const std::string whole = in_case(name.substr(0, dash), ::tolower);
+  const std::string whole = lower_case(name.substr(0, dash));
   const std::string front = whole.substr(0, whole.rfind('-'));
   const bool has_series =
       front != whole && ((name.starts_with(front) && !name.starts_with(whole)) ||
                          (need(context.cluster().sales_near(whole)).empty() && is_of_sale(context, front)));
   auto opened = open_sale(context, has_series ? front : whole);
-  const std::string series = has_series ? in_case(whole.substr(front.size() + 1), ::toupper) : "";
+  const std::string series = has_series ? upper_case(whole.substr(front.size() + 1)) : "";
   const auto serial = static_cast<std::uint32_t>(std::stoul(name.substr(dash + 1)));
   std::uint32_t number = sale::invoice_at(opened.view.restores, series, serial);
   // The ledger has its own series, so an invoice that it has named is found by that name.

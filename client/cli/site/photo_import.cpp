@@ -168,13 +168,8 @@ class PhotoProgress {
 
 class PhotoImport {
  public:
-  PhotoImport(const Settings& settings, OpenedSale& opened, std::vector<FileTask> tasks, std::string reason,
-              Level level)
-      : opened_(opened),
-        reason_(std::move(reason)),
-        level_(level),
-        progress_(tasks.size()),
-        queue_(settings, std::move(tasks)) {
+  PhotoImport(const Settings& settings, OpenedSale& opened, std::vector<FileTask> tasks, std::string reason)
+      : opened_(opened), reason_(std::move(reason)), progress_(tasks.size()), queue_(settings, std::move(tasks)) {
     progress_.show(0);
   }
 
@@ -242,7 +237,7 @@ class PhotoImport {
     }
     const bool removes = photos.size() - added < lot.photos.size();
     const auto changes = photo_changes(lot.photos, photos, receipts);
-    const auto saved = save_lot_photos(level_, opened_.sale, lot.terms.number, changes, removes ? reason_ : "", id);
+    const auto saved = save_lot_photos(opened_.sale, lot.terms.number, changes, removes ? reason_ : "", id);
     if (!went_through(saved, added)) return false;
     counts_.added += added;
     counts_.renewed += renewed;
@@ -286,8 +281,7 @@ class PhotoImport {
 
   OpenedSale& opened_;
   std::string reason_;
-  Level level_;
-  std::size_t limit_ = max_photos(level_);
+  std::size_t limit_ = kMaxPhotos;
   PhotoCounts counts_;
   std::size_t done_ = 0;
   PhotoProgress progress_;
@@ -321,7 +315,7 @@ PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vecto
   for (const LotFiles& one : wanted)
     for (const fs::path& file : one.files)
       tasks.push_back({file, &catalogue.lots[positions.at(sale::lot_key(one.lot))]});
-  PhotoImport import(context.cluster().settings(), opened, std::move(tasks), reason, need(context.cluster().level()));
+  PhotoImport import(context.cluster().settings(), opened, std::move(tasks), reason);
   for (const LotFiles& one : wanted) {
     const std::size_t at = positions.at(sale::lot_key(one.lot));
     import.add(catalogue.lots[at], catalogue.ids[at], one);

@@ -33,14 +33,12 @@ struct PhotoCounts {
   void require_success() const;
 };
 
-/// Throws Failure{rejected} if the cluster is below feature level 3.
-void require_upgraded_cluster(Context& context);
-/// Throws Failure{rejected} if the cluster is too old for photographs, or this machine lacks vips.
-void require_photos(Context& context);
+/// Throws Failure{rejected} if this machine lacks vips.
+void require_photos();
 
 /// Sends the changes in order, and stops at the first that fails. The reason goes with each that removes a photograph,
 /// and with the last. A change fails if it would undo another user's, or if `lot` no longer has the ID `lot_id`.
-ClusterResult<sale::Done> save_lot_photos(Level level, RemoteSale& sale, const std::string& lot,
+ClusterResult<sale::Done> save_lot_photos(RemoteSale& sale, const std::string& lot,
                                           const std::vector<PhotoChange>& changes, const std::string& reason,
                                           const std::string& lot_id = {});
 

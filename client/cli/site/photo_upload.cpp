@@ -7,33 +7,29 @@
 
 namespace gavel::cli {
 
-ClusterResult<sale::Done> save_lot_photos(Level level, RemoteSale& sale, const std::string& lot,
+ClusterResult<sale::Done> save_lot_photos(RemoteSale& sale, const std::string& lot,
                                           const std::vector<PhotoChange>& changes, const std::string& reason,
                                           const std::string& lot_id) {
   ClusterResult<sale::Done> done;
   for (const PhotoChange& change : changes) {
     const bool has_reason = change.removes || &change == &changes.back();
     sale::SetPhotos set{lot, change.photos, change.append, has_reason ? reason : "", change.receipts, change.order};
-    if (has(level, Feature::checked_edits)) {
-      set.lot_id = lot_id;
-      set.seen = change.seen;
-    }
+
+    set.lot_id = lot_id;
+    set.seen = change.seen;
     done = sale.call(set);
     if (!done) break;
   }
   return done;
 }
 
-void require_upgraded_cluster(Context& context) { need(context.cluster().require_level(sale::SetPhotos::kSince)); }
-
-void require_photos(Context& context) {
-  require_upgraded_cluster(context);
+void require_photos() {
   if (!photo::can_scale()) fail_with(Exit::rejected, "cannot add photographs: " + std::string(photo::kNeedsVips));
 }
 
 Result<Photo> try_upload_photo(Context& context, const std::string& file, std::vector<files::Receipt>& receipts,
                                bool keep_transparency) {
-  require_photos(context);
+  require_photos();
   const auto scaled = photo::scale(file, file, {.keep_transparency = keep_transparency});
   if (!scaled) return tl::unexpected(scaled.error());
   FileClient files(context.cluster().settings());

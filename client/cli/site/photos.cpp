@@ -51,11 +51,10 @@ void change_lot_photos(Context& context, const TypedWords& typed) {
   const auto read = [&] { return need(opened.sale.call(sale::AskStory{address.lot})).lot; };
   const sale::LotEntry before = read();
   const Photos after = rearranged(before.photos, typed);
-  if (typed.has("FILE")) require_photos(context);
+  if (typed.has("FILE")) require_photos();
   if (after.size() < before.photos.size() && !typed.has("--reason") && before.view.state != sale::State::planned)
     fail_with(Exit::usage, "the lot has opened, so removing a photograph requires --reason; the reason is public");
-  need(save_lot_photos(need(context.cluster().level()), opened.sale, address.lot,
-                       photo_changes(before.photos, after, {}), typed["--reason"]));
+  need(save_lot_photos(opened.sale, address.lot, photo_changes(before.photos, after, {}), typed["--reason"]));
   PhotoCounts counts;
   if (const auto files = sheet::split_at(typed["FILE"], "\n"); !files.empty())
     counts = import_photos(context, opened,
@@ -109,7 +108,7 @@ void import_folder(Context& context, const TypedWords& typed) {
         section.rows.push_back(SaleRow().text("lot", lot.lot).text("file", harmless(file.string())).row);
     return context.output().list(section);
   }
-  require_photos(context);
+  require_photos();
   const PhotoCounts counts =
       import_photos(context, opened, wanted, typed.has("--reason") ? typed["--reason"] : "a photograph was replaced");
   context.output().record(SaleRow()
@@ -129,15 +128,8 @@ void change_item_photos(Context& context, const TypedWords& typed) {
   const auto read = [&] { return need(photos_of(shopping.cluster(), item.id)); };
   const auto send = [&](const products::SetItemPhotos& set) { shopping.call(set, {Remedy::see_own_items}); };
   const Photos before = read();
-  const bool is_checked = has(need(shopping.cluster().level()), Feature::cluster_rules);
   for (const PhotoChange& change : photo_changes(before, rearranged(before, typed), {}))
-    send({shopping.by(),
-          item.id,
-          change.photos,
-          change.append,
-          {},
-          change.order,
-          is_checked ? change.seen : std::nullopt});
+    send({shopping.by(), item.id, change.photos, change.append, {}, change.order, change.seen});
   PhotoCounts counts;
   for (const std::string& file : sheet::split_at(typed["FILE"], "\n")) {
     products::SetItemPhotos set{shopping.by(), item.id, {}, true};

@@ -6,6 +6,7 @@
 #include "client/office/bank/line_fits.hpp"
 #include "client/office/bank/values.hpp"
 #include "common/base/plain_text.hpp"
+#include "common/base/utf8.hpp"
 #include "common/wire/limits.hpp"
 
 namespace gavel::bank {
@@ -15,8 +16,7 @@ using ledger::BankLineState;
 using ledger::StatementLine;
 
 std::string storable_text(std::string text, std::size_t most) {
-  while (most > 0 && most < text.size() && (text[most] & 0xc0) == 0x80) --most;
-  text.resize(std::min(text.size(), most));
+  text.resize(utf8_prefix(text, most).size());
   text.erase(text.find_last_not_of(' ') + 1);
   if (!is_plain_text(text, 0, most))
     std::ranges::replace_if(
