@@ -150,7 +150,7 @@ class Secrets(ClusterTest):
         history = json.loads(self.typed("stranger", "-o json auction history winter/1"))
         self.assertEqual([(row["amount"], row["maximum"], row["outbid"]) for row in history],
                          [("2000.00 EUR", None, False), ("2200.00 EUR", None, False), ("2900.00 EUR", None, True)])
-        own = self.typed(WINNER, "-o json mine")
+        own = self.typed(WINNER, "-o json sale mine")
         self.assertEqual([amount for amount in MAXIMUM_BIDS.values() if amount not in own], [MAXIMUM_BIDS["3"]], "but for a void bid")
         self.assertIn(COMMISSION, self.typed("office", "sale show winter"))
         self.assertIn("--receipt", self.typed("rival", "sale audit winter/1", NOT_AUTHORISED))

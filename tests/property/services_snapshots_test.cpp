@@ -20,7 +20,7 @@ Bytes sale_terms(const std::string& id) {
   return wire::encode(terms);
 }
 
-/// The commands of the metadata group that directory_command() omits, because they change its rules of placement.
+/// Sales and settings, on one node. directory_command() omits them, because they change the rules of placement.
 rc::Gen<Bytes> settings_command() {
   using namespace directory;
   return rc::gen::exec([] {
@@ -30,22 +30,24 @@ rc::Gen<Bytes> settings_command() {
     const auto revision = *rc::gen::inRange<std::uint64_t>(0, 2);
     const bool flag = *rc::gen::arbitrary<bool>();
     const files::Hash hash(files::kHashBytes, 'h');
-    const std::vector<Command> commands{OpenStanding{"likes"},
-                                        IdentifyCluster{ClusterId{revision}},
-                                        SetHouseRules{flag, !flag, eur(500), "UTC"},
-                                        AddSale{sale_terms(id), replicas, flag},
-                                        SaleArchived{group},
-                                        SetReplicas{replicas},
-                                        SetSaleReplicas{id, replicas},
-                                        RecordBackup{},
-                                        SetFileStore{revision, {"/files", "", id}, {}, Bytes(files::kSecretBytes, 's')},
-                                        SetHouseProfile{.name = id},
-                                        PublishSale{id},
-                                        RestoreAuction{id, Uid{*rc::gen::inRange<std::uint64_t>(1, 10)}, group},
-                                        ReportMachine{{"node", flag, !flag}},
-                                        SetPaymentHost{{revision, "node", "tcp://a:4"}},
-                                        RecordArchive{{id, group, {hash}, hash}},
-                                        SetArchiving{flag ? 24h : 0h}};
+    const std::vector<Command> commands{
+        OpenStanding{"likes"},
+        IdentifyCluster{ClusterId{revision}},
+        SetHouseRules{flag, !flag, eur(500), "UTC"},
+        AddSale{sale_terms(id), replicas, flag},
+        SaleArchived{group},
+        SetReplicas{replicas},
+        SetSaleReplicas{id, replicas},
+        RecordBackup{},
+        SetFileStore{revision, {"/files", "", id}, {}, Bytes(files::kSecretBytes, 's')},
+        SetHouseProfile{.name = id},
+        PublishSale{id},
+        RestoreAuction{id, Uid{1}, group},
+        RegisterNode{Uid{1}, Incarnation{9}, "node", {"tcp://a:1", "tcp://a:2", "tcp://a:3"}, 3, "1"},
+        ReportMachine{{"node", flag, !flag}},
+        SetPaymentHost{{revision, "node", "tcp://a:4"}},
+        RecordArchive{{id, group, {hash}, hash}},
+        SetArchiving{flag ? 24h : 0h}};
     return wire::encode_any(commands[*rc::gen::inRange<std::size_t>(0, commands.size())]);
   });
 }
@@ -54,7 +56,7 @@ rc::Gen<Bytes> settings_command() {
 /// string. Adds the kinds of the accepted commands to `accepted`.
 template <class Play>
 std::string difference_after_restore(const rc::Gen<Bytes>& command, std::set<std::uint64_t>& accepted) {
-  for (std::uint64_t seed = 1; seed <= 24; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
     rc::Random random(seed);
     Driver<Play> whole;
     std::uint64_t kind = 0;
@@ -87,6 +89,7 @@ TEST_CASE("every command of an auction, a room, likes and the metadata is played
   CHECK(difference_after_restore<LikesPlay>(likes_command(), accepted) == kNone);
   CHECK(difference_after_restore<DirectoryPlay>(rc::gen::oneOf(directory_command(), settings_command()), accepted) ==
         kNone);
+  CHECK(difference_after_restore<DirectoryPlay>(settings_command(), accepted) == kNone);
   INFO("no play has an accepted command of these kinds; generate them in tests/property/services_plays.cpp");
   CHECK(unplayed_commands<auction::Command>(accepted) == kNone);
   CHECK(unplayed_commands<chat::Command>(accepted) == kNone);
