@@ -26,9 +26,12 @@ struct Pass {
 
 /// What a node needs to accept encrypted connections, and to connect to its peers.
 struct Lock {
-  KeyPair nodes;                 ///< All nodes of a cluster share this pair. Clients never have its secret.
-  std::uint16_t door = 0;        ///< See Pass.
-  std::vector<Bytes> listeners;  ///< The public keys that may subscribe, in addition to the nodes' key.
+  KeyPair nodes;                    ///< All nodes of a cluster share this pair. Clients never have its secret.
+  std::uint16_t door = 0;           ///< See Pass.
+  std::vector<Bytes> listeners;     ///< The public keys that may subscribe, in addition to the nodes' key.
+  std::vector<Bytes> clients = {};  ///< The public keys that a group::Host serves as clients.
+  /// Hashes a client's secret for a group::Host, which does not link libsodium itself. See keys::owner_of().
+  Bytes (*owner_of)(BytesView key, BytesView secret) = nullptr;
 };
 
 }  // namespace gavel::bus

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/keys/owner.hpp"
 
 namespace gavel::keys {
 namespace {
@@ -18,7 +19,7 @@ constexpr std::uint32_t kPorts = 3;
 constexpr std::size_t kFingerprintBytes = 10;
 
 /// The subkey IDs for key derivation. Changing one would invalidate existing keys.
-enum class Part : std::uint64_t { nodes = 1, beacons = 2, operators = 3, payments = 4, web = 5 };
+enum class Part : std::uint64_t { nodes = 1, beacons = 2, operators = 3, payments = 4, web = 5, clients = 6 };
 
 const unsigned char* raw(BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); }
 unsigned char* raw(Bytes& bytes) { return reinterpret_cast<unsigned char*>(bytes.data()); }
@@ -71,6 +72,8 @@ Key share_of(const Key& house, Holder holder) {
       return {holder, house.open, drawn_from(house.secret, Part::payments), house.has_join_code};
     case Holder::web:
       return {holder, house.open, drawn_from(house.secret, Part::web), house.has_join_code};
+    case Holder::clients:
+      return {holder, house.open, drawn_from(house.secret, Part::clients), house.has_join_code};
     case Holder::everybody:
       break;
   }
@@ -95,9 +98,11 @@ std::string fingerprint(const OpenKey& key) {
 std::string short_name(const std::string& fingerprint) { return "…" + fingerprint.substr(fingerprint.rfind('-') + 1); }
 
 bus::Lock lock_of(const Key& house) {
-  return {own_pair(drawn_from(house.secret, Part::nodes)),
-          ports_beyond(house.open),
-          {own_pair(drawn_from(house.secret, Part::operators)).open}};
+  return {.nodes = own_pair(drawn_from(house.secret, Part::nodes)),
+          .door = ports_beyond(house.open),
+          .listeners = {own_pair(drawn_from(house.secret, Part::operators)).open},
+          .clients = {own_pair(drawn_from(house.secret, Part::clients)).open},
+          .owner_of = owner_of};
 }
 
 bus::Pass pass_of(const Key& key, const bus::KeyPair& own) {

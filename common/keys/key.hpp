@@ -1,6 +1,6 @@
 // The cluster key. All key pairs derive from one random secret: the pair that authenticates nodes, the pair that signs
-// beacons, and one each for operators, web servers and the payment service. Those three get only their own secret.
-// OpenKey is the public part.
+// beacons, and one each for operators, web servers, the payment service and the clients of a library group. Those four
+// get only their own secret. OpenKey is the public part.
 #pragma once
 
 #include <cstddef>
@@ -31,7 +31,8 @@ enum class Holder : std::uint8_t {
   nodes,
   operators,
   payments,  ///< The payment service.
-  web        ///< The web servers.
+  web,       ///< The web servers.
+  clients    ///< The clients of a group::Host. They can neither join the group nor subscribe to it.
 };
 
 struct Key {
@@ -51,7 +52,7 @@ std::string fingerprint(const OpenKey& key);
 /// The end of a fingerprint, such as "…e3a1", for messages that compare two keys.
 std::string short_name(const std::string& fingerprint);
 
-/// A node's server credentials. They also allow operators to subscribe.
+/// A node's server credentials. They also allow operators to subscribe, and name the client key.
 bus::Lock lock_of(const Key& house);
 /// The holder's client credentials. A cluster key connects as an operator. `own` is used only with a public key.
 bus::Pass pass_of(const Key& key, const bus::KeyPair& own = {});

@@ -21,6 +21,14 @@ tl::unexpected<Error> failed(const std::string& path, const char* what) {
   return fail(ErrorCode::io, path + what + std::strerror(errno));
 }
 
+Result<Key> read_cluster_key(const std::string& path) {
+  auto file = read_key(path);
+  if (!file) return tl::unexpected<Error>(file.error());
+  if (file->key.holder != Holder::nodes)
+    return fail(path + " is a public or derived key, which members cannot use; give them the cluster key itself");
+  return std::move(file->key);
+}
+
 }  // namespace
 
 Result<KeyFile> read_key(const std::string& path) {
@@ -43,12 +51,15 @@ Result<KeyFile> read_key(const std::string& path) {
   return KeyFile{*std::move(key), others_can_read && secret};
 }
 
-Result<bus::Lock> read_lock(const std::string& path) {
+Result<bus::Lock> read_lock(const std::string& path) { return read_cluster_key(path).map(lock_of); }
+
+Result<bus::Pass> read_client_key(const std::string& path) {
   const auto file = read_key(path);
   if (!file) return tl::unexpected<Error>(file.error());
-  if (file->key.holder != Holder::nodes)
-    return fail(path + " is a public or derived key, which members cannot use; give them the cluster key itself");
-  return lock_of(file->key);
+  if (file->key.holder != Holder::clients)
+    return fail(path + " is " + what_is(file->key.holder) +
+                ", but a client needs the client key; run `gavel cluster keygen --from GROUP-KEY --client client.key`");
+  return pass_of(file->key);
 }
 
 Result<void> write_key(const std::string& path, const Key& key) {
@@ -69,5 +80,10 @@ Result<void> write_key(const std::string& path, const Key& key) {
 }
 
 Result<void> write_new_key(const std::string& path) { return write_key(path, key_from(bus::random_bytes(kKeyBytes))); }
+
+Result<void> write_client_key(const std::string& from, const std::string& path) {
+  return read_cluster_key(from).and_then(
+      [&](const Key& key) { return write_key(path, share_of(key, Holder::clients)); });
+}
 
 }  // namespace gavel::keys

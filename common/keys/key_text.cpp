@@ -26,7 +26,7 @@ struct Kind {
   std::string_view comment;
 };
 
-constexpr std::array<Kind, 5> kKinds{{
+constexpr std::array<Kind, 6> kKinds{{
     {Holder::nodes, "gavel house key", "a cluster key",
      "Anyone with this file can run a node and read all cluster traffic. Keep it readable by the nodes only."},
     {Holder::operators, "gavel operators key", "an operator key",
@@ -36,6 +36,8 @@ constexpr std::array<Kind, 5> kKinds{{
     {Holder::web, "gavel web key", "a web key",
      "Anyone with this file can send requests on behalf of any number of visitors. Keep it readable by its owner "
      "only."},
+    {Holder::clients, "gavel client key", "a client key",
+     "Anyone with this file can send commands and queries to the group. Keep it readable by its owner only."},
     {Holder::everybody, "gavel public key", "a public key", "This file is public. Bidders need it to connect."},
 }};
 

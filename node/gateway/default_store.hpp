@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "node/gateway/gathered.hpp"
+#include "common/hosting/gathered.hpp"
 #include "node/gateway/request_ids.hpp"
 #include "node/host/placement.hpp"
 

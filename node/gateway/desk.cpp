@@ -3,6 +3,7 @@
 #include <utility>
 #include <variant>
 
+#include "common/hosting/calls.hpp"
 #include "common/unicode/search.hpp"
 #include "common/unicode/unicode.hpp"
 #include "common/wire/msgpack.hpp"
@@ -11,7 +12,6 @@
 #include "common/wire/shop/rows.hpp"
 #include "node/access/likeness.hpp"
 #include "node/access/permissions.hpp"
-#include "node/gateway/calls.hpp"
 #include "node/gateway/password_requests.hpp"
 
 namespace gavel::gateway {
@@ -46,11 +46,10 @@ bool is_question(const wire::Call& call) {
   return call.kind == wire::CallKind::query || call.kind == wire::CallKind::local;
 }
 
-std::vector<std::vector<std::string>> cases_for(std::string text, const std::vector<std::string>& words, Level level) {
+std::vector<std::vector<std::string>> cases_for(std::string text, const std::vector<std::string>& words) {
   constexpr std::size_t kLongest = 1024;  // The service refuses longer searches.
   for (const auto& word : words) text += word;
-  const std::string_view search = std::string_view(text).substr(0, kLongest);
-  return has(level, Feature::folded_search) ? unicode::other_spellings(search) : unicode::other_cases(search);
+  return unicode::other_spellings(std::string_view(text).substr(0, kLongest));
 }
 
 }  // namespace
@@ -125,24 +124,17 @@ Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, host::
   };
   if (is_question(call)) {
     if (auto question = wire::decode_any<products::Question>(call.body)) {
-      const auto* metadata = replicas_.find(kDirectoryGroup);
-      const Level level = metadata ? metadata->replica->level() : kFirstLevel;
-      const bool upgraded = level >= 3;
       if (auto* find = std::get_if<products::FindItems>(&*question)) {
-        if (!upgraded)
-          return {
-              refused<products::Refused>(call, Refusal::malformed, "text search needs feature level 3 on all nodes")};
         find->text = unicode::normalized(find->text, unicode::Form::nfc);
-        find->cases = cases_for(find->category, {find->text}, level);
+        find->cases = cases_for(find->category, {find->text});
         // No item has an ID below 1, so the service still checks the search, and then finds nothing.
-        if (has(level, Feature::folded_search) && unicode::is_only_punctuation(find->text)) find->before = 1;
+        if (unicode::is_only_punctuation(find->text)) find->before = 1;
         call.body = wire::encode_any(*question);
         return {};
       }
       auto* search = std::get_if<products::Search>(&*question);
       if (!search) return pass_on(*question);
-      search->cases.clear();
-      if (upgraded) search->cases = cases_for(search->category, search->keywords, level);
+      search->cases = cases_for(search->category, search->keywords);
       call.body = wire::encode_any(*question);
       return {};
     }
@@ -169,9 +161,7 @@ Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, host::
   if (!denial.message.empty())
     return {refused<products::Refused>(call, Refusal::forbidden, denial.message, denial.refusal)};
   by.session = {};
-  if (session->profile.role == shop::AccountRole::house &&
-      has(replicas_.find(kDirectoryGroup)->replica->level(), Feature::lot_handover))
-    by.session.bytes = products::kAdminSession;
+  if (session->profile.role == shop::AccountRole::house) by.session.bytes = products::kAdminSession;
   return {};
 }
 

@@ -4,11 +4,11 @@
 #include <set>
 #include <utility>
 
+#include "common/hosting/calls.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/file_messages.hpp"
 #include "node/access/file_receipts.hpp"
 #include "node/access/file_seals.hpp"
-#include "node/gateway/calls.hpp"
 #include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
@@ -132,7 +132,6 @@ class FileRequests::Decision {
 
   /// Keeps a file that is part of an archive. While an archived sale is not stored, any file may be its photograph.
   bool keeps_for_archives(const files::Hash& hash) {
-    if (!has(requests_.replicas_.find(kDirectoryGroup)->replica->level(), Feature::stored_archives)) return false;
     const DirectoryState& state = requests_.placement_.directory()->state();
     bool keeps = std::ranges::any_of(state.sales, [&state](const auto& one) {
       const auto stored = state.archives.find(one.second.group);
@@ -281,14 +280,7 @@ void FileRequests::take(Now now, BytesView routing_id, const Client& client, wir
   if (!request)
     return gathered_.add(routing_id, declined(call, wire::AnswerStatus::malformed, request.error().message));
   if (!gathered_.has_room()) return retry("too many requests are queued on this node");
-  if (!setting()) {
-    const auto* directory = replicas_.find(kDirectoryGroup);
-    if (!directory || !directory->serves() || !placement_.current() ||
-        directory->replica->level() >= files::kFilesSince)
-      return retry("this node is still catching up with the cluster");
-    return respond(routing_id, call.id,
-                   file_refusal(Problem::not_found, "the cluster has no file store until all its nodes are upgraded"));
-  }
+  if (!setting()) return retry("this node is still catching up with the cluster");
 
   const Digest digest = digest_of(call.body);
   std::size_t of_client = 0;

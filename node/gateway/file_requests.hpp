@@ -5,11 +5,11 @@
 #include <map>
 #include <optional>
 
+#include "common/hosting/gathered.hpp"
 #include "common/wire/stored_file.hpp"
 #include "node/gateway/archive_cache.hpp"
 #include "node/gateway/clients.hpp"
 #include "node/gateway/default_store.hpp"
-#include "node/gateway/gathered.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/host/placement.hpp"
 

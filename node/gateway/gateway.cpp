@@ -4,9 +4,7 @@
 #include <variant>
 
 #include "common/base/print.hpp"
-#include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
-#include "common/wire/limits.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/refusals.hpp"
@@ -21,36 +19,16 @@ namespace {
 
 /// How long a client is to wait for a node that is only just coming to know what it is asked about.
 constexpr Duration kJoining = 50ms;
-/// ... and for one that has not applied yet what others have.
-constexpr Duration kBehind = 5ms;
 /// Who lists no node for longer than this is not just starting. Its status says what is wrong.
 constexpr Duration kLearns = 4s;
-/// How long a client waits before it asks again for a group that is unavailable.
-constexpr Duration kUnavailablePause = 100ms;
 /// How long a client waits after a failed hash. Memory rarely becomes free sooner.
 constexpr Duration kHashFailurePause = 1s;
-/// How long a request waits before the gateway reports a delay, and how often that is repeated. Both together must
-/// be shorter than a client's first attempt.
-constexpr Duration kDelayReportInterval = 200ms;
-/// Only clients that get the codes of errors are also sent these reports.
-constexpr Level kDelayReportSince = level_of(Feature::refusal_codes);
 
 constexpr const char* kWebServerOnly = "only a web server may send requests on behalf of visitors";
 constexpr const char* kNoStateYet = "this node has not received the group's state yet";
 constexpr const char* kStillUpgrading =
-    "the cluster is still upgrading its data; start every node with the new release, or run `gavel node remove` for "
+    "the cluster is still upgrading its data; start every node with the new release, or run `gavel cluster remove` for "
     "one that is gone";
-
-/// What is wrong with a call as such, whatever its group says of it; empty if nothing is.
-std::string objection_to(const wire::Call& call) {
-  if (call.body.size() > wire::kMaxRequestBytes)
-    return "a request of " + std::to_string(call.body.size()) + " bytes exceeds the limit of " +
-           std::to_string(wire::kMaxRequestBytes);
-  const bool named = call.session && call.number;
-  if (call.kind == wire::CallKind::command && !named)
-    return "a command needs a session and a request number, both at least 1";
-  return {};
-}
 
 /// Reads and new sessions never wait. Neither does the removal of a node, because a missing node delays the upgrade.
 bool waits_for_upgrade(const host::Replicas& replicas, const wire::Call& call) {
@@ -60,10 +38,6 @@ bool waits_for_upgrade(const host::Replicas& replicas, const wire::Call& call) {
   };
   return call.kind == wire::CallKind::command && (is_too_old(kDirectoryGroup) || is_too_old(call.group)) &&
          wire::claimed_kind(call.body) != directory::RemoveNode::kKind;
-}
-
-std::string too_many_in_frame() {
-  return "a frame may contain at most " + std::to_string(wire::kMostGathered) + " requests";
 }
 
 /// Under which a node's calls wait here. ZeroMQ gives connections names of 5 bytes where they begin with a zero.
@@ -91,20 +65,16 @@ concept RequestToGateway =
   message.id;
 };
 
-wire::RequestKind kind_for(wire::CallKind kind) {
-  switch (kind) {
-    case wire::CallKind::open:
-      return wire::RequestKind::open;
-    case wire::CallKind::command:
-      return wire::RequestKind::command;
-    case wire::CallKind::mark:
-      return wire::RequestKind::mark;
-    case wire::CallKind::query:
-    case wire::CallKind::local:
-      break;
+/// Where the Front puts its frames.
+struct ClientOutlet {
+  host::NodeEffects& effects;
+  host::Counters& counters;
+
+  void operator()(BytesView routing_id, Bytes&& frame) const {
+    effects.clients.push_back({Bytes(routing_id), std::move(frame)});
+    counters.count_out(effects.clients.back().frame);
   }
-  return wire::RequestKind::query;
-}
+};
 
 }  // namespace
 
@@ -120,9 +90,9 @@ Gateway::Gateway(const host::NodeSetup& setup, host::Replicas& replicas, host::P
       unavailability_(setup, replicas, placement, mesh),
       operations_(setup, replicas, placement, faults, backup_export, group_restore, group_recovery),
       report_(std::move(report)),
-      calls_(setup.seed ^ 0xca115),
+      front_({setup.cluster, {}, setup.self.uid, setup.self.incarnation}, setup.seed ^ 0xca115),
       passing_(setup, placement, mesh),
-      log_ins_(replicas, placement, passing_, gathered_),
+      log_ins_(replicas, placement, passing_, front_.gathered),
       guard_(setup, replicas, placement, log_ins_, parties_, counters),
       desk_(replicas, placement, log_ins_) {}
 
@@ -147,30 +117,21 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
     ++counters_.clients_refused;
     return;
   }
-  if (auto* known = clients_.find(routing_id)) {
+  if (auto* known = front_.clients.find(routing_id)) {
     if (!guard_.comes_from(*known))
       on_unreachable(routing_id);
     else if (!guard_.heeds(now.at, *known, frame.size()))
       return;
   }
-  const auto opened = wire::open(frame, setup_.cluster);
-  if (!opened) {
-    counters_.count(opened.error().kind);
-    return refuse(routing_id, wire::RefusedFor::not_understood, opened.error().message, effects);
+  auto received = front_.receive(now.at, routing_id, frame);
+  if (!received) {
+    auto& [refusal, level, fault] = received.error();
+    if (fault) counters_.count(*fault);
+    return refuse(routing_id, std::move(refusal), effects, level);
   }
-  const auto announced = std::min<std::uint64_t>(opened->envelope.incarnation.value, kLevel);
-  const Level level = std::max(static_cast<Level>(announced), kFirstLevel);
-  auto message = opened->body<wire::FromClient>();
-  if (!message) {
-    ++counters_.refused_malformed;
-    return refuse(routing_id, wire::RefusedFor::not_understood, message.error().message, effects, level);
-  }
-  if (const auto* hello = std::get_if<wire::Hello>(&*message)) return greet(now, routing_id, *hello, level, effects);
-  auto* client = clients_.find(routing_id);
-  if (!client)
-    return refuse(routing_id, wire::RefusedFor::unknown_client,
-                  "this gateway does not know the client, or has dropped it; send Hello first", effects, level);
-  client->heard = now.at;
+  if (const auto* hello = std::get_if<wire::Hello>(&received->message))
+    return greet(now, routing_id, *hello, received->level, effects);
+  Client* client = received->client;
   std::visit(
       [&]<class Message>(Message& m) {
         if constexpr (RequestToGateway<Message>) {
@@ -184,27 +145,26 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
         else if constexpr (!std::same_as<Message, wire::Hello>)
           on(now, routing_id, m, effects);
       },
-      *message);
+      received->message);
 }
 
 void Gateway::greet(Now now, BytesView routing_id, const wire::Hello& hello, Level level, host::NodeEffects& effects) {
-  if (const auto* former = clients_.find(routing_id); former && former->id != hello.client) on_unreachable(routing_id);
+  if (const auto* former = front_.clients.find(routing_id); former && former->id != hello.client)
+    on_unreachable(routing_id);
   if (hello.for_visitors && !guard_.may_serve_visitors())
-    return refuse(routing_id, wire::RefusedFor::not_understood,
-                  "a web server needs its own key: run `gavel cluster keygen --from CLUSTER_KEY --web web.key`",
+    return refuse(routing_id,
+                  {"a web server needs its own key: run `gavel cluster keygen --from CLUSTER_KEY --web web.key`",
+                   wire::RefusedFor::not_understood},
                   effects, level);
-  const bool is_new = !clients_.find(routing_id);
+  const bool is_new = !front_.clients.find(routing_id);
   if (is_new) {
     if (const auto elsewhere = balancer_.judge(now.at, own(), hello, neighbours(now))) {
       ++counters_.clients_sent_on;
       return send(routing_id, *elsewhere, effects);
     }
   }
-  auto* client = clients_.welcome(now.at, routing_id, hello, level);
-  if (!client)
-    return refuse(routing_id, wire::RefusedFor::full,
-                  "this gateway has reached its limit of " + std::to_string(Clients::kMost) + " clients", effects,
-                  level);
+  auto* client = front_.clients.welcome(now.at, routing_id, hello, level);
+  if (!client) return refuse(routing_id, Front::too_many_clients(), effects, level);
   if (is_new) guard_.identify(*client);
   ++counters_.clients_welcomed;
   send(routing_id, welcome(now), effects, level);
@@ -217,17 +177,13 @@ wire::Welcome Gateway::welcome(Now now) const {
 }
 
 void Gateway::greet_again(Now now, host::NodeEffects& effects) {
-  for (const auto& [routing_id, client] : clients_.all())
+  for (const auto& [routing_id, client] : front_.clients.all())
     if (client.level > kFirstLevel) send(routing_id, welcome(now), effects, client.level);
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects) {
-  if (credential.secret.size() < wire::kLeastSecret || credential.secret.size() > wire::kMostSecret)
-    return refuse(routing_id, wire::RefusedFor::too_much,
-                  "a client's secret must have " + std::to_string(wire::kLeastSecret) + " to " +
-                      std::to_string(wire::kMostSecret) + " bytes",
-                  effects);
-  guard_.on_credential(now, *clients_.find(routing_id), credential, effects);
+  if (auto refusal = objection_to(credential)) return refuse(routing_id, *std::move(refusal), effects);
+  guard_.on_credential(now, *front_.clients.find(routing_id), credential, effects);
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::ReportSiteDown& report, host::NodeEffects& effects) {
@@ -236,16 +192,15 @@ void Gateway::on(Now now, BytesView routing_id, const wire::ReportSiteDown& repo
 }
 
 void Gateway::on(Now now, BytesView routing_id, wire::Call& call, host::NodeEffects& effects) {
-  take(now, routing_id, *clients_.find(routing_id), call, effects);
+  take(now, routing_id, *front_.clients.find(routing_id), call, effects);
 }
 
 void Gateway::on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::NodeEffects& effects) {
-  auto& client = *clients_.find(routing_id);
+  auto& client = *front_.clients.find(routing_id);
   if (!client.for_visitors)
     return answer(routing_id, with_code("web_server_only"_code,
                                         declined(visit.call, wire::AnswerStatus::forbidden, kWebServerOnly)));
-  const auto secret = visit.who.credential.secret.size();
-  if (secret < wire::kLeastSecret || secret > wire::kMostSecret || visit.who.address.size() > wire::kMaxVisitorAddress)
+  if (objection_to(visit.who.credential) || visit.who.address.size() > wire::kMaxVisitorAddress)
     return answer(routing_id, declined(visit.call, wire::AnswerStatus::malformed,
                                        "a visitor needs a valid client secret and an address of at most " +
                                            std::to_string(wire::kMaxVisitorAddress) + " bytes"));
@@ -253,11 +208,11 @@ void Gateway::on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::
 }
 
 void Gateway::on(Now now, BytesView routing_id, wire::VisitorCalls& gathered, host::NodeEffects& effects) {
-  if (gathered.calls.size() > wire::kMostGathered)
-    return refuse(routing_id, wire::RefusedFor::too_much, too_many_in_frame(), effects);
+  if (auto refusal = objection_to_frame_of(gathered.calls.size()))
+    return refuse(routing_id, *std::move(refusal), effects);
   // Any other client gets one refusal, because no rate limit would count a response to each call.
-  if (!clients_.find(routing_id)->for_visitors)
-    return refuse(routing_id, wire::RefusedFor::not_understood, kWebServerOnly, effects);
+  if (!front_.clients.find(routing_id)->for_visitors)
+    return refuse(routing_id, {kWebServerOnly, wire::RefusedFor::not_understood}, effects);
   for (auto& visit : gathered.calls) on(now, routing_id, visit, effects);
 }
 
@@ -270,117 +225,33 @@ std::string Gateway::not_joined(Now now) const {
   return out;
 }
 
-void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& call, host::NodeEffects& effects) {
-  ++counters_.calls;
-  if (auto objection = objection_to(call); !objection.empty())
-    return answer(routing_id, declined(call, wire::AnswerStatus::malformed, std::move(objection)));
-  if (waits_for_upgrade(replicas_, call)) {
-    auto response = declined(call, wire::AnswerStatus::busy, kStillUpgrading, kUnavailablePause);
-    if (client.level >= wire::kUnavailableSince) response.body = wire::kUnavailable;
-    return decline(now, routing_id, client, call.group, std::move(response));
-  }
-  const bool passed_here = node_named(routing_id).has_value();
-  // A sale's invoices may be in the ledger, which this node need not have.
-  if (call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == sale::AskInvoices::kKind)
-    call.kind = wire::CallKind::query;
-  if (!passed_here)
-    if (auto refusal = guard_.check(now, client, call, effects))
-      return decline_access(now, routing_id, client, call.group, *std::move(refusal));
-  if (!passed_here && FileRequests::is_request(call)) return files_.take(now, routing_id, client, call, effects);
-  if (!passed_here)
-    if (auto refusal = files_.check_receipts(now, call)) return answer(routing_id, *std::move(refusal));
-  const bool is_read = call.kind == wire::CallKind::query || call.kind == wire::CallKind::local;
-  const auto reach = is_read && placement_.reads_from_archive(now.at, call.group)
-                         ? host::Placement::Reach::unknown
-                         : placement_.reach(now, call.group, effects);
-  if (reach == host::Placement::Reach::unknown && archives_.archived_sale(call.group) != nullptr)
-    return take_for_archive(now, routing_id, client, call, passed_here, effects);
-  if (passed_here && (reach != host::Placement::Reach::here || ends_ || replicas_.find(call.group)->defers_to_peers()))
-    return answer(routing_id,
-                  declined(call, wire::AnswerStatus::unknown_group, "this node has no replica of the group"));
-  bool elsewhere = false;
-  switch (reach) {
-    case host::Placement::Reach::here:
-      // A client reads its login before it bids, and does not try another node for a local read.
-      elsewhere = call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == customers::AskSession::kKind &&
-                  replicas_.find(call.group)->defers_to_peers();
-      break;
-    case host::Placement::Reach::elsewhere:
-      elsewhere = true;
-      break;
-    case host::Placement::Reach::unknown:
-      return answer(routing_id, declined(call, wire::AnswerStatus::unknown_group,
-                                         "group " + print(call.group) + " does not exist"));
-    case host::Placement::Reach::not_yet:
-      ++counters_.calls_busy;
-      return decline(now, routing_id, client, call.group,
-                     declined(call, wire::AnswerStatus::busy,
-                              placement_.settled(now.at) ? kNoStateYet : not_joined(now), kJoining));
-  }
-  if (!gathered_.has_room()) return answer(routing_id, busy(call));
-  if (passed_here && StaffLog::is_passed_entry(call)) {
-    staff_log_.take_passed(call);
-    return answer(routing_id, declined(call, wire::AnswerStatus::ok, {}));
-  }
-  if (!passed_here && SaleLists::is_request(call) && placement_.directory() && placement_.current()) {
-    if (auto response = sale_lists_.take(now, routing_id, client, call, effects))
-      return decline_access(now, routing_id, client, call.group, *std::move(response));
-    ++client.calls;
-    return;
-  }
-  Desk::Seen seen;
-  if (desk_.serves(call.group)) {
-    const auto place = passed_here ? Desk::Place::at_the_replica
-                       : elsewhere ? Desk::Place::at_the_client
-                                   : Desk::Place::both;
-    seen = desk_.look_at(now, call, place, effects);
-  }
-  if (seen.answer) {
-    if (seen.answer->status == wire::AnswerStatus::busy) ++counters_.calls_busy;
-    return decline_access(now, routing_id, client, call.group, *std::move(seen.answer));
-  }
-  if (!elsewhere) {
-    if (call.kind == wire::CallKind::local) return answer_locally(now, routing_id, client, call);
-    if (auto objection = objection_to_session(now.at, client, call))
-      return decline(now, routing_id, client, call.group, *std::move(objection));
-  }
-  submit(now, routing_id, client, call, seen.request ? &*seen.request : nullptr, elsewhere, effects);
-}
-
 void Gateway::on(Now now, BytesView routing_id, wire::Calls& gathered, host::NodeEffects& effects) {
-  if (gathered.calls.size() > wire::kMostGathered)
-    return refuse(routing_id, wire::RefusedFor::too_much, too_many_in_frame(), effects);
-  if (!gathered_.has_room()) {  // not even to say no to each of them
+  if (auto refusal = objection_to_frame_of(gathered.calls.size()))
+    return refuse(routing_id, *std::move(refusal), effects);
+  if (!front_.gathered.has_room()) {  // not even to say no to each of them
     ++counters_.calls_busy;
     return;
   }
-  auto& client = *clients_.find(routing_id);
+  auto& client = *front_.clients.find(routing_id);
   for (auto& call : gathered.calls) take(now, routing_id, client, call, effects);
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::Watch& watch, host::NodeEffects& effects) {
-  host::EventPlace after{watch.slot, watch.index};
-  const bool from_now_on = after == host::EventPlace{};
-  if (watch.topic.size() > kMaxTopic)
-    return refuse(routing_id, wire::RefusedFor::too_much,
-                  "a topic may have at most " + std::to_string(kMaxTopic) + " bytes", effects);
+  if (auto refusal = objection_to(watch)) return refuse(routing_id, *std::move(refusal), effects);
   if (placement_.given_up(watch.group))
     return send(routing_id, wire::PushedGap{watch.group, wire::kNoMoreEvents, watch.topic}, effects);
   if (placement_.reach(now, watch.group, effects) == host::Placement::Reach::elsewhere)
     return send(routing_id, passing_.way_to(now.at, watch.group), effects);
   const auto* hosted = replicas_.find(watch.group);
-  if (from_now_on) after = host::after_slot(hosted ? hosted->replica->commit() : Slot{});
-  const Watches::Topic topic{watch.group, watch.topic};
-  const auto most = clients_.find(routing_id)->for_visitors ? Watches::kMostOfServer : Watches::kMostOfOne;
-  if (!watches_.watch(routing_id, topic, after, most))
-    return refuse(routing_id, wire::RefusedFor::too_much,
-                  "a client may watch at most " + std::to_string(most) + " topics", effects);
-  if (hosted) watches_.pump(now.at, routing_id, topic, hosted->history, pusher(now, effects));
+  const auto most = front_.clients.find(routing_id)->for_visitors ? Watches::kMostOfServer : Watches::kMostOfOne;
+  if (auto refusal = front_.watch(now.at, routing_id, watch, most, hosted ? &hosted->history : nullptr,
+                                  hosted ? hosted->replica->commit() : Slot{}, pusher(now, effects)))
+    return refuse(routing_id, *std::move(refusal), effects);
   report_stall(now, routing_id, watch.group, effects);
 }
 
 void Gateway::report_stall(Now now, BytesView routing_id, GroupId group, host::NodeEffects& effects) {
-  const Client& client = *clients_.find(routing_id);
+  const Client& client = *front_.clients.find(routing_id);
   if (client.level < wire::WatchStalled::kSince) return;
   // The cause names the sale, so it must not be sent for a draft that the client may not see.
   if (auto cause = unavailability_.cause(now, group);
@@ -400,32 +271,21 @@ void Gateway::report_delays(Now now, host::NodeEffects& effects) {
   if (mesh_.any_disk_is_slow(now.at)) report_slow_disks(now, effects);
 }
 
-// The client repeats its request, and submit() declines the repeat as unavailable, which makes it try another node.
-// `busy` would claim that nothing was done, but the request stays pending and can commit when the network heals.
-// An older client gets nothing: it leaves only a gateway that does not respond.
 void Gateway::release_waiting_clients(Now now) {
-  for (const auto& [group, waiters] : calls_.waiting_for_quorum(now.at - kDelayReportInterval)) {
-    wire::Answer response;
-    response.status = wire::AnswerStatus::lost;
-    response.message = unavailability_.cause(now, group);
-    if (response.message.empty()) continue;
-    if (cluster::broken(cluster::Mistake::declines_pending_bids)) response.status = wire::AnswerStatus::busy;
-    if (cluster::broken(cluster::Mistake::expires_pending_bids)) response.status = wire::AnswerStatus::expired;
-    for (Waiter* waiter : waiters) {
-      const auto* client = clients_.find(waiter->routing_id);
-      if (!client || client->visit != waiter->visit || client->level < kDelayReportSince) continue;
-      waiter->is_answered = true;
-      response.id = waiter->call;
-      answer_at(client->level, waiter->routing_id, wire::Answer(response));
-    }
-  }
+  front_.release_waiters(
+      now.at, [&](GroupId group) { return unavailability_.cause(now, group); },
+      [this](const Client& client, BytesView routing_id, wire::Answer&& response) {
+        if (cluster::broken(cluster::Mistake::declines_pending_bids)) response.status = wire::AnswerStatus::busy;
+        if (cluster::broken(cluster::Mistake::expires_pending_bids)) response.status = wire::AnswerStatus::expired;
+        answer_at(client.level, routing_id, std::move(response));
+      });
 }
 
 // An Answer would end the attempt, and WatchStalled would make a watcher report an outage. Operated has neither effect.
 void Gateway::report_slow_disks(Now now, host::NodeEffects& effects) {
-  for (const auto& [waiting, call] : calls_.delayed(now.at - kDelayReportInterval)) {
+  for (const auto& [waiting, call] : front_.calls.delayed(now.at - kDelayReportInterval)) {
     const auto& [routing_id, group] = waiting;
-    const auto* client = clients_.find(routing_id);
+    const auto* client = front_.clients.find(routing_id);
     if (!client || client->level < kDelayReportSince || !unavailability_.cause(now, group).empty()) continue;
     if (auto slow = unavailability_.slow_disks(now, group); !slow.empty())
       send(routing_id, wire::Operated{call, false, std::move(slow)}, effects, client->level);
@@ -433,46 +293,159 @@ void Gateway::report_slow_disks(Now now, host::NodeEffects& effects) {
 }
 
 void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Unwatch& unwatch, host::NodeEffects& /*effects*/) {
-  watches_.unwatch(routing_id, {unwatch.group, unwatch.topic});
+  front_.watches.unwatch(routing_id, {unwatch.group, unwatch.topic});
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::Ping& ping, host::NodeEffects& effects) {
   send(routing_id, wire::Pong{ping.id}, effects);
-  for (const GroupId group : watches_.of(routing_id)) report_stall(now, routing_id, group, effects);
+  for (const GroupId group : front_.watches.of(routing_id)) report_stall(now, routing_id, group, effects);
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::StatusQuery& query, host::NodeEffects& effects) {
   auto report = report_(now);
   report.id = query.id;
-  send(routing_id, std::move(report), effects, clients_.find(routing_id)->level);
+  send(routing_id, std::move(report), effects, front_.clients.find(routing_id)->level);
 }
 
 void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Bye& /*bye*/, host::NodeEffects& /*effects*/) {
-  clients_.forget(routing_id);
-  watches_.forget(routing_id);
+  front_.forget(routing_id);
 }
 
 // ---- calls ------------------------------------------------------------------------------------------------------
 
-std::optional<wire::Answer> Gateway::objection_to_session(TimePoint at, const Client& client,
-                                                          const wire::Call& call) const {
-  if (call.kind != wire::CallKind::command) return {};
-  const auto& replica = *replicas_.find(call.group)->replica;
-  const auto owner = replica.owner_of(call.session);
-  if (owner && !owner->empty() && *owner != client.owner)
-    return declined(
-        call, wire::AnswerStatus::malformed,
-        "that session belongs to another client; open a new session, or send the Credential that opened it");
-  // Whose it is may stand in an entry that this node has not applied yet.
-  const Slot opened = order::Sessions::slot_of(call.session);
-  if (!owner && opened > replica.commit() && (opened <= replica.heard_of() || !replica.leader(at)))
-    return declined(call, wire::AnswerStatus::busy, "this node is still catching up with the group", kBehind);
-  return {};
+void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& call, host::NodeEffects& effects) {
+  if (admit(now, routing_id, client, call) && authorize(now, routing_id, client, call, effects))
+    dispatch(now, route_of(now, call, effects), routing_id, client, call, effects);
+}
+
+// The other node's guard has authorized the call.
+void Gateway::take_passed(Now now, BytesView name, Client& node, wire::Call& call, host::NodeEffects& effects) {
+  if (admit(now, name, node, call)) dispatch(now, route_of_passed(now, call, effects), name, node, call, effects);
+}
+
+bool Gateway::admit(Now now, BytesView routing_id, const Client& client, wire::Call& call) {
+  ++counters_.calls;
+  if (auto refusal = objection_to(call)) {
+    answer(routing_id, *std::move(refusal));
+    return false;
+  }
+  if (waits_for_upgrade(replicas_, call)) {
+    auto response = declined(call, wire::AnswerStatus::busy, {});
+    mark_unavailable(response, kStillUpgrading, client.level);
+    decline(now, routing_id, client, call.group, std::move(response));
+    return false;
+  }
+  // A sale's invoices may be in the ledger, which this node need not have.
+  if (call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == sale::AskInvoices::kKind)
+    call.kind = wire::CallKind::query;
+  return true;
+}
+
+bool Gateway::authorize(Now now, BytesView routing_id, Client& client, wire::Call& call, host::NodeEffects& effects) {
+  if (auto refusal = guard_.check(now, client, call, effects)) {
+    decline_access(now, routing_id, client, call.group, *std::move(refusal));
+    return false;
+  }
+  if (auto refusal = files_.check_receipts(now, call)) {
+    answer(routing_id, *std::move(refusal));
+    return false;
+  }
+  return true;
+}
+
+Gateway::Route Gateway::route_to_group(Now now, const wire::Call& call, host::NodeEffects& effects) {
+  using Reach = host::Placement::Reach;
+  const bool from_archive = is_read(call) && placement_.reads_from_archive(now.at, call.group);
+  switch (from_archive ? Reach::unknown : placement_.reach(now, call.group, effects)) {
+    case Reach::here:
+      return Route::here;
+    case Reach::elsewhere:
+      return Route::elsewhere;
+    case Reach::not_yet:
+      return Route::not_yet;
+    case Reach::unknown:
+      break;
+  }
+  return archives_.archived_sale(call.group) != nullptr ? Route::archive : Route::unknown_group;
+}
+
+Gateway::Route Gateway::route_of(Now now, const wire::Call& call, host::NodeEffects& effects) {
+  if (FileRequests::is_request(call)) return Route::files;
+  const Route route = route_to_group(now, call, effects);
+  if (route != Route::here && route != Route::elsewhere) return route;
+  if (!front_.gathered.has_room()) return Route::no_room;
+  if (SaleLists::is_request(call) && placement_.directory() && placement_.current()) return Route::sale_list;
+  // A client reads its login before it bids, and does not try another node for a local read.
+  const bool reads_login =
+      call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == customers::AskSession::kKind;
+  if (route == Route::here && reads_login && replicas_.find(call.group)->defers_to_peers()) return Route::elsewhere;
+  return route;
+}
+
+Gateway::Route Gateway::route_of_passed(Now now, const wire::Call& call, host::NodeEffects& effects) {
+  const Route route = route_to_group(now, call, effects);
+  if (route == Route::archive) return route;
+  if (route != Route::here || ends_ || replicas_.find(call.group)->defers_to_peers()) return Route::no_replica;
+  if (!front_.gathered.has_room()) return Route::no_room;
+  return StaffLog::is_passed_entry(call) ? Route::staff_entry : Route::here_for_node;
+}
+
+void Gateway::dispatch(Now now, Route route, BytesView routing_id, Client& client, wire::Call& call,
+                       host::NodeEffects& effects) {
+  switch (route) {
+    case Route::here:
+      return serve(now, Desk::Place::both, routing_id, client, call, effects);
+    case Route::here_for_node:
+      return serve(now, Desk::Place::at_the_replica, routing_id, client, call, effects);
+    case Route::elsewhere:
+      return serve(now, Desk::Place::at_the_client, routing_id, client, call, effects);
+    case Route::files:
+      return files_.take(now, routing_id, client, call, effects);
+    case Route::archive:
+      return take_for_archive(now, routing_id, client, call, node_named(routing_id).has_value(), effects);
+    case Route::staff_entry:
+      staff_log_.take_passed(call);
+      return answer(routing_id, declined(call, wire::AnswerStatus::ok, {}));
+    case Route::sale_list:
+      if (auto response = sale_lists_.take(now, routing_id, client, call, effects))
+        return decline_access(now, routing_id, client, call.group, *std::move(response));
+      ++client.calls;
+      return;
+    case Route::unknown_group:
+      return answer(routing_id, declined(call, wire::AnswerStatus::unknown_group,
+                                         "group " + print(call.group) + " does not exist"));
+    case Route::no_replica:
+      return answer(routing_id,
+                    declined(call, wire::AnswerStatus::unknown_group, "this node has no replica of the group"));
+    case Route::not_yet:
+      ++counters_.calls_busy;
+      return decline(now, routing_id, client, call.group,
+                     declined(call, wire::AnswerStatus::busy,
+                              placement_.settled(now.at) ? kNoStateYet : not_joined(now), kJoining));
+    case Route::no_room:
+      return answer(routing_id, busy(call));
+  }
+}
+
+void Gateway::serve(Now now, Desk::Place place, BytesView routing_id, Client& client, wire::Call& call,
+                    host::NodeEffects& effects) {
+  Desk::Seen seen;
+  if (desk_.serves(call.group)) seen = desk_.look_at(now, call, place, effects);
+  if (seen.answer) {
+    if (seen.answer->status == wire::AnswerStatus::busy) ++counters_.calls_busy;
+    return decline_access(now, routing_id, client, call.group, *std::move(seen.answer));
+  }
+  const bool elsewhere = place == Desk::Place::at_the_client;
+  if (!elsewhere && call.kind == wire::CallKind::local) return answer_locally(now, routing_id, client, call);
+  const auto* replica = elsewhere ? nullptr : replicas_.find(call.group)->replica.get();
+  if (replica != nullptr)
+    if (auto refusal = objection_to_session(*replica, now.at, client.owner, call, SessionRule::shared_if_unowned))
+      return decline(now, routing_id, client, call.group, *std::move(refusal));
+  submit(now, routing_id, client, call, seen.request ? &*seen.request : nullptr, replica, effects);
 }
 
 void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& call, desk::Request* request,
-                     bool elsewhere, host::NodeEffects& effects) {
-  const auto* replica = elsewhere ? nullptr : replicas_.find(call.group)->replica.get();
+                     const order::Replica* replica, host::NodeEffects& effects) {
   if (call.kind == wire::CallKind::open) call.body = client.owner;
   // This also declines the repeat of a pending command, whose client counts the earlier attempt as uncertain.
   // An older client would stay with this gateway if it were declined, even on the minority side of a partition.
@@ -481,24 +454,19 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
     return decline(now, routing_id, client, call.group, busy(call));
   Waiter waiter{Bytes(routing_id), call.id, client.visit};
   // Visitors share a connection, and whose session it is only the replica elsewhere knows.
-  const auto attached = client.visitor && elsewhere ? Calls::Attached::no : calls_.attach(waiter, call, elsewhere);
-  if (attached == Calls::Attached::already) return;
-  if (attached == Calls::Attached::yes) {
-    ++counters_.calls_attached;
-    ++client.calls;
-    return;
-  }
+  const auto attach = replica ? Front::Attach::to_any : client.visitor ? Front::Attach::never : Front::Attach::to_own;
   const auto most = node_named(routing_id) || client.for_visitors ? Calls::kMostPassed : Calls::kMostOfOne;
-  const bool no_room = attached == Calls::Attached::refused || client.calls >= most || calls_.full_for(call);
-  if (no_room || !(replica ? replica->accepts_requests() : passing_.has_room()))
+  const auto entered = front_.enter(client, waiter, call, attach, most);
+  if (entered == Front::Entry::attached) ++counters_.calls_attached;
+  if (entered == Front::Entry::attached || entered == Front::Entry::waiting) return;
+  if (entered == Front::Entry::full || !(replica ? replica->accepts_requests() : passing_.has_room()))
     return decline(now, routing_id, client, call.group, busy(call));
   if (const auto wait = request ? passwords_.wait_for(*request, routing_id, guard_.address_of(client)) : std::nullopt) {
     ++counters_.calls_busy;
     return answer(routing_id,
                   declined(call, wire::AnswerStatus::busy, "too many password checks are queued on this node", *wait));
   }
-  ++client.calls;
-  const auto id = calls_.begin(now.at, std::move(waiter), call);
+  const auto id = front_.begin(now.at, client, std::move(waiter), call);
   if (guard_.actor() && !node_named(routing_id))
     if (auto entry = staff_log_.entry_for(now, *guard_.actor(), call, effects))
       staff_log_.expect(id, *std::move(entry));
@@ -512,8 +480,7 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
     }
     return;
   }
-  if (elsewhere) return passing_.take(now.at, id, std::move(call), client.owner);
-  gathered_.add(call.group, {id, {kind_for(call.kind), call.session, call.number, std::move(call.body)}});
+  replica ? front_.submit(id, std::move(call)) : passing_.take(now.at, id, std::move(call), client.owner);
 }
 
 void Gateway::submit_gathered(Now now, host::NodeEffects& effects) {
@@ -522,19 +489,19 @@ void Gateway::submit_gathered(Now now, host::NodeEffects& effects) {
     finish(now, id, std::move(response));
   }
   sale_lists_.on_submitted();
-  for (auto& [group, requests] : gathered_.take_requests())
+  for (auto& [group, requests] : front_.gathered.take_requests())
     replicas_.step(now, group, order::Submit{std::move(requests)}, effects);
   for (auto& answer : passing_.send(now, counters_, effects)) on_passed_answer(now, std::move(answer), effects);
 }
 
 void Gateway::send_gathered(host::NodeEffects& effects) {
-  gathered_.take_answers(
+  front_.gathered.take_answers(
       [&](BytesView routing_id, const wire::ToClient& answers) { send_answers(routing_id, answers, effects); });
 }
 
 void Gateway::send_answers(BytesView routing_id, const wire::ToClient& answers, host::NodeEffects& effects) {
   const auto node = node_named(routing_id);
-  if (!node) return send(routing_id, answers, effects);
+  if (!node) return front_.send_answers(routing_id, answers, ClientOutlet{effects, counters_});
   wire::PassedAnswers passed{node->incarnation, {}};
   if (const auto* one = std::get_if<wire::Answer>(&answers)) passed.answers = {*one};
   if (const auto* all = std::get_if<wire::Answers>(&answers)) passed.answers = all->answers;
@@ -554,11 +521,11 @@ void Gateway::on(Now now, const wire::Member& from, wire::PassedCalls& passed, h
   const Bytes name = name_of(from);
   auto* node = nodes_.find(name);
   if (!node) node = nodes_.welcome(now.at, name, {});
-  if (!node || !gathered_.has_room()) return;  // it asks again, here or elsewhere
+  if (!node || !front_.gathered.has_room()) return;  // it asks again, here or elsewhere
   node->heard = now.at;
   for (auto& [call, owner] : passed.calls) {
     node->owner = std::move(owner);
-    take(now, name, *node, call, effects);
+    take_passed(now, name, *node, call, effects);
   }
 }
 
@@ -585,24 +552,21 @@ void Gateway::on_passed_answer(Now now, wire::Answer answer, host::NodeEffects& 
 }
 
 Client* Gateway::find(BytesView routing_id) {
-  auto* client = clients_.find(routing_id);
+  auto* client = front_.clients.find(routing_id);
   return client ? client : nodes_.find(routing_id);
 }
 
 wire::Answer Gateway::busy(const wire::Call& call) {
   ++counters_.calls_busy;
-  return declined(call, wire::AnswerStatus::busy, "too many requests are queued on this node", time_to_wait());
+  return front_.busy(call);
 }
 
 void Gateway::decline(Now now, BytesView routing_id, const Client& client, GroupId group, wire::Answer response) {
   if (response.status == wire::AnswerStatus::busy) {
-    if (auto cause = unavailability_.cause(now, group); !cause.empty()) {
-      response.message = std::move(cause);
-      response.retry_after = std::max(response.retry_after, kUnavailablePause);
-      if (client.level >= wire::kUnavailableSince) response.body = wire::kUnavailable;
-    } else {
+    if (auto cause = unavailability_.cause(now, group); !cause.empty())
+      mark_unavailable(response, std::move(cause), client.level);
+    else
       response.message += slow_disk_suffix(now, group);
-    }
   }
   answer(routing_id, std::move(response));
 }
@@ -671,42 +635,36 @@ void Gateway::finish_lists(std::vector<SaleLists::Finished> finished) {
 void Gateway::on_answer(Now now, order::Answered answered) {
   if (SaleLists::is_barrier(answered.id))
     return finish_lists(sale_lists_.on_barrier(answered.id, answered.status == wire::AnswerStatus::ok));
-  wire::Answer message;
-  message.status = answered.status;
-  message.slot = answered.slot;
-  message.body = std::move(answered.body);
-  message.session = answered.session;
-  if (answered.status == wire::AnswerStatus::busy) {
+  const order::SubmitId id = answered.id;
+  wire::Answer message = response_for(std::move(answered));
+  if (message.status == wire::AnswerStatus::busy) {
     ++counters_.calls_busy;
-    message.retry_after = time_to_wait();
-    message.message = "too many requests are queued on this node";
-    if (const auto* call = calls_.find(answered.id)) message.message += slow_disk_suffix(now, call->group);
+    front_.explain_busy(message);
+    if (const auto* call = front_.calls.find(id)) message.message += slow_disk_suffix(now, call->group);
   }
   if (LedgerRelay::refers_to_ledger(message))
-    if (const auto* call = calls_.find(answered.id)) return ledger_.take(now.at, answered.id, call->group, message);
-  finish(now, answered.id, std::move(message));
+    if (const auto* call = front_.calls.find(id)) return ledger_.take(now.at, id, call->group, message);
+  finish(now, id, std::move(message));
 }
 
 void Gateway::finish(Now now, order::SubmitId id, wire::Answer&& message) {
   if (parties_.on_answer(id, message)) return;
   ledger_.finish(id, message);
   staff_log_.on_response(id, message);
-  const auto finished = calls_.finish(id);
+  const auto finished = front_.calls.finish(id);
   if (!finished) return;
   if (finished->is_command() && !node_named(finished->waiter.routing_id)) {  // those count where the client is
     ++counters_.metrics.commands[static_cast<std::size_t>(message.status)];
     if (message.status == wire::AnswerStatus::ok) counters_.metrics.command.observe(now.at - finished->since);
   }
-  for (const auto& waiter : finished->others) answer_waiter(waiter, wire::Answer(message));
-  answer_waiter(finished->waiter, std::move(message));
+  Front::for_each_waiter(*finished, std::move(message), [this](const Waiter& waiter, wire::Answer&& response) {
+    answer_waiter(waiter, std::move(response));
+  });
 }
 
 void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   auto* client = find(waiter.routing_id);
-  if (!client || client->visit != waiter.visit) return;
-  if (client->calls > 0) --client->calls;
-  if (waiter.is_answered) return;
-  message.id = waiter.call;
+  if (!Front::end_wait(client, waiter, message)) return;
   if (client->level < wire::kUnavailableSince && wire::is_unavailable(message)) message.body.clear();
   if (client->level < kLevel && !node_named(waiter.routing_id)) Desk::fit_to_level(message.body, client->level);
   if (client->level < kLevel && !node_named(waiter.routing_id)) fit_documents_to_level(message.body, client->level);
@@ -735,9 +693,9 @@ void Gateway::on_hash_failed(Now now, const host::Hashed& hashed, host::NodeEffe
 }
 
 void Gateway::on_group_gone(Now now, GroupId group) {
-  gathered_.forget(group);
+  front_.gathered.forget(group);
   passwords_.forget(group);
-  for (const auto id : calls_.of_group(group)) {
+  for (const auto id : front_.calls.of_group(group)) {
     ++counters_.calls_lost;
     on_answer(now, {id, wire::AnswerStatus::lost, {}, {}, {}});
   }
@@ -755,11 +713,8 @@ void Gateway::answer_at(Level level, BytesView routing_id, wire::Answer&& answer
     wire::fit_refusal_to_level(answer.body, level);
   }
   ++counters_.answers;
-  gathered_.add(routing_id, std::move(answer));
+  front_.gathered.add(routing_id, std::move(answer));
 }
-
-/// Longer the more wait already, so that a crowd does not come back all at once.
-Duration Gateway::time_to_wait() const { return 10ms + Duration(50 * static_cast<std::int64_t>(calls_.size() / 8)); }
 
 // ---- watchers and upkeep ----------------------------------------------------------------------------------------
 
@@ -767,13 +722,10 @@ Watches::Push Gateway::pusher(Now now, host::NodeEffects& effects) {
   return [this, now, &effects](const Bytes& routing_id, const wire::ToClient& message) {
     // This is checked for each event, because a client can watch a group before it exists, and a login can end.
     if (const auto* pushed = std::get_if<wire::Pushed>(&message); pushed && guard_.is_draft(pushed->group)) {
-      const auto* client = clients_.find(routing_id);
+      const auto* client = front_.clients.find(routing_id);
       if (!client || guard_.hides_draft(now, *client, pushed->group, effects)) return false;
     }
     ++(std::holds_alternative<wire::Pushed>(message) ? counters_.pushes : counters_.push_gaps);
-    // First what it asked for, then what came of it.
-    gathered_.take_answers(routing_id,
-                           [&](BytesView id, const wire::ToClient& answers) { send(id, answers, effects); });
     send(routing_id, message, effects);
     return true;
   };
@@ -783,7 +735,8 @@ void Gateway::on_group_changed(Now now, GroupId group, host::NodeEffects& effect
   ledger_.on_group_changed(group);
   // Creating a pusher allocates, and most groups have no watcher.
   if (auto* hosted = replicas_.find(group))
-    watches_.pump(now.at, group, hosted->history, watches_.any_of(group) ? pusher(now, effects) : Watches::Push());
+    front_.watches.pump(now.at, group, hosted->history,
+                        front_.watches.any_of(group) ? pusher(now, effects) : Watches::Push());
 }
 
 void Gateway::push(Now now, host::NodeEffects& effects) {
@@ -791,14 +744,13 @@ void Gateway::push(Now now, host::NodeEffects& effects) {
     const auto* hosted = replicas_.find(group);
     return hosted ? &hosted->history : nullptr;
   };
-  watches_.pump_due(now.at, history_of, pusher(now, effects));
+  front_.watches.pump_due(now.at, history_of, pusher(now, effects));
 }
 
 void Gateway::on_unreachable(BytesView routing_id) {
-  if (!clients_.find(routing_id)) return;
+  if (!front_.clients.find(routing_id)) return;
   ++counters_.clients_lost;
-  clients_.forget(routing_id);
-  watches_.forget(routing_id);
+  front_.forget(routing_id);
 }
 
 void Gateway::run(Now now, host::NodeEffects& effects) {
@@ -810,35 +762,23 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   ledger_.tick();
   finish_lists(sale_lists_.run(now.at));
   staff_log_.run(now, effects);
-  guard_.run(now, clients_, effects);
+  guard_.run(now, front_.clients, effects);
   files_.run(now, effects);
   archiver_.run(now, effects);
   serve_archives(now, effects);
   nodes_.forget_idle(now.at);
-  for (const GroupId group : watches_.groups()) placement_.reach(now, group, effects);
-  for (const auto& routing_id : clients_.forget_idle(now.at)) {
-    ++counters_.clients_idle;
-    watches_.forget(routing_id);
-  }
+  for (const GroupId group : front_.watches.groups()) placement_.reach(now, group, effects);
+  counters_.clients_idle += front_.forget_idle(now.at);
   own().leaving ? send_away(now, kSentAwayAtOnce, effects) : even_out(now, effects);
 }
 
-void Gateway::refuse(BytesView routing_id, wire::RefusedFor why, std::string reason, host::NodeEffects& effects,
-                     Level level) {
+void Gateway::refuse(BytesView routing_id, wire::Refused refusal, host::NodeEffects& effects, Level level) {
   ++counters_.clients_refused;
-  if (const auto* client = clients_.find(routing_id)) level = client->level;
-  send(routing_id, wire::Refused{std::move(reason), why}, effects, level);
+  front_.refuse(routing_id, std::move(refusal), level, ClientOutlet{effects, counters_});
 }
 
 void Gateway::send(BytesView routing_id, const wire::ToClient& message, host::NodeEffects& effects, Level level) {
-  // First what it asked for, then what came of it, or where else to go.
-  const bool answers = std::holds_alternative<wire::Answer>(message) || std::holds_alternative<wire::Answers>(message);
-  if (!answers)
-    gathered_.take_answers(routing_id, [&](BytesView id, const wire::ToClient& m) { send(id, m, effects); });
-  const wire::Envelope envelope{setup_.cluster, {}, setup_.self.uid, setup_.self.incarnation};
-  // answer_at() has already fitted each answer to its client.
-  effects.clients.push_back({Bytes(routing_id), wire::seal(envelope, message, answers ? kLevel : level)});
-  counters_.count_out(effects.clients.back().frame);
+  front_.send(routing_id, message, level, ClientOutlet{effects, counters_});
 }
 
 // ---- who goes elsewhere -----------------------------------------------------------------------------------------
@@ -898,7 +838,7 @@ void Gateway::even_out(Now now, host::NodeEffects& effects) {
 
 void Gateway::send_on(std::size_t most, const std::function<std::optional<wire::Redirect>(const Client&)>& elsewhere,
                       host::NodeEffects& effects, std::uint32_t redirected_less) {
-  for (auto& [routing_id, client] : clients_.all()) {
+  for (auto& [routing_id, client] : front_.clients.all()) {
     if (most == 0) return;
     if (!client.stays || client.sent_on || client.redirected >= redirected_less) continue;
     const auto redirect = elsewhere(client);
@@ -912,26 +852,26 @@ void Gateway::send_on(std::size_t most, const std::function<std::optional<wire::
 
 wire::ClientList Gateway::list(Now now) const {
   wire::ClientList list;
-  list.total = clients_.size();
+  list.total = front_.clients.size();
   // An operator who changes the key looks for the clients that lack it, so the limit must not hide them.
   for (const auto key : {wire::KeyUsed::former, wire::KeyUsed::none, wire::KeyUsed::current})
-    for (const auto& [id, client] : clients_.all())
+    for (const auto& [id, client] : front_.clients.all())
       if (client.key_used == key && list.clients.size() < wire::kMostClients)
         list.clients.push_back({client.id, client.name, client.stays, now.at - client.heard,
-                                static_cast<std::uint32_t>(client.calls), watches_.of(id), key, client.address});
+                                static_cast<std::uint32_t>(client.calls), front_.watches.of(id), key, client.address});
   return list;
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::ClientsQuery& query, host::NodeEffects& effects) {
   auto found = list(now);
   found.id = query.id;
-  send(routing_id, std::move(found), effects, clients_.find(routing_id)->level);
+  send(routing_id, std::move(found), effects, front_.clients.find(routing_id)->level);
 }
 
 void Gateway::end_watches(host::NodeEffects& effects) {
-  for (const GroupId group : watches_.groups()) {
+  for (const GroupId group : front_.watches.groups()) {
     if (!placement_.given_up(group)) continue;
-    for (const auto& [routing_id, topic] : watches_.end(group))
+    for (const auto& [routing_id, topic] : front_.watches.end(group))
       send(routing_id, wire::PushedGap{group, wire::kNoMoreEvents, topic.name}, effects);
   }
 }

@@ -1,22 +1,19 @@
-// Clients at the edge of a node (PROTOCOL.md §3.1, §7, §9). A client says hello, calls, watches, pings; each call is
-// handed to the replica of its group and answered when that answers. Nothing here is replicated: a gateway may die at
-// any time, and its clients go on elsewhere under the same request numbers. A client can harm only itself: whatever it
-// sends is refused or bounded. clients.hpp, calls.hpp and watches.hpp hold the state, balancer.hpp says who goes
-// elsewhere, passing.hpp takes calls to nodes that have the replica; here it is decided what becomes of a frame. What
-// operators ask is for operations.hpp, who may do what for guard.hpp.
+// Decides what becomes of each frame that a client sends to a node. The Front (common/hosting/front.hpp) implements the
+// protocol, and this class adds what only an auction node has: many groups, access control (guard.hpp), redirects
+// (balancer.hpp), forwarding to other nodes (passing.hpp) and operators' requests (operations.hpp). A client can harm
+// only itself, because whatever it sends is refused or bounded.
 #pragma once
 
 #include <functional>
 #include <string>
 
+#include "common/hosting/front.hpp"
 #include "node/gateway/accounts_watch.hpp"
 #include "node/gateway/archiver.hpp"
 #include "node/gateway/balancer.hpp"
-#include "node/gateway/calls.hpp"
 #include "node/gateway/clients.hpp"
 #include "node/gateway/desk.hpp"
 #include "node/gateway/file_requests.hpp"
-#include "node/gateway/gathered.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/gateway/ledger_relay.hpp"
 #include "node/gateway/operations.hpp"
@@ -25,7 +22,6 @@
 #include "node/gateway/sale_lists.hpp"
 #include "node/gateway/site_reports.hpp"
 #include "node/gateway/staff_log.hpp"
-#include "node/gateway/watches.hpp"
 #include "node/host/counters.hpp"
 #include "node/host/mesh.hpp"
 #include "node/host/placement.hpp"
@@ -57,14 +53,14 @@ class Gateway {
   /// The group's state changed.
   void on_group_changed(Now now, GroupId group, host::NodeEffects& effects);
   // Calls gather until the loop's turn ends, and so do answers.
-  bool anything_gathered() const { return gathered_.any() || passing_.anything_waits() || ledger_.is_due(); }
+  bool anything_gathered() const { return front_.gathered.any() || passing_.anything_waits() || ledger_.is_due(); }
   /// A sole voter serves a read as it is submitted, and a sale's response can refer to the ledger.
   bool has_reads_to_forward() const { return ledger_.is_due(); }
   void submit_gathered(Now now, host::NodeEffects& effects);
   void send_gathered(host::NodeEffects& effects);
   /// Goes on with watchers that are behind, or that were not to be told yet; due at next_push().
   void push(Now now, host::NodeEffects& effects);
-  TimePoint next_push() const { return watches_.next_due(); }
+  TimePoint next_push() const { return front_.watches.next_due(); }
   /// Brings observed groups back for watchers, forgets idle clients, and sends those who stay away, a few at a time,
   /// while the directory wants this node drained or others have fewer.
   void run(Now now, host::NodeEffects& effects);
@@ -83,13 +79,29 @@ class Gateway {
   wire::ClientList list(Now now) const;
   /// The directory wants this node drained.
   bool leaving() const;
-  std::uint32_t clients() const { return static_cast<std::uint32_t>(clients_.size()); }
-  std::size_t calls_under_way() const { return calls_.size(); }
-  std::map<GroupId, TimePoint> waited_for() const { return calls_.waited_for(is_here_); }
-  std::size_t watches() const { return watches_.size(); }
-  bool uses(GroupId group) const { return watches_.any_of(group) || calls_.any_to(group, is_here_); }
+  std::uint32_t clients() const { return static_cast<std::uint32_t>(front_.clients.size()); }
+  std::size_t calls_under_way() const { return front_.calls.size(); }
+  std::map<GroupId, TimePoint> waited_for() const { return front_.calls.waited_for(is_here_); }
+  std::size_t watches() const { return front_.watches.size(); }
+  bool uses(GroupId group) const { return front_.watches.any_of(group) || front_.calls.any_to(group, is_here_); }
 
  private:
+  using Front = gateway::Front<Client>;
+  /// Where an admitted call goes. The last four decline it.
+  enum class Route : std::uint8_t {
+    here,
+    here_for_node,
+    elsewhere,
+    files,
+    archive,
+    staff_entry,
+    sale_list,
+    unknown_group,
+    no_replica,
+    not_yet,
+    no_room
+  };
+
   void greet(Now now, BytesView routing_id, const wire::Hello& hello, Level level, host::NodeEffects& effects);
   wire::Welcome welcome(Now now) const;
   void on(Now now, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects);
@@ -122,10 +134,25 @@ class Gateway {
   template <class Message>
   wire::Operated operate(Now now, BytesView routing_id, ClientId client, const Message& request,
                          host::NodeEffects& effects);
+
+  // A call is admitted, routed once, and dispatched.
   void take(Now now, BytesView routing_id, Client& client, wire::Call& call, host::NodeEffects& effects);
-  /// `request`: what the call says, if it has a password in it. `elsewhere`: it is passed on.
-  void submit(Now now, BytesView routing_id, Client& client, wire::Call& call, desk::Request* request, bool elsewhere,
-              host::NodeEffects& effects);
+  void take_passed(Now now, BytesView name, Client& node, wire::Call& call, host::NodeEffects& effects);
+  /// These two may rewrite the call. If they return false, they have responded.
+  bool admit(Now now, BytesView routing_id, const Client& client, wire::Call& call);
+  bool authorize(Now now, BytesView routing_id, Client& client, wire::Call& call, host::NodeEffects& effects);
+  /// These three can start to observe the group, so only an authorized call may reach them.
+  Route route_of(Now now, const wire::Call& call, host::NodeEffects& effects);
+  Route route_of_passed(Now now, const wire::Call& call, host::NodeEffects& effects);
+  Route route_to_group(Now now, const wire::Call& call, host::NodeEffects& effects);
+  void dispatch(Now now, Route route, BytesView routing_id, Client& client, wire::Call& call,
+                host::NodeEffects& effects);
+  void serve(Now now, Desk::Place place, BytesView routing_id, Client& client, wire::Call& call,
+             host::NodeEffects& effects);
+  /// `request` is the decoded call, if it has a password. Without a `replica`, the call is passed to another node.
+  void submit(Now now, BytesView routing_id, Client& client, wire::Call& call, desk::Request* request,
+              const order::Replica* replica, host::NodeEffects& effects);
+
   void on(Now now, const wire::Member& from, wire::PassedCalls& passed, host::NodeEffects& effects);
   void on(Now now, const wire::Member& from, wire::PassedAnswers& passed, host::NodeEffects& effects);
   /// What became of a call that was passed on.
@@ -135,8 +162,6 @@ class Gateway {
   /// To a client, or to a node that passed on what its clients asked.
   void send_answers(BytesView routing_id, const wire::ToClient& answers, host::NodeEffects& effects);
   Client* find(BytesView routing_id);
-  /// Why a command is not taken from this client under the session that it names; nothing if it is.
-  std::optional<wire::Answer> objection_to_session(TimePoint at, const Client& client, const wire::Call& call) const;
   wire::Answer busy(const wire::Call& call);
   /// Sends a response to a request that goes no further. A `busy` response gets the root cause, if there is one.
   void decline(Now now, BytesView routing_id, const Client& client, GroupId group, wire::Answer response);
@@ -159,8 +184,7 @@ class Gateway {
   void finish_lists(std::vector<SaleLists::Finished> finished);
   Watches::Push pusher(Now now, host::NodeEffects& effects);
   /// `level`: as it announced, if the client is not known.
-  void refuse(BytesView routing_id, wire::RefusedFor why, std::string reason, host::NodeEffects& effects,
-              Level level = kFirstLevel);
+  void refuse(BytesView routing_id, wire::Refused refusal, host::NodeEffects& effects, Level level = kFirstLevel);
   /// `level`: of the client; what came later than the first release is sent to whom is known to understand it.
   void send(BytesView routing_id, const wire::ToClient& message, host::NodeEffects& effects, Level level = kFirstLevel);
   /// Tells a watcher if no events of the group can arrive now.
@@ -173,7 +197,6 @@ class Gateway {
   void report_slow_disks(Now now, host::NodeEffects& effects);
   /// The same for the end of a `busy` message. Empty if no disk is slow.
   std::string slow_disk_suffix(Now now, GroupId group) const;
-  Duration time_to_wait() const;
 
   // Archived sales (gateway_archives.cpp).
   void take_for_archive(Now now, BytesView routing_id, Client& client, wire::Call& call, bool passed_here,
@@ -191,32 +214,29 @@ class Gateway {
   host::Unavailability unavailability_;
   Operations operations_;
   Report report_;
-  Clients clients_;
+  Front front_;
   Clients nodes_;  ///< that pass on what their clients ask, under names that no client's connection has
   Balancer balancer_;
-  Calls calls_;
-  Gathered gathered_;
   Passing passing_;
   LogIns log_ins_;
   SiteReports site_reports_{setup_, mesh_};
   AccountsWatch accounts_watch_{replicas_, placement_, passing_};
-  PartyLookups parties_{replicas_, placement_, passing_, gathered_};
+  PartyLookups parties_{replicas_, placement_, passing_, front_.gathered};
   Guard guard_;
   Desk desk_;
-  PasswordRequests passwords_{replicas_, placement_, passing_, gathered_};
-  StaffLog staff_log_{replicas_, placement_, passing_, gathered_, log_ins_};
+  PasswordRequests passwords_{replicas_, placement_, passing_, front_.gathered};
+  StaffLog staff_log_{replicas_, placement_, passing_, front_.gathered, log_ins_};
   ArchiveCache archives_{setup_, placement_};
-  FileRequests files_{setup_, replicas_, placement_, guard_, gathered_, staff_log_, archives_};
-  Archiver archiver_{setup_, replicas_, placement_, gathered_, files_.default_store()};
-  LedgerRelay ledger_{replicas_, placement_, passing_, gathered_};
-  SaleLists sale_lists_{replicas_, placement_, log_ins_, guard_, gathered_};
+  FileRequests files_{setup_, replicas_, placement_, guard_, front_.gathered, staff_log_, archives_};
+  Archiver archiver_{setup_, replicas_, placement_, front_.gathered, files_.default_store()};
+  LedgerRelay ledger_{replicas_, placement_, passing_, front_.gathered};
+  SaleLists sale_lists_{replicas_, placement_, log_ins_, guard_, front_.gathered};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader
   TimePoint next_delay_report_ = kLongAgo;
   /// A call counts as waited for as long as one who made it is here.
   Calls::IsHere is_here_ = [this](const Bytes& routing_id) { return find(routing_id) != nullptr; };
-  Watches watches_;
 };
 
 }  // namespace gavel::gateway

@@ -16,11 +16,11 @@ void Gateway::take_for_archive(Now now, BytesView routing_id, Client& client, wi
                            "sale " + archives_.archived_sale(call.group)->id +
                                " is archived and cannot change. To correct it, an operator must restore it")));
   const auto most = passed_here || client.for_visitors ? Calls::kMostPassed : Calls::kMostOfOne;
-  if (client.calls >= most || calls_.full_for(call) || !gathered_.has_room() || !archives_.has_room() ||
-      files_.is_setting_up())
+  Waiter waiter{Bytes(routing_id), call.id, client.visit};
+  if (front_.enter(client, waiter, call, Front::Attach::never, most) == Front::Entry::full ||
+      !front_.gathered.has_room() || !archives_.has_room() || files_.is_setting_up())
     return answer(routing_id, busy(call));
-  ++client.calls;
-  const auto id = calls_.begin(now.at, {Bytes(routing_id), call.id, client.visit}, call);
+  const auto id = front_.begin(now.at, client, std::move(waiter), call);
   if (guard_.actor() && !passed_here)
     if (auto entry = staff_log_.entry_for(now, *guard_.actor(), call, effects))
       staff_log_.expect(id, *std::move(entry));

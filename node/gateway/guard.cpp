@@ -1,26 +1,15 @@
 #include "node/gateway/guard.hpp"
 
-#include <sodium.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "common/hosting/calls.hpp"
+#include "common/keys/owner.hpp"
 #include "common/wire/file_messages.hpp"
-#include "node/gateway/calls.hpp"
 #include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
 namespace {
-
-/// Hashes a client's key and secret into the owner ID of its sessions. Either may be empty. The ID is stored in the log
-/// and in every replica, so it must not reveal them.
-Bytes owner_of(BytesView key, BytesView secret) {
-  const auto raw = [](BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); };
-  Bytes word(crypto_generichash_BYTES_MIN, '\0');
-  crypto_generichash(reinterpret_cast<unsigned char*>(word.data()), word.size(), raw(secret), secret.size(), raw(key),
-                     key.size());
-  return word;
-}
 
 std::optional<shop::Caller> caller_in(const wire::Credential& credential) {
   if (credential.account.empty() || credential.account.size() > shop::kMaxAccountBytes) return {};
@@ -46,7 +35,7 @@ void Guard::identify(Client& client) const {
   if (setup_.client_key) client.key = setup_.client_key();
   if (setup_.client_address) client.address = setup_.client_address();
   if (!client.key.empty()) {
-    client.owner = owner_of(client.key, {});
+    client.owner = keys::owner_of(client.key, {});
     const bool former = setup_.client_has_former_key && setup_.client_has_former_key();
     client.key_used = former ? wire::KeyUsed::former : wire::KeyUsed::current;
   }
@@ -56,7 +45,7 @@ void Guard::identify(Client& client) const {
 bool Guard::comes_from(const Client& client) const { return !setup_.client_key || setup_.client_key() == client.key; }
 
 void Guard::on_credential(Now now, Client& client, const wire::Credential& credential, host::NodeEffects& effects) {
-  client.owner = owner_of(client.key, credential.secret);
+  client.owner = keys::owner_of(client.key, credential.secret);
   client.log_in = caller_in(credential);
   if (client.log_in && !charge(now.at, client, {})) log_ins_.expect(now, *client.log_in, effects);
 }
@@ -67,7 +56,7 @@ bool Guard::may_serve_visitors() const {
 
 void Guard::as_visitor(Client& client, const wire::Visitor& visitor, const std::function<void()>& calls) const {
   // Omits the web server's key, so that a visitor's sessions stay valid on every server during a key rotation.
-  auto owner = std::exchange(client.owner, owner_of({}, visitor.credential.secret));
+  auto owner = std::exchange(client.owner, keys::owner_of({}, visitor.credential.secret));
   auto log_in = std::exchange(client.log_in, caller_in(visitor.credential));
   client.visitor = visitor.address;
   calls();

@@ -1,13 +1,13 @@
 // The steps that a call passes before a group sees it. The rules for single requests are in node/access.
 #include <utility>
 
+#include "common/hosting/calls.hpp"
 #include "common/wire/file_messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/access/clerk_limits.hpp"
 #include "node/access/cross_group_rules.hpp"
 #include "node/access/people_rules.hpp"
 #include "node/access/rules.hpp"
-#include "node/gateway/calls.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/gateway/older_clients.hpp"
 #include "node/host/node_setup.hpp"
@@ -134,8 +134,7 @@ class Guard::Admission final : public access::NodeFacts {
   Response consult_other_groups() {
     if (!depends_on_settings_) return {};
     const bool names_party = access::names_party(kind_);
-    const bool has_rule = access::has_cross_group_rule(kind_, call_.body, sender_.log_in, metadata().rules) &&
-                          target_has(Feature::cluster_rules);
+    const bool has_rule = access::has_cross_group_rule(kind_, call_.body, sender_.log_in, metadata().rules);
     if (!names_party && !has_rule) return {};
     auto found = guard_.parties_.identify(now_, call_, sender_.log_in, has_rule ? &metadata() : nullptr, effects_);
     if (found.pending)
@@ -155,8 +154,7 @@ class Guard::Admission final : public access::NodeFacts {
     const bool asks_bids = kind_ == sale::AskBids::kKind;
     if (!asks_bids) client_.last_kind = kind_;
     const bool audits = asks_bids && client_.last_kind == sale::AskStory::kKind && !client_.for_visitors;
-    const bool is_older =
-        client_.level < 3 || (target_has(Feature::sale_day) && !has(client_.level, Feature::sale_day));
+    const bool is_older = !has(client_.level, Feature::sale_day);
     const bool as_admin = access::objection_to({access::Role::house, {}}, sender_, metadata().rules).empty();
     call_.body = wire::encode_any(
         sale::Question(sale::Query{std::move(call_.body), client_.level, as_admin, audits && is_older, is_clerk()}));
@@ -219,11 +217,7 @@ class Guard::Admission final : public access::NodeFacts {
     return hosted != nullptr && hosted->serves() ? hosted->machine().query(question) : Bytes();
   }
 
-  /// Rooms at the first feature level have no such moderators.
-  bool sender_moderates() const override {
-    return client_.is_operator && !client_.visitor && directory_ != nullptr &&
-           guard_.replicas_.find(kDirectoryGroup)->replica->level() > kFirstLevel;
-  }
+  bool sender_moderates() const override { return client_.is_operator && !client_.visitor; }
 
   bool takes_payments() const override { return guard_.setup_.takes_payments; }
 

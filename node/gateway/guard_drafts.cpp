@@ -1,9 +1,9 @@
 // Hides draft sales from everybody but staff. A sale is never made a draft again once it is published, so a gateway
 // whose metadata is behind can only hide a sale for too long.
 #include "common/base/print.hpp"
+#include "common/hosting/calls.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
-#include "node/gateway/calls.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"
@@ -29,8 +29,7 @@ bool Guard::is_unlisted_sale(GroupId group) const {
   const auto* directory = placement_.directory();
   if (directory && directory->state().sale_by_group.contains(group)) return false;
   const auto* hosted = replicas_.find(group);
-  return hosted && hosted->serves() && hosted->machine().kind() == static_cast<std::uint16_t>(ServiceKind::sale) &&
-         hosted->replica->level() >= directory::PublishSale::kSince;
+  return hosted && hosted->serves() && hosted->machine().kind() == static_cast<std::uint16_t>(ServiceKind::sale);
 }
 
 bool Guard::is_draft(GroupId group) const {
@@ -86,7 +85,7 @@ std::optional<wire::Answer> Guard::check_sales_query(Now now, const Client& clie
   if (!ask) return {};
   ask->staff_level = 0;
   const auto* directory = placement_.directory();
-  if (directory && replicas_.find(kDirectoryGroup)->replica->level() >= directory::PublishSale::kSince) {
+  if (directory) {
     const Staff staff = is_staff(now, client, effects);
     const auto& drafts = directory->state().drafts;
     // `gavel status` lists the sales with a local read, and has to work while the accounts have no quorum.

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "node/gateway/gathered.hpp"
+#include "common/hosting/gathered.hpp"
 #include "node/gateway/passing.hpp"
 
 namespace gavel::gateway {

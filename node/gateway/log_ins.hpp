@@ -7,8 +7,8 @@
 #include <optional>
 #include <string_view>
 
+#include "common/hosting/gathered.hpp"
 #include "common/wire/shop/customers.hpp"
-#include "node/gateway/gathered.hpp"
 #include "node/gateway/passing.hpp"
 #include "node/gateway/request_ids.hpp"
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
+#include "common/hosting/gathered.hpp"
 #include "node/access/cross_group_rules.hpp"
-#include "node/gateway/gathered.hpp"
 #include "node/gateway/passing.hpp"
 #include "node/gateway/request_ids.hpp"
 

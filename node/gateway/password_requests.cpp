@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "common/base/digest.hpp"
+#include "common/hosting/calls.hpp"
 #include "common/text/link_keys.hpp"
 #include "common/totp/codes.hpp"
 #include "common/totp/totp.hpp"
@@ -12,7 +13,6 @@
 #include "common/wire/people/links.hpp"
 #include "node/access/likeness.hpp"
 #include "node/access/password_rules.hpp"
-#include "node/gateway/calls.hpp"
 #include "node/gateway/log_ins.hpp"
 
 namespace gavel::gateway {
@@ -28,12 +28,6 @@ bool is_one_of(const desk::Request& request) {
 
 bool is_released(const desk::Request& request) {
   return is_one_of<desk::Enrol, desk::Enter, desk::AddAccount, desk::ResetPassword>(request);
-}
-
-Level level_needed_by(const desk::Request& request) {
-  if (is_one_of<desk::SignInByResetLink>(request)) return desk::SignInByResetLink::kSince;
-  if (is_one_of<desk::SignInByLink, desk::CheckPassword>(request)) return level_of(Feature::account_safeguards);
-  return is_released(request) ? kFirstLevel : desk::SignIn::kSince;
 }
 
 /// Whether `password` is the account's current password, as opposed to a new one.
@@ -170,19 +164,8 @@ PasswordRequests::Outcome PasswordRequests::begin(Now now, order::SubmitId id, S
 
 PasswordRequests::Outcome PasswordRequests::start(const Turn& turn) {
   Pending& pending = turn.pending;
-  const auto* metadata = replicas_.find(kDirectoryGroup);
-  const auto* accounts = replicas_.find(pending.call.group);
-  const Level of_cluster = metadata ? metadata->replica->level() : kFirstLevel;
-  pending.level = accounts ? accounts->replica->level() : of_cluster;
   pending.name = name_in(pending.request);
   pending.proof.place = pending.sender.address;
-  if (const Level needed = level_needed_by(pending.request); pending.level < needed) {
-    if (of_cluster >= needed || !placement_.caught_up(turn.now.at)) return not_yet(LogIns::kNoAccountsYet);
-    return refusal(
-        with_code("needs_upgrade"_code,
-                  customers::Refused{shop::Refusal::conflict,
-                                     "some nodes run an older version that cannot do this. Upgrade all nodes"}));
-  }
   if (const auto* up = std::get_if<desk::SignUp>(&pending.request); up && up->setup_token) {
     if (!placement_.directory()) return not_yet(LogIns::kNoAccountsYet);
     if (people::token_hash(up->setup_token->bytes) != placement_.directory()->state().setup_token)
@@ -198,7 +181,6 @@ PasswordRequests::Outcome PasswordRequests::start(const Turn& turn) {
     const people::LinkQuestion question = people::AskVerifyLink{{people::token_hash(by_link->token.bytes)}};
     return ask_people(turn, Step::link, wire::encode_any(question));
   }
-  if (pending.level < 3 && !proves_password(pending.request)) return on_credentials(turn);
   return ask(turn, Step::credentials, pending.call.group, credentials_question(pending));
 }
 
@@ -260,17 +242,13 @@ PasswordRequests::Outcome PasswordRequests::on_answer(Now now, wire::Answer answ
 }
 
 Bytes PasswordRequests::credentials_question(const Pending& pending) {
-  const std::string& place = pending.sender.address;
-  if (pending.level < 3) return wire::encode_any(customers::Question(customers::AskPassword{pending.name, place}));
-  return wire::encode_any(customers::Question(
-      customers::AskCredentials{pending.name, access::likeness_of(unicode::folded(pending.name)), place}));
+  return wire::encode_any(customers::Question(customers::AskCredentials{
+      pending.name, access::likeness_of(unicode::folded(pending.name)), pending.sender.address}));
 }
 
 std::optional<customers::Credentials> PasswordRequests::credentials_in(BytesView answer, const std::string& name) {
   auto decoded = wire::decode_any<customers::Answer>(answer);
   if (!decoded) return {};
-  if (const auto* old = std::get_if<customers::Password>(&*decoded))
-    return customers::Credentials{old->name, old->hash.value_or(shop::PasswordHash{}), old->wait};
   auto* known = std::get_if<customers::Credentials>(&*decoded);
   if (!known) return {};
   // A name that only looks like the account's is not its name.
@@ -349,12 +327,10 @@ void PasswordRequests::compare(const Turn& turn) {
   pending.forms.pop_back();
 }
 
-/// Gateways of version 1.0.0 do not normalize, so a password is hashed as it was typed while they may be running.
 void PasswordRequests::hash_new_password(const Turn& turn) {
   const Bytes& password = *new_password_in(turn.pending.request);
   turn.pending.step = Step::new_hash;
-  turn.effects.hashing.push_back(
-      {turn.id.value, turn.pending.level < 3 ? password : access::stored_form(password), {}});
+  turn.effects.hashing.push_back({turn.id.value, access::stored_form(password), {}});
 }
 
 PasswordRequests::Outcome PasswordRequests::on_hashed(Now now, host::Hashed hashed, host::NodeEffects& effects) {

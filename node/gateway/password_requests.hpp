@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "common/hosting/gathered.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
-#include "node/gateway/gathered.hpp"
 #include "node/gateway/passing.hpp"
 
 namespace gavel::gateway {
@@ -59,7 +59,6 @@ class PasswordRequests {
     Sender sender = {};
     wire::Call call = {};  ///< Without its body.
     desk::Request request = {};
-    Level level = kFirstLevel;
     Step step = Step::nothing;
     bool asks = false;
     std::string name = {};  ///< As the client typed it, or as the people group resolved it.

@@ -10,7 +10,7 @@
 namespace gavel::gateway {
 
 enum class Requester : std::uint8_t {
-  calls,  ///< The requests of clients.
+  calls,  ///< The requests of clients, which Calls numbers itself.
   sale_lists,
   party_lookups,
   logins,
@@ -22,10 +22,7 @@ enum class Requester : std::uint8_t {
 template <Requester kRequester>
 class RequestIds {
  public:
-  /// Returns a new ID. If `places` is a power of two, `id.value % places` is `place`, an index into a table.
-  constexpr order::SubmitId next(std::uint64_t places = 1, std::uint64_t place = 0) {
-    return {kFirst + ++count_ * places + place};
-  }
+  constexpr order::SubmitId next() { return {kFirst + ++count_}; }
   static constexpr bool contains(order::SubmitId id) { return id.value - kFirst < kRange; }
 
  private:

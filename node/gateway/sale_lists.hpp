@@ -8,9 +8,9 @@
 #include <map>
 #include <vector>
 
+#include "common/hosting/calls.hpp"
+#include "common/hosting/gathered.hpp"
 #include "common/wire/services/directory.hpp"
-#include "node/gateway/calls.hpp"
-#include "node/gateway/gathered.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/gateway/request_ids.hpp"
 

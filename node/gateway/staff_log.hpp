@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "common/hosting/gathered.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "node/access/permissions.hpp"
-#include "node/gateway/gathered.hpp"
 #include "node/gateway/log_ins.hpp"
 #include "node/gateway/passing.hpp"
 #include "node/gateway/request_ids.hpp"

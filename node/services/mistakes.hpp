@@ -30,10 +30,8 @@ namespace gavel::cluster {
   X(calls_twice, "the auctioneer calls going once at every call that is proposed")                           \
   X(founds_with_voters, "a standing group is founded with the voters of the moment, not with its founders")  \
   X(standing_without_goal, "who leads a standing group leaves its members as they are")                      \
-  X(hides_gaps, "a watcher that is behind what the gateway holds is not told of the gap")                    \
   X(own_clock, "a node stamps by its machine's clock")                                                       \
   X(outage_counts, "an auction ends when it was told, though nobody could bid")                              \
-  X(keeps_first_count, "of events that replace each other a gateway keeps the first, and not the last")      \
   X(takes_namesakes, "a node takes whoever calls its cluster by the same name for one of its own")           \
   X(holds_waiting_clients, "a node that is cut off tells only new requests")                                 \
   X(declines_pending_bids, "a node that is cut off tells a waiting bid that nothing was done")               \

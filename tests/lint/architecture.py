@@ -46,6 +46,7 @@ REQUESTS = "common/requests"  # one row for each request: its reply, role, log e
 SERVE = "client/serve"  # runs the programs of a whole house
 SCREEN = "client/screen"  # full-screen terminal programs: ncurses
 MAIL = "tools/mail"
+GROUP_CLIENT = "client/library"  # the installed client of a library group
 SMALL_SERVICES = [DIRECTORY, AUCTION, ROOMS, LIKES]
 
 NODE = [REQUESTS, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE,
@@ -95,6 +96,7 @@ MAY_INCLUDE = {
     FILE_CLIENT: [BASE, WIRE, MESSAGES, BUS, PRINT, REMOTE],
     MAIN: NODE + [THREADS, FILE_STORE, ARGS, BUS, KEYS, DATABASE, SURVIVOR],
     CORE: [BASE, WIRE, MESSAGES],
+    GROUP_CLIENT: [BASE, WIRE, BUS, HOSTING, GROUP, CORE],
     # Those after BUS read backups and the data of stopped nodes, as a replica would.
     PRINT: [ARGS, BASE, WIRE, MESSAGES],
     SCREEN: [BASE, PRINT, REMOTE],
@@ -137,6 +139,9 @@ MAY_INCLUDE = {
 }
 for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB, MAIL, TOOLS):
     MAY_INCLUDE[reader].append(REQUESTS)
+for reader in (REMOTE, EXAMPLES, "tests"):
+    MAY_INCLUDE[reader].append(GROUP_CLIENT)
+MAY_INCLUDE[GATEWAY].append(KEYS)
 MAY_INCLUDE[SERVE] += [FILE_CLIENT, UNICODE]
 for reader in (CLI, TOOLS, "tests"):
     MAY_INCLUDE[reader].append(SCREEN)
@@ -164,7 +169,7 @@ MACHINE_PATH = re.compile(r"/(?<![\w./]/)([w]ork|[r]oot|[h]ome/\w+)/")
 
 # Levels 2 and 3 were released before features had names. "Above 3" is another way to write level 4.
 LEVEL = r"\b\w*(?:[lL]evel_?|Since)(?:\(\))?"
-LITERAL_LEVEL = re.compile(rf"(?!kLevel = ){LEVEL} (?:(?:[<>]=?|[=!]?=) [4-9]|(?:>|<=) 3)\b")
+LITERAL_LEVEL = re.compile(rf"(?!kLevel = |kOldestServedLevel = ){LEVEL} (?:(?:[<>]=?|[=!]?=) [4-9]|(?:>|<=) 3)\b")
 
 UNORDERED = r"(?:std::)?unordered_(?:multi)?(?:map|set)\s*<[^;{}()]*>"
 

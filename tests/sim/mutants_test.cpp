@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 
+#include "common/hosting/mistakes.hpp"
 #include "common/order/mistakes.hpp"
 #include "common/sale/mistakes.hpp"
 #include "node/services/mistakes.hpp"
@@ -53,6 +54,13 @@ GAVEL_MISTAKES(X)
     is_caught(cluster::active_mistake(), cluster::Mistake::name, #name, Mode::pool); \
   }
 GAVEL_CLUSTER_MISTAKES(X)
+#undef X
+
+#define X(name, text)                                                                \
+  TEST_CASE("a checker of the cluster fires on " #name ": " text) {                  \
+    is_caught(hosting::active_mistake(), hosting::Mistake::name, #name, Mode::pool); \
+  }
+GAVEL_HOSTING_MISTAKES(X)
 #undef X
 
 #define X(name)                                                                \

@@ -11,6 +11,7 @@
 
 #include "common/args/args.hpp"
 #include "common/base/version.hpp"
+#include "common/hosting/mistakes.hpp"
 #include "common/order/mistakes.hpp"
 #include "common/sale/mistakes.hpp"
 #include "node/services/mistakes.hpp"
@@ -71,6 +72,10 @@ Result<void> read_mistake([[maybe_unused]] const std::string& name) {
   GAVEL_CLUSTER_MISTAKES(X)
 #undef X
 #define X(mistake, text) \
+  if (name == #mistake) return hosting::active_mistake() = hosting::Mistake::mistake, Result<void>{};
+  GAVEL_HOSTING_MISTAKES(X)
+#undef X
+#define X(mistake, text) \
   if (name == #mistake) return shop::active_mistake() = shop::Mistake::mistake, Result<void>{};
   GAVEL_SHOP_MISTAKES(X)
 #undef X
@@ -125,6 +130,7 @@ void list() {
 #define X(mistake, text) std::printf("  %-30s %s\n", #mistake, text);
   GAVEL_MISTAKES(X)
   GAVEL_CLUSTER_MISTAKES(X)
+  GAVEL_HOSTING_MISTAKES(X)
   GAVEL_SHOP_MISTAKES(X)
   GAVEL_SALE_MISTAKES(X)
   GAVEL_BILLING_MISTAKES(X)

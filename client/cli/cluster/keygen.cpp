@@ -1,4 +1,4 @@
-// cluster keygen: generates a cluster key, and derives the operator, web, payment and public keys from it.
+// cluster keygen: generates a cluster key, and derives the operator, web, payment, client and public keys from it.
 #include <array>
 #include <filesystem>
 
@@ -20,6 +20,7 @@ struct Wanted {
   std::string operators;
   std::string payments;
   std::string web;
+  std::string clients;
   std::string everybody;
   bool new_join_code = false;
   bool join_code = false;
@@ -49,8 +50,8 @@ keys::Key draw_key(const std::string& after) {
 
 /// Scripts may compare the JSON value, so it keeps the words of version 1.0.0.
 std::string kind_of_key(const Output& output, keys::Holder holder) {
-  constexpr std::array kReleasedKinds{"a house's public key", "the house's key", "an operators' key",
-                                      "a payment service's key", "a web server's key"};
+  constexpr std::array kReleasedKinds{"a house's public key",    "the house's key",    "an operators' key",
+                                      "a payment service's key", "a web server's key", "a client key"};
   return output.for_people() ? keys::what_is(holder) : kReleasedKinds.at(static_cast<std::size_t>(holder));
 }
 
@@ -64,8 +65,8 @@ void make_keys(const Context& context, const Wanted& wanted) {
   if (!wanted.after.empty() && wanted.house.empty())
     fail_with(Exit::usage,
               "--after requires a file for the new key, e.g. gavel cluster keygen new.key --after cluster.key");
-  const bool only_looks =
-      wanted.operators.empty() && wanted.payments.empty() && wanted.web.empty() && wanted.everybody.empty();
+  const bool only_looks = wanted.operators.empty() && wanted.payments.empty() && wanted.web.empty() &&
+                          wanted.clients.empty() && wanted.everybody.empty();
   const auto any = keys::read_key(wanted.from);
   std::optional<keys::JoinCode> code;
   if (wanted.new_join_code) code = keys::JoinCode::generate();
@@ -87,6 +88,7 @@ void make_keys(const Context& context, const Wanted& wanted) {
   if (!wanted.operators.empty()) files.emplace_back(wanted.operators, keys::Holder::operators);
   if (!wanted.payments.empty()) files.emplace_back(wanted.payments, keys::Holder::payments);
   if (!wanted.web.empty()) files.emplace_back(wanted.web, keys::Holder::web);
+  if (!wanted.clients.empty()) files.emplace_back(wanted.clients, keys::Holder::clients);
   for (const auto& [path, holder] : files)  // Check every path before writing any file.
     if (std::filesystem::exists(std::filesystem::symlink_status(path)))
       fail_with(Exit::usage, path + " already exists, and keygen never overwrites a key; choose another name");
@@ -151,6 +153,9 @@ void add_keygen_command(args::Command& app, Context& context) {
       ->check(given)
       ->type_name("FILE");
   command->add_option("--web", wanted->web, "Write the key for gavel-web to this file")
+      ->check(given)
+      ->type_name("FILE");
+  command->add_option("--client", wanted->clients, "Write the key for clients of a library group to this file")
       ->check(given)
       ->type_name("FILE");
   command->add_option("--public", wanted->everybody, "Write the public key to this file")

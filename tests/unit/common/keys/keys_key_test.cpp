@@ -62,7 +62,8 @@ TEST_CASE("what a key signed is verified by its open part, and by no other") {
 }
 
 TEST_CASE("a key's text reads as the same key, also after a mail program had it") {
-  for (const Holder holder : {Holder::nodes, Holder::operators, Holder::payments, Holder::web, Holder::everybody}) {
+  for (const Holder holder :
+       {Holder::nodes, Holder::operators, Holder::payments, Holder::web, Holder::clients, Holder::everybody}) {
     const Key key = share_of(some_key(), holder);
     std::string text = text_of(key);
     for (const bool mangled : {false, true}) {
@@ -84,7 +85,7 @@ TEST_CASE("a key's text reads as the same key, also after a mail program had it"
 TEST_CASE("no part of the house's secret stands in what others get") {
   const Key house = some_key();
   CHECK_THAT(text_of(house), Contains("7373737373"));
-  for (const Holder holder : {Holder::operators, Holder::payments, Holder::web, Holder::everybody})
+  for (const Holder holder : {Holder::operators, Holder::payments, Holder::web, Holder::clients, Holder::everybody})
     CHECK_THAT(text_of(share_of(house, holder)), !Contains("7373737373"));
   CHECK_THAT(text_of(share_of(house, Holder::everybody)), !Contains("secret"));
 }

@@ -1,10 +1,10 @@
 // The gateway at a client's edge: what it refuses, how long it makes wait, and what watchers are told.
 #include <catch2/catch.hpp>
 
-#include "node/gateway/calls.hpp"
+#include "common/hosting/calls.hpp"
+#include "common/hosting/event_history.hpp"
+#include "common/hosting/watches.hpp"
 #include "node/gateway/clients.hpp"
-#include "node/gateway/watches.hpp"
-#include "node/host/event_history.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::gateway {

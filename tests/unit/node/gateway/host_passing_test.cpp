@@ -1,7 +1,7 @@
 // A node that serves no database and whose clients deal with the marketplace: it asks a node that does, and copies
 // nothing.
+#include "common/hosting/calls.hpp"
 #include "common/wire/passed_messages.hpp"
-#include "node/gateway/calls.hpp"
 #include "tests/unit/node/host/host_market.hpp"
 
 namespace gavel::gateway {

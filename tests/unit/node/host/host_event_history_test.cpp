@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/base/random.hpp"
-#include "node/host/event_history.hpp"
+#include "common/hosting/event_history.hpp"
 
 namespace gavel::host {
 namespace {

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "common/base/time.hpp"
+#include "common/hosting/event_history.hpp"
 #include "common/wire/client_messages.hpp"
-#include "node/host/event_history.hpp"
 
 namespace gavel::gateway {
 

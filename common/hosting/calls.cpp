@@ -1,4 +1,4 @@
-#include "node/gateway/calls.hpp"
+#include "common/hosting/calls.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -47,7 +47,7 @@ order::SubmitId Calls::begin(TimePoint at, Waiter waiter, const wire::Call& call
   }
   const auto place = free_.back();
   free_.pop_back();
-  const order::SubmitId id = ids_.next(kMost, place);
+  const order::SubmitId id{++begun_ * kMost + place};
   const bool commands = call.kind == wire::CallKind::command;
   if (commands) next_[place] = std::exchange(chain_of(call), static_cast<Link>(place + 1));
   places_[place] = {id, at, call.group, call.session, call.number, call.kind, std::move(waiter), {}};

@@ -1,8 +1,8 @@
-#include "node/gateway/watches.hpp"
+#include "common/hosting/watches.hpp"
 
 #include <algorithm>
 
-#include "node/services/mistakes.hpp"
+#include "common/hosting/mistakes.hpp"
 
 namespace gavel::gateway {
 
@@ -141,7 +141,7 @@ bool Watches::pump(const Topic& topic, const Bytes& routing_id, Seen& seen, Slot
   seen.caught_up = false;
   if (complete_after && seen.place < complete) {
     seen.place = complete;
-    if (!cluster::broken(cluster::Mistake::hides_gaps))
+    if (!hosting::broken(hosting::Mistake::hides_gaps))
       push(routing_id, wire::PushedGap{topic.group, complete.slot.next(), topic.name});
   }
   std::size_t pushed = 0;

@@ -12,7 +12,6 @@
 #include "common/base/time.hpp"
 #include "common/order/events.hpp"
 #include "common/wire/client_messages.hpp"
-#include "node/gateway/request_ids.hpp"
 
 namespace gavel::gateway {
 
@@ -53,7 +52,7 @@ class Calls {
   /// If the same command is under way, waits for it too; refused if too many do already. `own`: only if it is the same
   /// client's, for nobody has looked yet whose session it is.
   Attached attach(const Waiter& waiter, const wire::Call& call, bool own);
-  /// Not while full().
+  /// Not while full(). The IDs count up from zero, and a host keeps its other IDs above 2^60.
   order::SubmitId begin(TimePoint at, Waiter waiter, const wire::Call& call);
   struct UnderWay {
     order::SubmitId id;
@@ -97,7 +96,7 @@ class Calls {
   Link& chain_of(const Command& command);
 
   // A submission's id ends in its place, so that finding it costs nothing; the rest tells it from those before it.
-  RequestIds<Requester::calls> ids_;
+  std::uint64_t begun_ = 0;
   std::vector<UnderWay> places_;
   std::vector<std::size_t> free_;
   std::uint64_t seed_;

@@ -1,10 +1,10 @@
-#include "node/host/event_history.hpp"
+#include "common/hosting/event_history.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "common/base/check.hpp"
-#include "node/services/mistakes.hpp"
+#include "common/hosting/mistakes.hpp"
 
 namespace gavel::host {
 
@@ -49,7 +49,7 @@ void EventHistory::append(const Bytes& name, Run run) {
     return;
   }
   last_ = run.last();
-  if (cluster::broken(cluster::Mistake::keeps_first_count) && run.replaces && !topic.runs.empty()) return;
+  if (hosting::broken(hosting::Mistake::keeps_first_count) && run.replaces && !topic.runs.empty()) return;
   if (run.replaces)
     while (!topic.runs.empty()) pop_first(topic);
   bytes_ += run.bodies.size();
