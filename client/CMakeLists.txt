@@ -1,2 +1,2 @@
 # What takes longest to compile begins first.
-gavel_add_directories(cli web serve staff remote files print screen office documents pdf photo sheet core)
+gavel_add_directories(cli web serve staff remote files print screen office documents pdf photo sheet)

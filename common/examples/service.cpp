@@ -1,7 +1,7 @@
-// A replicated service with a key, worker threads, timeouts and backups. The main thread runs the host, and four
-// workers handle requests. They read them from standard input, where your service would use its RPC server. See
-// README.md.
+// A replicated service with a key, network clients, backups and changes of members. The main thread runs the host,
+// which serves the clients. A second thread reads the operator's requests from standard input. See README.md.
 #include <poll.h>
+#include <sched.h>
 #include <unistd.h>
 
 #include <array>
@@ -9,11 +9,11 @@
 #include <csignal>
 #include <future>
 #include <iostream>
-#include <mutex>
 #include <optional>
 #include <thread>
 
 #include "bucket_store.hpp"
+#include "client/library/client.hpp"
 #include "common/group/host.hpp"
 #include "common/keys/key_file.hpp"
 
@@ -22,8 +22,9 @@ using example::take_until;
 
 namespace {
 
-constexpr int kWorkers = 4;
 constexpr Duration kTimeout = 5s;
+/// In place of a key file. The library then allows only loopback addresses.
+constexpr BytesView kNoKey = "-";
 
 /// Runs `start` on the host's thread, and blocks until it has a result. A stop or a failure of the host is a result
 /// too.
@@ -54,7 +55,7 @@ Bytes describe(const group::Host& host) {
   return trouble.empty() ? text : text + "; " + trouble;
 }
 
-/// The worker writes the file, so the host keeps serving. In a real service, let only operators choose the file.
+/// The operator's thread writes the file, so the host keeps serving.
 Result<Bytes> back_up(group::Host& host, const std::string& file) {
   const auto backup = call<group::Backup>(host, [&host](const auto& then) { host.backup_within(kTimeout, then); });
   if (!backup) return tl::unexpected<Error>(backup.error());
@@ -66,56 +67,32 @@ Result<Bytes> execute(group::Host& host, BytesView request) {
   const BytesView verb = take_until(rest, ' ');
   if (verb == "backup") return back_up(host, std::string(rest));
   return call<Bytes>(host, [&](const group::Then& then) {
-    if (verb == "get") return host.query_within(kTimeout, Bytes(rest), then);
     if (verb == "status") return then(describe(host));
-    if (verb != "members") return host.command_within(kTimeout, Bytes(request), then);
+    if (verb != "members") return then(fail("unknown request: expected status, backup FILE or members ADDRESS..."));
     std::vector<std::string> members;
     while (!rest.empty()) members.emplace_back(take_until(rest, ' '));
     then(host.set_members(members).map([] { return Bytes("ok"); }));
   });
 }
 
-Bytes handle(group::Host& host, BytesView request) {
-  const auto reply = execute(host, request);
-  if (reply) return *reply;
-  // A client may repeat only a request that has not run.
-  const bool not_run = group::failure_of(reply.error()) == group::CallFailure::not_run;
-  return (not_run ? "FAILED " : "UNKNOWN ") + reply.error().message;
+void serve_operator(const std::stop_token& stop, group::Host& host) {
+  Bytes typed;
+  while (!stop.stop_requested()) {
+    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+    if (::poll(&input, 1, 100) <= 0) continue;
+    std::array<char, 4096> piece{};
+    const auto length = ::read(STDIN_FILENO, piece.data(), piece.size());
+    if (length <= 0) return;
+    typed.append(piece.data(), static_cast<std::size_t>(length));
+    for (auto end = typed.find('\n'); end != Bytes::npos; typed.erase(0, end + 1), end = typed.find('\n')) {
+      const auto reply = execute(host, BytesView(typed).substr(0, end));
+      std::cout << (reply ? *reply : "FAILED " + reply.error().message) << std::endl;
+    }
+  }
 }
 
-/// Standard input and output, shared by the workers.
-class Console {
- public:
-  /// Returns nothing at the end of the input, or after a stop.
-  std::optional<Bytes> read_line(const std::stop_token& stop) {
-    const std::lock_guard lock(reading_);
-    while (buffer_.find('\n') == Bytes::npos) {
-      if (stop.stop_requested()) return std::nullopt;
-      pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-      if (::poll(&input, 1, 100) <= 0) continue;
-      std::array<char, 16'384> piece{};
-      const auto length = ::read(STDIN_FILENO, piece.data(), piece.size());
-      if (length <= 0) return std::nullopt;
-      buffer_.append(piece.data(), static_cast<std::size_t>(length));
-    }
-    Bytes line = buffer_.substr(0, buffer_.find('\n'));
-    buffer_.erase(0, line.size() + 1);
-    return line;
-  }
-
-  void respond(BytesView id, BytesView response) {
-    const std::lock_guard lock(writing_);
-    std::cout << id << ' ' << response << std::endl;
-  }
-
- private:
-  std::mutex reading_;
-  std::mutex writing_;
-  Bytes buffer_;
-};
-
-/// Workers wait for their results until run() has returned. After an exception, it must therefore run again to deliver
-/// the stop, or joining them would never end.
+/// The operator's thread waits for its result until run() has returned. After an exception, it must therefore run again
+/// to deliver the stop, or joining the thread would never end.
 Result<void> run_until_stopped(group::Host& host) {
   for (Result<void> thrown;; host.stop()) {
     try {
@@ -132,11 +109,19 @@ Result<void> run_until_stopped(group::Host& host) {
 std::atomic<group::Host*> running = nullptr;
 
 Result<void> serve(const std::string& key_file, group::Settings settings) {
-  const auto key = keys::read_lock(key_file);
-  if (!key) return tl::unexpected<Error>(key.error());
-  settings.keys = {*key};
+  if (key_file != kNoKey) {
+    const auto key = keys::read_lock(key_file);
+    if (!key) return tl::unexpected<Error>(key.error());
+    settings.keys = {*key};
+  }
+  settings.clients.emplace();
   settings.wait_for_names = 60s;
+  // gavel-node uses these four too. They give it steadier latency and fewer wake-ups.
   settings.options.stagger_snapshots = true;
+  settings.options.ack_delay = 5ms;
+  settings.options.beat_slack = 3ms;
+  const sched_param no_priority{};
+  ::sched_setscheduler(0, SCHED_BATCH, &no_priority);
   settings.log = [](const std::string& note) { std::clog << note << std::endl; };
   settings.on_leader = [](const group::HostStatus& status) {
     std::clog << "leader: " << (status.leader.empty() ? "none" : status.leader) << std::endl;
@@ -145,23 +130,28 @@ Result<void> serve(const std::string& key_file, group::Settings settings) {
   if (!opened) return tl::unexpected<Error>(opened.error());
   group::Host& host = **opened;
 
-  // The workers are declared after the host, so they are joined before it is destroyed.
-  Console console;
-  std::vector<std::jthread> workers;
-  for (int i = 0; i < kWorkers; ++i)
-    workers.emplace_back([&](const std::stop_token& stop) {
-      while (const auto line = console.read_line(stop)) {
-        BytesView request = *line;
-        if (const BytesView id = take_until(request, ' '); !id.empty()) console.respond(id, handle(host, request));
-      }
-    });
+  // The thread is declared after the host, so it is joined before the host is destroyed.
+  const std::jthread console(serve_operator, std::ref(host));
 
   running = &host;
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { running.load()->stop(); });
   auto ended = run_until_stopped(host);
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_DFL);
-  for (auto& worker : workers) worker.request_stop();
   return ended;
+}
+
+/// Sends one request, as any program would that links gavel::group_client.
+Result<void> send(const std::string& key_file, group::ClientSettings settings, const Bytes& request) {
+  if (key_file != kNoKey) {
+    const auto key = keys::read_client_key(key_file);
+    if (!key) return tl::unexpected<Error>(key.error());
+    settings.key = *key;
+  }
+  return group::Client::open(settings)
+      .and_then([&](const auto& client) {
+        return request.starts_with("get ") ? client->query(request.substr(4)) : client->command(request);
+      })
+      .map([](const group::Reply& reply) { std::cout << reply.body << '\n'; });
 }
 
 /// Returns nothing if the arguments fit no usage.
@@ -173,6 +163,15 @@ std::optional<Result<void>> run_command(std::vector<std::string> words) {
   }
   if (words.size() == 2 && words[0] == "keygen") return keys::write_new_key(words[1]);
   if (words.size() < 3) return std::nullopt;
+  if (words[0] == "keygen") {
+    if (words.size() != 3) return std::nullopt;
+    return keys::write_client_key(words[1], words[2]);
+  }
+  if (words[0] == "send") {
+    if (words.size() < 4) return std::nullopt;
+    return send(words[1], {.members = {words.begin() + 3, words.end()}, .name = settings.name, .timeout = kTimeout},
+                words[2]);
+  }
   if (words[0] == "backup") {
     if (words.size() != 3) return std::nullopt;
     settings.data = words[1];
@@ -199,7 +198,9 @@ int main(int argc, char** argv) {
   const auto done = run_command({argv + 1, argv + argc});
   if (!done) {
     std::cerr << "usage: service keygen KEY-FILE\n"
+                 "       service keygen EXISTING-KEY-FILE CLIENT-KEY-FILE\n"
                  "       service [--name GROUP] KEY-FILE DIRECTORY OWN-ADDRESS [ADDRESS-OF-EACH-MEMBER...]\n"
+                 "       service [--name GROUP] send CLIENT-KEY-FILE REQUEST ADDRESS...\n"
                  "       service backup STOPPED-DIRECTORY FILE\n"
                  "       service --name NEW-GROUP restore FILE EMPTY-DIRECTORY\n";
     return 2;

@@ -12,6 +12,7 @@
 #include "common/base/check.hpp"
 #include "common/bus/plaintext.hpp"
 #include "common/group/attendance.hpp"
+#include "common/group/client_server.hpp"
 #include "common/group/life.hpp"
 #include "common/group/member_clock.hpp"
 #include "common/group/names.hpp"
@@ -88,7 +89,9 @@ class Host::Impl final : private bus::Sink {
         clock_(settings_.name, self_, attendance_, [this](const std::string& note) { say(note); }),
         machine_(std::move(machine)),
         state_(machine_.get()),
-        calls_(Calls::for_host(settings_.options)) {}
+        calls_(Calls::for_host(settings_.options)),
+        clients_(settings_, attendance_, self_,
+                 {.is_in_group = [this] { return is_in_group(); }, .trouble = [this] { return trouble(); }}) {}
 
   Result<void> start();
   void turn(TimePoint until);
@@ -112,6 +115,7 @@ class Host::Impl final : private bus::Sink {
   std::unique_ptr<order::StateMachine> machine_;  ///< until there is a replica
   const order::StateMachine* state_;
   Calls calls_;
+  ClientServer clients_;
   TaskInbox inbox_;
   std::map<int, std::function<void()>> watched_;
   std::unique_ptr<bus::Bus> bus_;
@@ -135,6 +139,8 @@ class Host::Impl final : private bus::Sink {
   void on_published(BytesView /*topic*/, BytesView payload) override { on_frame(payload); }
   void on_peer(BytesView payload) override { on_frame(payload); }
   void on_peer_lost(Uid peer) override { lost_.push_back(peer); }
+  void on_client(BytesView routing_id, BytesView frame) override { clients_.on_frame(routing_id, frame); }
+  void on_client_left(BytesView routing_id) override { clients_.on_left(routing_id); }
   void on_fd(int fd) override;
   void on_frame(BytesView frame);
   void on_storage();
@@ -142,9 +148,11 @@ class Host::Impl final : private bus::Sink {
   void step(order::Event event) {
     if (replica_) replica_->step(clock_.now(), std::move(event), effects_);
   }
-  bool may_submit();
+  bool is_in_group();
+  bool may_submit() { return is_in_group() && replica_->accepts_requests(); }
   void submit_calls();
   void propose_deadline();
+  void submit_client_requests();
   void take_part();
   void carry_out();
   void write();
@@ -192,6 +200,7 @@ Result<void> Host::Impl::open_bus(const Seat& own) {
   if (!opened) return tl::unexpected<Error>(opened.error());
   bus_ = *std::move(opened);
   attendance_.use(*bus_);
+  clients_.use(*bus_);
   bus_->watch_fd(storage_->readable_fd());
   bus_->watch_fd(inbox_.fd());
   if (resolver_) bus_->watch_fd(resolver_->fd());
@@ -241,6 +250,7 @@ void Host::Impl::begin(order::Recovered recovered, bool held) {
   setup.held = held;
   replica_ = std::make_unique<order::Replica>(setup, std::move(recovered), std::move(machine_), clock_.now());
   clock_.begin(*replica_, *bus_);
+  clients_.use(*replica_);
   if (const auto* timed = dynamic_cast<const order::TimedStateMachine*>(state_)) deadlines_.emplace(*replica_, *timed);
 }
 
@@ -410,8 +420,10 @@ bool Host::Impl::advance() {
     calls_.on_time(bus::steady_now());
     submit_calls();
     propose_deadline();
+    submit_client_requests();  // They go last, so that a crowd of clients cannot fill the queue first.
     carry_out();
   });
+  clients_.send();
   return deliver() || ran;
 }
 
@@ -430,7 +442,7 @@ bool Host::Impl::deliver() {
 }
 
 void Host::Impl::wait(TimePoint until) {
-  until = std::min({until, attendance_.next_deadline(), calls_.next_deadline()});
+  until = std::min({until, attendance_.next_deadline(), calls_.next_deadline(), clients_.next_deadline()});
   if (replica_) until = std::min({until, replica_->next_deadline(), clock_.next_deadline()});
   if (deadlines_ && may_submit()) until = std::min(until, deadlines_->next_deadline(clock_.now()));
   bus_->poll(until, *this);
@@ -490,8 +502,8 @@ void Host::Impl::on_frame(BytesView frame) {
 
 /// Not before a majority of all members keeps what is answered. A group that is new is to survive a death from its
 /// first answer on, so there it waits for all.
-bool Host::Impl::may_submit() {
-  if (!replica_ || replica_->held() || !replica_->accepts_requests()) return false;
+bool Host::Impl::is_in_group() {
+  if (!replica_ || replica_->held()) return false;
   const std::size_t voters = replica_->config().voters.size();
   const auto& seats = attendance_.seats();
   if (voters >= seats.all().size()) attendance_.has_formed();
@@ -508,6 +520,11 @@ void Host::Impl::propose_deadline() {
   const bool had_trouble = !deadlines_->trouble().empty();
   if (auto due = deadlines_->take(clock_.now())) step(order::Submit{{*std::move(due)}});
   if (!had_trouble && !deadlines_->trouble().empty()) say(deadlines_->trouble());
+}
+
+void Host::Impl::submit_client_requests() {
+  if (!is_in_group()) return;
+  if (auto requests = clients_.take_requests(); !requests.empty()) step(order::Submit{std::move(requests)});
 }
 
 void Host::Impl::take_part() {
@@ -533,6 +550,7 @@ void Host::Impl::take_part() {
 
 void Host::Impl::carry_out() {
   write();
+  clients_.send_responses();  // They end a wait, and the protocol's messages seldom do.
   for (const auto& cast : effects_.multicasts) {
     const auto topic = hosting::topic_of(attendance_.group(), cast.lane);
     bus_->publish({topic.data(), topic.size()}, wire::seal(envelope(), cast.message));
@@ -544,6 +562,7 @@ void Host::Impl::carry_out() {
 
 /// Queues the callbacks for what has happened.
 void Host::Impl::collect() {
+  clients_.collect(effects_);
   for (const auto& note : std::exchange(effects_.notes, {})) {
     if (note.kind == order::NoteKind::snapshot_installed) calls_.covered();
     say(note.text);

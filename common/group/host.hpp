@@ -18,6 +18,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,7 @@
 #include "common/bus/lock.hpp"
 #include "common/group/backup.hpp"
 #include "common/group/calls.hpp"
+#include "common/group/client_policy.hpp"
 #include "common/group/inbox.hpp"
 #include "common/group/status.hpp"
 #include "common/order/options.hpp"
@@ -66,6 +68,9 @@ struct Settings {
   /// Is called when this member gets a new leader, or loses it. Leadership is not a lock: for a moment, two members can
   /// both believe that they lead.
   std::function<void(const HostStatus& status)> on_leader = {};
+  /// If this is set, the member serves network clients at its own address (client/library/client.hpp). They can then
+  /// reach apply() and query() with any bytes. A member with `keys` serves only the client key.
+  std::optional<ClientPolicy> clients = {};
 };
 
 /// One thread uses a host, and all callbacks run on it. Other threads may call only post() and stop(). A callback may

@@ -26,13 +26,24 @@ set_tests_properties("install: projects elsewhere build on the installed library
 set_tests_properties("install: the example's store outlives the death of its leader"
                      PROPERTIES LABELS install TIMEOUT 120 FIXTURES_REQUIRED examples)
 
-add_executable(example_service ${PROJECT_SOURCE_DIR}/common/examples/service.cpp hosts_file.cpp)
-target_link_libraries(example_service PRIVATE gavel::group gavel::keys)
-set_target_properties(example_service PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
-add_dependencies(quick-tests example_service)
-set(name "install: the example service applies each acknowledged command once")
-add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/service_test.py $<TARGET_FILE:example_service>)
-set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 300)
+# gavel_add_service_test(<name> <script> <program> <source>...) runs a script with a program that embeds the library.
+function(gavel_add_service_test name script program)
+  add_executable(${program} ${ARGN})
+  target_link_libraries(${program} PRIVATE gavel::group gavel::group_client gavel::keys)
+  set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+  add_dependencies(quick-tests ${program})
+  add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} -E env GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+                                /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:${program}>)
+  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 400)
+endfunction()
+
+set(examples ${PROJECT_SOURCE_DIR}/common/examples)
+gavel_add_service_test("install: the example service applies each acknowledged command once" service_test.py
+                       example_service ${examples}/service.cpp hosts_file.cpp)
+gavel_add_service_test("install: the tutorial's lock survives a failover, and then expires" tutorial_test.py
+                       example_locks ${examples}/locks.cpp)
+gavel_add_service_test("install: a service's clients count each command once through kills and a partition" clients_test.py
+                       counter_service counter.cpp)
 
 # This is a long test, because it needs Prometheus, zsh and fish. It waits for a terminal, so it runs with the cluster tests.
 set(name "install: examples, alerts, man pages and completions of the packages work")

@@ -40,4 +40,4 @@ run(${CMAKE_COMMAND} -S ${SOURCE}/tests/install/consumer -B ${SCRATCH}/consumer 
 run(${CMAKE_COMMAND} --build ${SCRATCH}/consumer)
 run(${SCRATCH}/consumer/consumer)
 run(${CMAKE_COMMAND} -S ${SOURCE}/common/examples -B ${SCRATCH}/examples ${options})
-run(${CMAKE_COMMAND} --build ${SCRATCH}/examples --target kv service)
+run(${CMAKE_COMMAND} --build ${SCRATCH}/examples --target kv locks service)

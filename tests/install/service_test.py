@@ -1,107 +1,38 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """Runs the example service on real processes. PROGRAM must be linked with hosts_file.cpp.
 
     service_test.py PROGRAM
 """
 
-import collections
 import concurrent.futures
-import contextlib
 import itertools
-import os
-import pathlib
 import re
 import shutil
 import signal
 import subprocess
 import sys
-import tempfile
 import threading
-import time
 import unittest
-from collections.abc import Callable
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "cluster"))
-from ports import own_ports  # noqa: E402
+from members import PATIENCE, MembersTest, Process, discrepancies, gavel, own_ports, send
 
 PROGRAM = sys.argv.pop(1) if len(sys.argv) > 1 else "service"
-PATIENCE = 60
 THREADS = 4
 
 
-class Process:
-    """One run of a member. Any thread may send it requests."""
-
-    def __init__(self, folder: pathlib.Path, name: str, arguments: list[str]) -> None:
-        with open(folder / f"{name}.log", "a") as log:
-            self.child = subprocess.Popen([PROGRAM, *arguments], cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                          stderr=log, env=os.environ | {"GAVEL_TEST_HOSTS": str(folder / "hosts")})
-        self.ids = itertools.count()
-        self.responses: dict[str, str] = {}
-        self.ended = False
-        self.changed = threading.Condition()
-        self.writing = threading.Lock()
-        self.reader = threading.Thread(target=self.read)
-        self.reader.start()
-
-    def read(self) -> None:
-        for line in self.child.stdout:
-            request, _, response = line.decode().rstrip("\n").partition(" ")
-            with self.changed:
-                self.responses[request] = response
-                self.changed.notify_all()
-        with self.changed:
-            self.ended = True
-            self.changed.notify_all()
-
-    def send(self, request: str) -> str:
-        with self.writing, contextlib.suppress(BrokenPipeError, ValueError):
-            number = str(next(self.ids))
-            self.child.stdin.write(f"{number} {request}\n".encode())
-            self.child.stdin.flush()
-        return number
-
-    def receive(self, number: str) -> str:
-        with self.changed:
-            assert self.changed.wait_for(lambda: self.ended or number in self.responses, PATIENCE), "a request has hung"
-            return self.responses.pop(number, "UNKNOWN the process has ended")
-
-    def ask(self, request: str) -> str:
-        return self.receive(self.send(request))
-
-    def end(self, how: signal.Signals = signal.SIGKILL) -> int:
-        self.child.send_signal(how)
-        code = self.child.wait(PATIENCE)
-        self.reader.join()
-        self.child.stdout.close()
-        with self.writing, contextlib.suppress(BrokenPipeError):
-            self.child.stdin.close()
-        return code
-
-
-def discrepancies(responses: dict[str, str], applied: list[str]) -> list[str]:
-    """Compares one thread's own record of its commands with those that the service has applied."""
-    allowed = {"ok": (1,), "FAILED": (0,), "UNKNOWN": (0, 1)}
-    counts = collections.Counter(applied)
-    found = [f"{token} was applied {counts[token]} times after '{response}'" for token, response in responses.items()
-             if counts[token] not in allowed[response.split()[0]]]
-    found += [f"{token} was never sent" for token in counts if token not in responses]
-    if [token for token in applied if responses.get(token) == "ok"] != [token for token in responses if responses[token] == "ok"]:
-        found.append("the acknowledged commands are not in their order")
-    return found
-
-
-class ServiceTest(unittest.TestCase):
+class ServiceTest(MembersTest):
     def setUp(self) -> None:
-        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        super().setUp()
         self.port = own_ports(6)
+        self.group = "group"
         self.hosts: dict[str, str] = {}
         self.members: dict[str, Process] = {}
-        subprocess.run([PROGRAM, "keygen", self.folder / "key"], check=True)
+        self.offline("keygen", "key")
+        self.offline("keygen", "key", "client.key")
 
     def place(self, name: str, machine: int) -> None:
-        self.hosts[name] = f"{name}.test 127.0.0.{machine}\n"
-        (self.folder / "hosts.new").write_text("".join(self.hosts.values()))
+        self.hosts[name] = f"127.0.0.{machine}"
+        (self.folder / "hosts.new").write_text("".join(f"{name}.test {address}\n" for name, address in self.hosts.items()))
         (self.folder / "hosts.new").rename(self.folder / "hosts")
 
     def addresses(self, names: str) -> list[str]:
@@ -112,23 +43,23 @@ class ServiceTest(unittest.TestCase):
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stderr
 
-    def start(self, name: str, names: str, *options: str) -> None:
-        self.members[name] = Process(self.folder, name, [*options, "key", name, *self.addresses(name + names)])
-        self.addCleanup(self.members[name].end)
+    def start(self, name: str, names: str) -> None:
+        self.members[name] = self.launch(name, [PROGRAM, "--name", self.group, "key", name, *self.addresses(name + names)])
 
-    def until(self, what: str, condition: Callable[[], object]) -> None:
-        end = time.monotonic() + PATIENCE
-        while not condition():
-            if time.monotonic() > end:
-                logs = "".join(f"\n{log.name}:\n{log.read_text()[-2000:]}" for log in sorted(self.folder.glob("*.log")))
-                self.fail(f"timed out waiting until {what}{logs}")
-            time.sleep(0.05)
+    def client(self, name: str) -> gavel.Client:
+        return gavel.Client(self.group, [f"{self.hosts[name]}:{self.port}"], self.folder / "client.key", timeout=10)
+
+    def ask(self, name: str, request: str) -> str:
+        if request.split()[0] in ("status", "backup"):
+            return self.members[name].ask(request)
+        with self.client(name) as client:
+            response = send(client, request)
+            return response if client.gateway.startswith(name) else "another member has responded"
 
     def matching(self, name: str, request: str, pattern: str) -> str:
         """Repeats a read until its response matches, and returns the match."""
         found: list[str] = []
-        self.until(f"{request} on {name} matches {pattern}",
-                   lambda: found.extend(re.findall(pattern, self.members[name].ask(request))) or found)
+        self.until(f"{request} on {name} matches {pattern}", lambda: found.extend(re.findall(pattern, self.ask(name, request))) or found)
         return found[0]
 
     def test_each_acknowledged_command_applies_once_through_kills_a_new_address_and_growth(self) -> None:
@@ -139,9 +70,10 @@ class ServiceTest(unittest.TestCase):
         writers = []
 
         def write(key: str) -> None:
-            while not finished.wait(0.02):
-                token = str(len(records[key]))
-                records[key][token] = self.members[key[0]].ask(f"append {key} {token},")
+            with self.client(key[0]) as client:
+                while not finished.wait(0.02):
+                    token = str(len(records[key]))
+                    records[key][token] = send(client, f"append {key} {token},")
 
         def add(name: str, names: str) -> None:
             self.start(name, names)  # Its name does not resolve yet.
@@ -189,14 +121,18 @@ class ServiceTest(unittest.TestCase):
 
     def test_after_two_of_three_disks_are_lost_a_backup_and_the_survivor_each_restore_the_group(self) -> None:
         records: dict[str, dict[str, str]] = {f"{name}{thread}": {} for name in "abc" for thread in range(THREADS - 1)}
+        in_survivor: dict[str, set[str]] = {key: set() for key in records}
         finished = threading.Event()
         pool = self.enterContext(concurrent.futures.ThreadPoolExecutor(len(records)))
         self.addCleanup(finished.set)
 
         def write(key: str) -> None:
-            while not finished.wait(0.002):
-                token = str(len(records[key]))
-                records[key][token] = self.members[key[0]].ask(f"append {key} {token},")
+            with self.client(key[0]) as client:
+                while not finished.wait(0.002):
+                    token = str(len(records[key]))
+                    records[key][token] = send(client, f"append {key} {token},")
+                    if records[key][token] == "ok" and client.gateway.startswith("c"):
+                        in_survivor[key].add(token)
 
         def acknowledged() -> dict[str, set[str]]:
             return {key: {token for token, response in record.copy().items() if response == "ok"} for key, record in records.items()}
@@ -207,8 +143,9 @@ class ServiceTest(unittest.TestCase):
 
         def recover(file: str, group: str, names: str, required: dict[str, set[str]]) -> None:
             self.offline("--name", group, "restore", file, names[1])
+            self.group = group
             for name in names:
-                self.start(name, names, "--name", group)
+                self.start(name, names)
             for name in names:
                 self.matching(name, "status", r"^term \d+(?:; \S+ (?:leader|follower) up lag \d+){3}$")
             for name, (key, record) in itertools.product(names, records.items()):
@@ -225,6 +162,7 @@ class ServiceTest(unittest.TestCase):
             self.place(name, machine)
         for name in "abc":
             self.start(name, "abc")
+        self.matching("c", "set lamp 20", "^ok$")  # A client would leave a member that does not serve yet.
         writers = [pool.submit(write, key) for key in records]
         serve()
         in_backup = acknowledged()
@@ -238,7 +176,7 @@ class ServiceTest(unittest.TestCase):
         self.assertEqual(self.members["c"].end(signal.SIGTERM), 0)
         for writer in writers:
             writer.result()
-        in_survivor = {key: tokens if key[0] == "c" else set() for key, tokens in acknowledged().items()}
+        self.assertTrue(any(in_survivor.values()))
         self.assertRegex(self.offline("backup", "c", "survivor.backup"), r"^term \d+, log index \d+")
         (self.folder / "link.backup").symlink_to("running.backup")
         self.assertIn("symbolic link", self.offline("backup", "c", "link.backup", code=1))
@@ -255,14 +193,22 @@ class ServiceTest(unittest.TestCase):
         for applied in ("0", "003", "0113", "30", "023", "034"):
             self.assertTrue(discrepancies(record, list(applied)), applied)
 
-    def test_a_signal_releases_a_worker_that_waits_for_a_quorum(self) -> None:
+    def test_a_signal_releases_an_operator_who_waits_for_a_quorum(self) -> None:
         self.place("a", 1)
         self.start("a", "ab")
         member = self.members["a"]
-        waiting = member.send("set lamp 25")
-        self.assertIn(f"b.test:{self.port} does not resolve", member.ask("status"))
+        self.assertIn(f"b.test:{self.port} does not resolve", member.ask("status\nbackup waiting.backup"))
         self.assertEqual(member.end(signal.SIGTERM), 0)
-        self.assertRegex(member.receive(waiting), "^FAILED .*nothing was done")
+        self.assertRegex(member.receive(), "^FAILED .*nothing was done")
+
+    def test_the_example_client_finds_a_member_by_name_and_needs_the_client_key(self) -> None:
+        self.place("a", 1)
+        self.start("a", "a")
+        self.matching("a", "get lamp", "none")
+        for request, reply in (("set lamp 25 EUR", "ok"), ("get lamp", "25 EUR")):
+            self.assertEqual(self.launch("client", [PROGRAM, "send", "client.key", request, *self.addresses("a")]).receive(), reply)
+        self.assertIn("needs the client key", self.offline("send", "key", "get lamp", f"127.0.0.1:{self.port}", code=1))
+        self.assertIn("members cannot use", self.offline("client.key", "b", f"127.0.0.2:{self.port}", code=1))
 
 
 if __name__ == "__main__":

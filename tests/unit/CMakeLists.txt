@@ -1,7 +1,7 @@
 # The folders mirror the source tree. The first word of a file's name selects its program, unless the file is listed here.
 gavel_add_tests_by_layer(unit)
 target_link_libraries(unit_base PRIVATE gavel_threads)
-target_link_libraries(unit_group PRIVATE gavel_keys)
+target_link_libraries(unit_group PRIVATE gavel_keys gavel_group_client)
 target_sources(unit_group PRIVATE common/order/order_pipe.cpp ../install/hosts_file.cpp)
 set_target_properties(unit_host PROPERTIES UNITY_BUILD_BATCH_SIZE 8)
 # sniffer_frames.hpp and sniffer_bus.hpp define the same names, so their users are two translation units.

@@ -44,7 +44,7 @@ if(large_units AND GAVEL_QUICK)
       "gavel_all_services: gavel_service gavel_outbox gavel_rooms gavel_auction gavel_directory gavel_likes gavel_sale_service"
       "gavel_all_databases: gavel_sql gavel_people gavel_ledger gavel_shop"
       "gavel_all_host: gavel_host gavel_survivor"
-      "gavel_all_remote: gavel_client gavel_remote gavel_file_client"
+      "gavel_all_remote: gavel_remote gavel_file_client"
       "gavel_all_staff: gavel_books gavel_people_office gavel_documents gavel_staff"
       "gavel_all_cli: gavel_cli gavel_serve")
   set(merged_tests

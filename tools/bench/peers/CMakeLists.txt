@@ -13,11 +13,17 @@ endif()
 
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
-add_executable(gavel-bench-peers EXCLUDE_FROM_ALL child.cpp cluster_nodes.cpp known.cpp load.cpp main.cpp ours.cpp rounds.cpp scratch.cpp turn.cpp
-  waiting.cpp)
+add_executable(gavel-bench-peers EXCLUDE_FROM_ALL child.cpp cluster_nodes.cpp known.cpp load.cpp main.cpp ours.cpp rounds.cpp scratch.cpp
+  service.cpp turn.cpp waiting.cpp)
 target_link_libraries(gavel-bench-peers PRIVATE gavel_peers gavel_bench Threads::Threads)
 # The peers' libraries bring flags of their own.
 set_target_properties(gavel-bench-peers PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+
+# The library's example service, which is compared with gavel-node.
+add_executable(gavel-bench-service EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/common/examples/service.cpp)
+target_link_libraries(gavel-bench-service PRIVATE gavel::group gavel::group_client gavel::keys)
+gavel_fast_malloc(gavel-bench-service)
+add_dependencies(gavel-bench-peers gavel-bench-service)
 
 # gavel_peer(<NAME> <source>... LIBRARIES <library>...): a peer's client, whose libraries were found.
 function(gavel_peer name)

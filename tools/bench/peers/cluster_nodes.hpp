@@ -19,6 +19,7 @@ class ClusterNodes {
       : name_(std::move(name)), folder_(place.directory), spread_(place.spread) {}
 
   const Folder& folder() const { return folder_; }
+  std::string log_of(std::size_t node) const { return folder_.path() + "/" + std::to_string(node + 1) + ".log"; }
   void start(std::vector<std::string> command, std::function<bool()> before = {});
   /// Throws cli::Failure, with what it said last, if a node has ended.
   std::vector<pid_t> pids();
@@ -29,8 +30,6 @@ class ClusterNodes {
   void end(Duration grace, int signal);
 
  private:
-  std::string log_of(std::size_t node) const { return folder_.path() + "/" + std::to_string(node + 1) + ".log"; }
-
   std::string name_;
   Folder folder_;  ///< goes after the processes
   bool spread_;

@@ -44,6 +44,7 @@ const char* durability(bool durable) { return durable ? "fsync" : "memory"; }
 }  // namespace
 
 // Each goal is a third worse than the ratio in tools/docs/reference/benchmarks.md, and twice as bad for a p99.
+// The library's goals beside the node are fixed.
 // The goals also allow for older versions of etcd and NATS, and Corosync's for another processor (see README.md).
 const std::vector<Pairing>& pairings() {
   static const std::vector<Pairing> kAll{
@@ -53,7 +54,8 @@ const std::vector<Pairing>& pairings() {
       {"corosync", LoadKind::full, false, "per_second", 3.2}, {"postgresql", LoadKind::full, true, "per_second", 1.23},
       {"postgresql", LoadKind::full, true, "p50_us", 0.69},   {"postgresql", LoadKind::single, true, "p50_us", 1.83},
       {"etcd", LoadKind::best, true, "per_second", 7.6},      {"etcd", LoadKind::full_reads, true, "per_second", 9.9},
-      {"etcd", LoadKind::single_read, true, "p50_us", 1.57},
+      {"etcd", LoadKind::single_read, true, "p50_us", 1.57},  {kNodePeer, LoadKind::full, true, "per_second", 0.8},
+      {kNodePeer, LoadKind::single, true, "p50_us", 1.1},
   };
   return kAll;
 }
@@ -223,7 +225,7 @@ std::vector<cli::Section> Comparison::sections(bool for_people) const {
   for (const auto& [key, rounds] : rounds_) {
     auto& rows = is_read(std::get<1>(key)) ? reads.rows : loads.rows;
     rows.push_back(load_row(std::get<0>(key), key, rounds, &Round::theirs));
-    rows.push_back(load_row("gavel", key, rounds, &Round::ours));
+    rows.push_back(load_row(std::get<0>(key) == kNodePeer ? "library" : "gavel", key, rounds, &Round::ours));
   }
   std::vector<cli::Section> all{std::move(pairs)};
   if (!loads.rows.empty()) all.push_back(std::move(loads));

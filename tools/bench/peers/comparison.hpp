@@ -26,6 +26,9 @@ constexpr bool is_read(LoadKind load) { return load == LoadKind::full_reads || l
 
 inline constexpr std::size_t kDepths[] = {512, 2048, 4096};
 
+/// The peer that is gavel-node itself. "Ours" is then the library's example service.
+inline constexpr const char* kNodePeer = "node";
+
 struct Pairing {
   std::string peer;
   LoadKind load = LoadKind::full;

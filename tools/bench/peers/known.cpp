@@ -5,6 +5,7 @@
 #include "client/print/failure.hpp"
 #include "client/print/output.hpp"
 #include "tools/bench/peers/child.hpp"
+#include "tools/bench/peers/comparison.hpp"
 
 namespace gavel::peers {
 namespace {
@@ -54,6 +55,7 @@ const std::vector<Known>& known_peers() {
        0s,
        kStartPostgreSql,
        true},
+      {kNodePeer, "gavel-node beside the library", "", {}},
   };
   return kAll;
 }
@@ -68,6 +70,7 @@ const Known& find_peer(const std::string& name) {
 }
 
 std::string hindrance(const Known& peer) {
+  if (peer.name == kNodePeer) return {};
   const std::string install = " (apt-get install " + peer.packages + ")";
   if (peer.start == nullptr) return "not installed when this was built" + install;
   for (const std::string& program : peer.programs)

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <filesystem>
 
 #include "client/print/failure.hpp"
 #include "tools/bench/peers/ours.hpp"
+#include "tools/bench/peers/service.hpp"
 #include "tools/bench/report/figures.hpp"
 
 namespace gavel::peers {
@@ -51,12 +53,23 @@ Turn::Turn(const RunOptions& options, const Scratch& scratch, const Known& peer,
 void Turn::run() {
   const auto needed = loads_for(peer_.name);
   const Place place{scratch_.path(), options_.spread};
+  if (peer_.name == kNodePeer) return run_library(place);
   for (const Needed& load : needed) ours_.push_back(told("gavel", load, ours(place, load)));
   const auto peer = peer_.start(place);
   warm_up(peer_, *peer, options_.in_flight);
   const auto theirs = [&peer](const Load& load) { return row(measure(*peer, load)); };
   for (const Needed& load : needed)
     theirs_.push_back(told(peer_.name, load, measure_under(load, options_, theirs_, theirs)));
+}
+
+void Turn::run_library(const Place& place) {
+  const auto program = std::filesystem::path(options_.bench).replace_filename("gavel-bench-service").string();
+  const auto service = [&](const Load& load) { return row(measure_service(program, place, load)); };
+  for (const Needed& load : loads_for(peer_.name)) {
+    cli::Row node = told(peer_.name, load, ours(place, load));
+    ours_.push_back(told("library", load, measure_under(load, options_, ours_, service)));
+    theirs_.push_back(std::move(node));
+  }
 }
 
 cli::Row Turn::ours(const Place& place, const Needed& needed) const {
@@ -81,6 +94,7 @@ cli::Row Turn::told(const std::string& system, const Needed& needed, cli::Row ro
 
 cli::Row measure_alone(const Known& known, const Place& place, const Load& load) {
   if (const std::string why = hindrance(known); !why.empty()) cli::fail_with(cli::Exit::usage, known.name + ": " + why);
+  if (known.name == kNodePeer) cli::fail_with(cli::Exit::usage, "to measure gavel-node alone, run `gavel-bench bids`");
   const auto peer = known.start(place);
   warm_up(known, *peer, std::max<std::size_t>(load.in_flight, 64));
   return row(measure(*peer, load));

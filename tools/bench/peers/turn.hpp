@@ -38,6 +38,7 @@ class Turn {
   cli::Row rows() const;
 
  private:
+  void run_library(const Place& place);
   cli::Row ours(const Place& place, const Needed& needed) const;
   cli::Row told(const std::string& system, const Needed& needed, cli::Row row) const;
 

@@ -1,0 +1,382 @@
+// Who may call a member over the network, and what happens past a limit. tests/install/clients_test.py has the faults.
+#include <deque>
+
+#include "client/library/client.hpp"
+#include "common/bus/client_socket.hpp"
+#include "common/bus/subscriber.hpp"
+#include "common/order/sessions.hpp"
+#include "common/wire/envelope.hpp"
+#include "common/wire/unavailable.hpp"
+#include "tests/unit/common/group/group_members.hpp"
+
+namespace gavel::group {
+namespace {
+
+using Catch::Contains;
+using wire::AnswerStatus;
+using wire::CallKind;
+
+bus::Pass pass_for(keys::Holder holder, char secret = 'k') {
+  const keys::Key key = keys::share_of(keys::key_from(Bytes(keys::kKeyBytes, secret)), holder);
+  return keys::pass_of(key, keys::own_pair(Bytes(keys::kKeyBytes, 'o')));
+}
+
+/// Members that serve clients. The first command, "own", is a member's.
+class ServingMembers : public Members {
+ public:
+  explicit ServingMembers(std::size_t count, const std::function<void(Settings&)>& change = {}) : Members(count, 0) {
+    adjust = [change](Settings& settings) {
+      settings.clients.emplace();
+      if (change) change(settings);
+    };
+    std::vector<std::size_t> all;
+    while (all.size() < count) all.push_back(all.size());
+    tell(all);
+    for (const std::size_t i : all) start(i);
+    ask(0, "own");
+  }
+
+  std::unique_ptr<Client> client(std::optional<bus::Pass> key = {}, std::size_t member = 0) const {
+    return *Client::open({.members = {address(member)}, .key = std::move(key)});
+  }
+  bool poll_until(Client& client, const std::function<bool()>& done) {
+    return until([&] { return client.poll({}), done(); });
+  }
+  /// The reply, or the error's code and message.
+  std::string send(Client& client, Bytes body, ClientRequest kind = ClientRequest::command) {
+    std::optional<std::string> text;
+    const Client::Then then = [&text](const Result<Reply>& reply) {
+      text = reply ? reply->body : std::string(reply.error().refusal.name) + ": " + reply.error().message;
+    };
+    kind == ClientRequest::command ? client.command(std::move(body), then) : client.query(std::move(body), then);
+    REQUIRE(poll_until(client, [&text] { return text.has_value(); }));
+    return *text;
+  }
+};
+
+/// Speaks the protocol by hand, as a client in another language would.
+class HandClient final : private bus::ClientSink {
+ public:
+  HandClient(Members& members, const Bytes& secret, std::optional<bus::Pass> pass = {}) : members_(members) {
+    socket_.set_pass(std::move(pass));
+    REQUIRE(socket_.connect("tcp://" + members.address(0)));
+    send(wire::Hello{.client = {7}, .name = {}});
+    receive<wire::Welcome>();
+    if (!secret.empty()) send(wire::Credential{.secret = secret});
+  }
+
+  void send(const wire::FromClient& message) {
+    REQUIRE(socket_.send(wire::seal({"group", {}, {7}, {kLevel}}, message)));
+  }
+  template <class Message>
+  Message receive() {
+    REQUIRE(members_.until([this] { return socket_.poll(kLongAgo, *this), !received_.empty(); }));
+    const wire::ToClient message = received_.front();
+    received_.pop_front();
+    REQUIRE(std::holds_alternative<Message>(message));
+    return std::get<Message>(message);
+  }
+  wire::Answer call(CallKind kind, SessionId session = {}, std::uint64_t number = 0, Bytes body = {}) {
+    send(wire::Call{1, kServedGroup, kind, session, {number}, std::move(body)});
+    return receive<wire::Answer>();
+  }
+
+ private:
+  void on_message(BytesView frame) override {
+    const auto message = *wire::open(frame, "group")->body<wire::ToClient>();
+    if (const auto* all = std::get_if<wire::Answers>(&message))
+      received_.insert(received_.end(), all->answers.begin(), all->answers.end());
+    else
+      received_.push_back(message);
+  }
+
+  Members& members_;
+  bus::ClientSocket socket_;
+  std::deque<wire::ToClient> received_;
+};
+
+const Bytes kAlicesSecret(wire::kLeastSecret, 'a');
+const Bytes kBobsSecret(wire::kLeastSecret, 'b');
+
+}  // namespace
+
+TEST_CASE("a member serves no client until its program turns that on") {
+  ServingMembers members(1, [](Settings& settings) { settings.clients.reset(); });
+  CHECK_THAT(members.send(*members.client(), "a"), Contains("refused: ") && Contains("Settings::clients"));
+  CHECK(members.list(0) == "own");
+}
+
+TEST_CASE("a member with a key serves only the client key") {
+  const bool allow_plaintext = GENERATE(false, true);
+  ServingMembers members(1, [=](Settings& settings) {
+    settings.keys = {key_of('k')};
+    settings.allow_plaintext = allow_plaintext;
+  });
+  for (const auto holder : {keys::Holder::everybody, keys::Holder::operators, keys::Holder::web})
+    CHECK_THAT(members.send(*members.client(pass_for(holder)), "a"), Contains("refused: ") && Contains("--client"));
+  CHECK_THAT(members.send(*members.client(), "a"), Contains("refused: ") && Contains("--client"));
+  CHECK(members.send(*members.client(pass_for(keys::Holder::clients)), "b") == "2");
+  CHECK(members.list(0) == "own,b");
+}
+
+TEST_CASE("the client key cannot subscribe to the group") {
+  ServingMembers members(2, [](Settings& settings) { settings.keys = {key_of('k')}; });
+  struct Listener : bus::SubscriberSink {
+    Listener(keys::Holder holder, const std::string& member) : subscriber({.pass = pass_for(holder)}) {
+      REQUIRE(subscriber.connect(bus::endpoints_at(*bus::parse_address(member))->pub));
+      subscriber.subscribe("");
+    }
+    void on_published(BytesView /*topic*/, BytesView /*payload*/) override { ++frames; }
+    int poll() { return subscriber.poll(kLongAgo, *this), frames; }
+    bus::Subscriber subscriber;
+    int frames = 0;
+  };
+  Listener client(keys::Holder::clients, members.address(0));
+  Listener control(keys::Holder::operators, members.address(0));
+  REQUIRE(members.until([&] { return client.poll(), control.poll() >= 10; }));
+  CHECK(client.poll() == 0);
+}
+
+TEST_CASE("the client key cannot reach the members' port") {
+  struct Receiver : bus::Sink {
+    void on_peer(BytesView payload) override { got += payload; }
+    Bytes got;
+  } receiver;
+  bus::BusOptions options;
+  options.self = {1};
+  options.incarnation = {1};
+  options.locks = {key_of('k')};
+  options.plain = options.beacon.enabled = false;
+  const auto member = *bus::Bus::open(options);
+  bus::Pass pass = pass_for(keys::Holder::clients);
+  bus::ClientSocket client;
+  client.set_pass(pass);
+  pass.own = key_of('k').nodes;
+  bus::ClientSocket control;
+  control.set_pass(pass);
+  bus::ClientSink ignored;
+  for (auto* socket : {&client, &control}) REQUIRE(socket->connect(member->endpoints().peer));
+  for (const TimePoint end = bus::steady_now() + 20s; receiver.got.size() < 50 && bus::steady_now() < end;) {
+    client.send("c");
+    control.send("m");
+    client.poll(bus::steady_now() + 2ms, ignored);
+    member->poll(kLongAgo, receiver);
+  }
+  CHECK_THAT(receiver.got, Contains("m") && !Contains("c"));
+}
+
+TEST_CASE("a session survives a key rotation") {
+  const keys::Key next = keys::key_from(Bytes(keys::kKeyBytes, 'n'), 2);
+  ServingMembers members(1, [&](Settings& settings) { settings.keys = {keys::lock_of(next), key_of('k')}; });
+  HandClient before(members, kAlicesSecret, pass_for(keys::Holder::clients));
+  const SessionId session = before.call(CallKind::open).session;
+  CHECK(before.call(CallKind::command, session, 1, "a").body == "2");
+  HandClient after(members, kAlicesSecret, keys::pass_of(keys::share_of(next, keys::Holder::clients)));
+  CHECK(after.call(CallKind::command, session, 1, "a").body == "2");
+  CHECK(members.list(0) == "own,a");
+}
+
+TEST_CASE("a member refuses the node's other requests") {
+  ServingMembers members(1);
+  HandClient client(members, kAlicesSecret);
+  wire::SetFaults kill;
+  kill.kill = true;
+  for (const wire::FromClient& message :
+       std::vector<wire::FromClient>{kill, wire::BackupQuery{}, wire::TransferLead{}, wire::RecoverGroup{},
+                                     wire::StatusQuery{}, wire::SyncTime{}, wire::VisitorCall{}}) {
+    client.send(message);
+    CHECK_THAT(client.receive<wire::Refused>().reason, Contains("is for gavel-node"));
+  }
+  for (const auto kind : {CallKind::local, CallKind::mark}) CHECK(client.call(kind).status == AnswerStatus::malformed);
+  client.send(wire::Call{1, GroupId{2}, CallKind::query, {}, {}, "q"});
+  CHECK_THAT(client.receive<wire::Answer>().message, Contains("the number 1"));
+  CHECK(client.call(CallKind::query, {}, 0, "q").body == "own");
+}
+
+TEST_CASE("no client can use a member's session, another client's, or one that is still to be opened") {
+  SessionId members_session;
+  struct Machine : order::ListMachine {
+    explicit Machine(SessionId& to) : session(to) {}
+    Bytes apply(const order::CommandContext& context, BytesView command, Events& events) override {
+      if (command == "own") session = context.session;
+      return ListMachine::apply(context, command, events);
+    }
+    SessionId& session;
+  };
+  ServingMembers members(1);
+  members.kill(0);
+  members.make_machine = [&] { return std::make_unique<Machine>(members_session); };
+  members.start(0);
+  members.ask(0, "own");
+
+  HandClient alice(members, kAlicesSecret);
+  HandClient bob(members, kBobsSecret);
+  HandClient nobody(members, {});
+  const SessionId session = alice.call(CallKind::open).session;
+  for (const SessionId foreign : {members_session, session}) {
+    CHECK_THAT(bob.call(CallKind::command, foreign, 2, "x").message, Contains("belongs to another client"));
+    CHECK_THAT(nobody.call(CallKind::command, foreign, 2, "x").message, Contains("send a Credential"));
+  }
+  CHECK_THAT(nobody.call(CallKind::open).message, Contains("send a Credential"));
+  const SessionId next = order::Sessions::id_at(order::Sessions::slot_of(session).next(), 0);
+  CHECK(bob.call(CallKind::command, next, 1, "x").status == AnswerStatus::busy);
+
+  for (int attempt = 0; attempt < 2; ++attempt) CHECK(alice.call(CallKind::command, session, 1, "a").body == "3");
+  CHECK(members.ask(0, "b") == "4");
+  CHECK(members.list(0) == "own,own,a,b");
+}
+
+TEST_CASE("the admit hook keeps a request out of the log, also by an exception") {
+  Bytes seen_key;
+  ServingMembers members(1, [&seen_key](Settings& settings) {
+    settings.keys = {key_of('k')};
+    settings.clients->admit = [&seen_key](BytesView key, ClientRequest kind, BytesView body) -> Result<void> {
+      seen_key = key;
+      if (body == "throw") throw std::runtime_error("a bug");
+      if (body == "no") return fail(kind == ClientRequest::command ? "no such command" : "no such query");
+      return {};
+    };
+  });
+  const auto client = members.client(pass_for(keys::Holder::clients));
+  CHECK(members.send(*client, "no") == "forbidden: no such command");
+  CHECK(members.send(*client, "no", ClientRequest::query) == "forbidden: no such query");
+  CHECK_THAT(members.send(*client, "throw"), Contains("forbidden: ") && Contains("exception"));
+  CHECK(members.send(*client, "yes") == "2");
+  CHECK(members.send(*client, "list", ClientRequest::query) == "own,yes");
+  CHECK(seen_key == pass_for(keys::Holder::clients).own.open);
+}
+
+TEST_CASE("a client past a limit gets a refusal that names it") {
+  ServingMembers members(1);
+  HandClient client(members, kAlicesSecret);
+  const auto refusals_of = [&client](std::size_t count) {
+    std::set<std::string> messages;
+    for (std::size_t i = 0; i < count; ++i)
+      if (const auto answer = client.receive<wire::Answer>(); answer.status == AnswerStatus::busy)
+        messages.insert(answer.message);
+    return messages;
+  };
+  const auto frame_of = [](std::size_t count, CallKind kind, SessionId session = {}, std::uint64_t first = 1) {
+    wire::Calls frame;
+    for (std::uint64_t id = first; id < first + count; ++id)
+      frame.calls.push_back({id, kServedGroup, kind, session, {id}, "x"});
+    return frame;
+  };
+
+  SECTION("calls in a frame, and in flight") {
+    const SessionId session = client.call(CallKind::open).session;
+    client.send(frame_of(513, CallKind::command, session));
+    CHECK_THAT(client.receive<wire::Refused>().reason, Contains("at most 512 requests"));
+    client.send(frame_of(512, CallKind::command, session));
+    client.send(frame_of(1, CallKind::command, session, 513));
+    std::this_thread::sleep_for(500ms);  // The member then reads both frames in one turn.
+    CHECK(refusals_of(513) == std::set<std::string>{"too many requests are queued on this node"});
+  }
+  SECTION("sessions") {
+    client.send(frame_of(200, CallKind::open));
+    CHECK(refusals_of(200) == std::set<std::string>{"a client may open 20 sessions a second; reuse a session"});
+  }
+  SECTION("watches") {
+    const auto installed = members.client();
+    const Watcher watcher{.on_event = [](const Reply&) {}, .on_gap = [] {}};
+    for (int topic = 0; topic <= 64; ++topic) {
+      client.send(wire::Watch{kServedGroup, {}, 0, std::to_string(topic)});
+      CHECK(installed->watch({}, watcher, std::to_string(topic)).has_value() == (topic < 64));
+    }
+    CHECK_THAT(client.receive<wire::Refused>().reason, Contains("at most 64 topics"));
+  }
+  SECTION("size") { CHECK_THAT(members.send(*members.client(), Bytes(65'537, 'x')), Contains("too_large: ")); }
+}
+
+TEST_CASE("new sessions cannot evict each other before their first command") {
+  ServingMembers members(1, [](Settings& settings) { settings.options.sessions = 10; });
+  HandClient client(members, kAlicesSecret);
+  const SessionId first = client.call(CallKind::open).session;
+  wire::Calls frame;
+  frame.calls.assign(20, {1, kServedGroup, CallKind::open, {}, {}, {}});
+  client.send(frame);
+  std::string refusals;
+  for (std::size_t i = 0; i < frame.calls.size(); ++i) refusals += client.receive<wire::Answer>().message;
+  CHECK_THAT(refusals, Contains("the group keeps 10 sessions"));
+  CHECK(client.call(CallKind::command, first, 1, "a").body == "2");
+}
+
+TEST_CASE("members with different session options take no client's command") {
+  ServingMembers members(3);
+  HandClient client(members, kAlicesSecret);
+  const SessionId session = client.call(CallKind::open).session;
+  members.kill(2);
+  members.adjust = [](Settings& settings) { settings.options.session_ttl = 1min; };
+  members.start(2);
+  members.list(2);
+  wire::Answer answer;
+  REQUIRE(
+      members.until([&] { return !wire::is_unavailable(answer = client.call(CallKind::command, session, 1, "a")); }));
+  CHECK_THAT(answer.message, Contains("session_ttl"));
+  CHECK(members.list(0) == "own");
+}
+
+TEST_CASE("a member without a quorum sends its waiting clients elsewhere, and claims nothing false") {
+  ServingMembers members(3);
+  HandClient client(members, kAlicesSecret);
+  const SessionId session = client.call(CallKind::open).session;
+  members.kill(1);
+  members.kill(2);
+  CHECK(client.call(CallKind::command, session, 1, "a").status == AnswerStatus::lost);
+  CHECK(wire::is_unavailable(client.call(CallKind::command, session, 1, "a")));
+  client.send(wire::Watch{kServedGroup, {}, 0, "topic"});
+  CHECK_THAT(client.receive<wire::WatchStalled>().cause, Contains("quorum"));
+}
+
+TEST_CASE("a new group acknowledges no client before all its members have joined") {
+  Members members(3, 0);
+  members.adjust = [](Settings& settings) { settings.clients.emplace(); };
+  members.tell({0, 1, 2});
+  members.start(0);
+  CHECK(wire::is_unavailable(HandClient(members, kAlicesSecret).call(CallKind::open)));
+}
+
+TEST_CASE("a watcher gets each event once, or a gap where its member loaded a snapshot") {
+  ServingMembers members(3);
+  std::string seen;
+  const Watcher watcher{.on_event = [&seen](const Reply& event) { seen += event.body + ";"; },
+                        .on_gap = [&seen] { seen += "gap;"; }};
+  const auto client = members.client();
+  REQUIRE(client->watch({}, watcher));
+  members.ask(1, "a");
+  REQUIRE(members.poll_until(*client, [&seen] { return seen.ends_with("a;"); }));
+  CHECK(seen == "own;a;");
+  CHECK(members.events(0) == seen);  // Settings::on_event still gets them.
+  client->unwatch();
+
+  members.kill(2);
+  fs::remove_all(members.data(2));
+  members.adjust = [](Settings& settings) {
+    settings.clients.emplace();
+    settings.options.compact_entries = 4;
+    settings.options.retained_entries = 0;
+  };
+  for (const std::size_t i : {0U, 1U}) {
+    members.kill(i);
+    members.start(i);
+  }
+  for (int i = 0; i < 12; ++i) members.ask(0, "b");
+  members.start(2);
+  members.list(2);
+  seen.clear();
+  const auto late = members.client({}, 2);
+  REQUIRE(late->watch({}, watcher));
+  members.ask(2, "c");
+  REQUIRE(members.poll_until(*late, [&seen] { return seen.ends_with("c;"); }));
+  CHECK_THAT(seen, Catch::StartsWith("gap;"));
+}
+
+TEST_CASE("a client names what is wrong with its settings") {
+  CHECK_THAT(Client::open({}).error().message, Contains("at least one member"));
+  CHECK_THAT(Client::open({.members = {"127.0.0.1"}}).error().message, Contains("HOST:PORT"));
+  ServingMembers members(1);
+  const auto stranger = *Client::open({.members = {members.address(0)}, .name = "other"});
+  CHECK_THAT(members.send(*stranger, "a"), Contains("refused: ") && Contains("other"));
+}
+
+}  // namespace gavel::group
