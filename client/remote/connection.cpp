@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "client/core/slow_disks.hpp"
+#include "client/library/socket_effects.hpp"
 #include "client/print/full_screen.hpp"
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
@@ -355,16 +356,8 @@ void Connection::carry_out() {
 }
 
 void Connection::carry_out(client::Effect& effect) {
-  constexpr Duration kToTakeLeave = 50ms;
-  if (const auto* connect = std::get_if<client::Connect>(&effect)) {
-    socket_.close(kToTakeLeave);
-    if (!socket_.connect(connect->endpoint)) client_.on_gateway_lost(bus::steady_now());
-  } else if (std::holds_alternative<client::Disconnect>(effect)) {
-    socket_.close(kToTakeLeave);
-  } else if (const auto* frame = std::get_if<client::Send>(&effect)) {
-    // A full or broken connection shows as silence, and the core sends again.
-    static_cast<void>(socket_.send(frame->frame));
-  } else if (const auto* datagram = std::get_if<client::Probe>(&effect)) {
+  if (client::carry_out_on(socket_, client_, effect)) return;
+  if (const auto* datagram = std::get_if<client::Probe>(&effect)) {
     probe(datagram->datagram);
   } else if (auto* event = std::get_if<client::Event>(&effect)) {
     subscriptions_.route(std::move(*event));
