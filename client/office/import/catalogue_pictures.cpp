@@ -52,7 +52,12 @@ std::vector<PictureFile> offered_pictures(const CatalogueFile& file, const std::
 }
 
 bool has_picture_named(const sale::LotEntry* lot, const std::string& name) {
-  return lot != nullptr && (lot->terms.picture == name || std::ranges::count(lot->photos, name, &Photo::name) > 0);
+  if (lot == nullptr) return false;
+  if (lot->terms.picture == name) return true;
+  std::vector<PictureFile> stored;
+  stored.reserve(lot->photos.size());
+  for (const Photo& photo : lot->photos) stored.push_back({.path = photo.name});
+  return PictureFiles(std::move(stored)).has(name);
 }
 
 void refuse_line(CatalogueLine& line, const std::string& why) {
@@ -95,7 +100,7 @@ std::vector<std::string> CataloguePictures::paths_in(const std::string& text) co
 
 void CataloguePictures::read(const std::string& text, const ImportColumn& column, const sale::LotEntry* stored,
                              CatalogueLine& line) {
-  for (const std::string& path : has_picture_named(stored, text) ? std::vector{text} : paths_in(text)) {
+  for (const std::string& path : has_picture_named(stored, text) ? std::vector{tidied_path(text)} : paths_in(text)) {
     line.photos.push_back(path);
     named_[line.number].push_back(
         {.path = path, .column = &column, .is_stored = has_picture_named(stored, name_in_path(path))});

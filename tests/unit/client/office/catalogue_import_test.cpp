@@ -118,7 +118,7 @@ TEST_CASE("an exported catalogue imports without the files that the sale already
   sale::LotEntry present;
   present.photos = photos_named({"missing-1.jpg", "missing-2.jpg"});
   present.terms.number = "1";
-  const auto plan = plan_of(sheet_with("lot,picture\n1,missing-1.jpg; missing-2.jpg\n", {"notes.txt"}), {present});
+  const auto plan = plan_of(sheet_with("lot,picture\n1,missing-1.jpg; Old\\MISSING-2\n", {"notes.txt"}), {present});
   CHECK(plan.lines.at(0).finding == office::Finding::same);
   CHECK(plan.lines.at(0).photos.empty());
   CHECK(plan.lots_to_send().empty());

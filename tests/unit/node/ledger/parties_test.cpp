@@ -1,5 +1,11 @@
 // Paddles, consignments, agreements and documents belong to a party, whatever happens to names and records.
+#include <random>
+
+#include "common/text/person_details.hpp"
+#include "common/text/person_merge.hpp"
 #include "node/gateway/older_clients.hpp"
+#include "node/people/people_service.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
 
 namespace gavel::sale {
@@ -567,3 +573,91 @@ TEST_CASE("the documents of a sale that was archived before the upgrade follow m
 
 }  // namespace
 }  // namespace gavel::sale
+
+// A merge discards only what staff have seen and chosen.
+namespace gavel::people::merge_test {
+namespace {
+
+struct TwoRecords {
+  SQLite::Database database{":memory:", SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE};
+  PeopleService service{database};
+  Slot slot;
+
+  /// Returns the refusal's code, or an empty text.
+  std::string apply(const Command& command, Level level = kLevel) {
+    Events events;
+    const Bytes reply = service.apply({++slot, WallTime{} + 1h, {}, {}, level}, wire::encode_any(command), events);
+    const Reply decoded = wire::decode_any<Reply>(reply).value();
+    const auto* refused = std::get_if<Refused>(&decoded);
+    if (refused == nullptr) return {};
+    return refused->code.empty() ? "refused" : refused->code;
+  }
+  std::vector<Person> people() const {
+    return std::get<People>(wire::decode_any<Answer>(service.query(wire::encode_any(Question(AskPeople{})))).value())
+        .people;
+  }
+};
+
+Details random_details(std::mt19937& random) {
+  Details details;
+  for (const DetailField& field : kDetailFields) {
+    std::array<std::string, 3> values{"", std::string(field.key) + "1", std::string(field.key) + "2"};
+    if (field.key == "language") values = {"", "de", "en"};
+    if (field.key == "name") values[0] = "cc";
+    if (field.key == "email") values = {"", "a@example.org", "b@example.org"};
+    if (field.key.ends_with("_country")) values = {"", "DE", "US"};
+    field.in(details) = values.at(random() % values.size());
+  }
+  return details;
+}
+
+}  // namespace
+
+TEST_CASE("a merge keeps every detail that is not listed as a conflict, and the chosen value of each conflict") {
+  for (unsigned seed = 0; seed < static_cast<unsigned>(random_cases(300)); ++seed) {
+    CAPTURE(seed);
+    std::mt19937 random(seed);
+    TwoRecords house;
+    const Details into = random_details(random);
+    const Details duplicate = random_details(random);
+    REQUIRE(house.apply(PutPeople{.people = {{.details = into}, {.details = duplicate}}}).empty());
+    const auto conflicts = merge_conflicts({.details = into}, {.details = duplicate});
+    MergePeople merge{.duplicate = 2, .into = 1, .seen = SeenRecords{.duplicate = 1, .into = 1}};
+    for (const MergeConflict& conflict : conflicts)
+      if (random() % 2 == 0) merge.take.push_back(conflict.field);
+    REQUIRE(house.apply(merge).empty());
+    const Details merged = house.people().at(0).details;
+    for (const DetailField& field : kDetailFields) {
+      CAPTURE(field.key);
+      const auto covers = [&field](const std::string& choice) { return field.key.starts_with(choice); };
+      if (std::ranges::any_of(conflicts, covers, &MergeConflict::field)) {
+        REQUIRE(field.of(merged) == field.of(std::ranges::any_of(merge.take, covers) ? duplicate : into));
+        continue;
+      }
+      for (const Details* original : {&into, &duplicate})
+        REQUIRE((field.of(*original).empty() || field.of(merged) == field.of(*original)));
+    }
+  }
+}
+
+TEST_CASE("a merge is refused after a colleague has changed or merged one of its records") {
+  TwoRecords house;
+  house.apply(PutPeople{.people = {{.details = {.name = "Bo"}}, {.details = {.name = "B."}}}});
+  const MergePeople merge{.duplicate = 2, .into = 1, .take = {"name"}, .seen = SeenRecords{.duplicate = 1, .into = 1}};
+  CHECK_FALSE(house.apply(merge, level_of(Feature::chosen_details) - 1).empty());
+  SECTION("changed") { house.apply(PutPeople{.people = {{.id = 2, .details = {.name = "B.", .phone = "1"}}}}); }
+  SECTION("merged") { house.apply(MergePeople{.duplicate = 2, .into = 1}); }
+  CHECK(house.apply(merge) == "edit_conflict");
+  CHECK(house.people().at(0).details.name == "Bo");
+}
+
+TEST_CASE("a merge never replaces a verified address, and refuses a field that is no conflict") {
+  const Person verified{.details = {.email = "old@example.org"}, .email_verified = true};
+  const Person other{.details = {.email = "new@example.org"}};
+  CHECK(merge_conflicts(verified, other).at(0).is_fixed);
+  CHECK_FALSE(merged_by_choice(verified, other, {"email"}));
+  CHECK(merged_by_choice(other, verified, {}).value().details.email == "old@example.org");
+  CHECK_FALSE(merged_by_choice(other, verified, {"phone"}));
+}
+
+}  // namespace gavel::people::merge_test
