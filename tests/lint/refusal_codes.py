@@ -31,7 +31,8 @@ EXEMPT_FILES = re.compile(r"/legacy/|node/sale/(lot|sale_book|notice_board)\.cpp
 EXEMPT_STATEMENTS = re.compile(r'fail\("the snapshot|fail\(head\.error')
 
 # The payment protocol documents the prefix kNoCheckout, and kLength is an HTTP header.
-MATCHES_MESSAGE = re.compile(r"""(message|hold|note\.text)\??\.(find|starts_with|ends_with|includes|startsWith|endsWith|match)\(["'/][^"'/]*\w \w"""
+MATCHES_MESSAGE = re.compile(r"""(message|hold|note\.text)\??\.(find|starts_with|ends_with|includes|startsWith|endsWith|match)"""
+                             r"""\(["'/][^"'/]*\w \w"""
                              r"""|(message|hold|note\.text)\.(find|starts_with|ends_with)\((?!payment::kNoCheckout|kLength)(\w+::)*k[A-Z]"""
                              r"""|message [!=]==? ["']\w|/\.test\([\w.?]*message|["'] in str\(error\)""")
 STATEMENT = re.compile(r"""(?:"(?:\\.|[^"\\\n])*"|'\\?.'|[^;])+""")
