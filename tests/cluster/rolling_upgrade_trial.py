@@ -96,7 +96,12 @@ class UpgradeWithBooks(RollingUpgradeTest):
             self.gavel(line)
         self.gavel(f"sale pay {sale}-0001", "ann")
         self.gavel(f"ledger settle {sale}")
-        self.gavel(f"ledger payout {sale}-S0001 --by bank")
+        payout, was_released = f"ledger payout {sale}-S0001 --by bank", self.uses_released_client
+        if not was_released:
+            self.gavel(payout, code=REJECTED)  # Today's client pays out only after the upgrade.
+        self.uses_released_client = True
+        self.gavel(payout)
+        self.uses_released_client = was_released
         self.assertEqual(self.gavel(f"ledger summary {sale}")[0]["unsettled_minor"], 0)
         self.gavel(f"person merge {duplicate} {walk_in}")
 

@@ -178,7 +178,10 @@ TEST_CASE("a node of the first release that was away begins anew before anything
   const wire::Archive backup{"gavel", world.now().wall, {taken(world, 1, kDirectoryGroup)}};
   for (const std::uint64_t uid : {1, 2, 3}) world.kill(uid);
   world.start(11, true, [&](NodeSetup& s) { s.restore = backup; });
-  REQUIRE(world.run_until([&] { return world.node(11).replica(kDirectoryGroup)->leads(); }));
+  REQUIRE(world.run_until([&] {
+    const auto* metadata = world.node(11).replica(kDirectoryGroup);
+    return metadata && metadata->leads();
+  }));
   const auto written = [&](std::uint64_t uid) { return world.at(uid).disk.recover()->at(kDirectoryGroup); };
   for (const std::uint64_t uid : {2, 3}) {
     world.start(uid);
