@@ -609,6 +609,8 @@ void Runtime::submit_writes() {
 /// Answers first: they end a wait, and an ack that leaves with them seldom does.
 void Runtime::carry_out_sends() {
   for (const auto& send : effects_.clients) {
+    // A later event must not follow one that was dropped, or the watcher would not notice the gap.
+    if (std::ranges::find(unreachable_, send.routing_id) != unreachable_.end()) continue;
     if (!bus_->send_client(send.routing_id, send.frame)) unreachable_.push_back(send.routing_id);
     tap_->to_client(send.routing_id, send.frame);
   }
