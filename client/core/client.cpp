@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/core/slow_disks.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "common/wire/limits.hpp"
@@ -898,8 +897,8 @@ void Client::on_operated(const Message& message) {
   if constexpr (std::same_as<Message, wire::Operated>)
     if (call != nullptr && !call->operation) {
       if (call->kind != wire::CallKind::local && !call->is_delayed)
-        note(NoteKind::gateway_slow,
-             std::string(call->once() ? kWaitsForDisks : kRepeatableWaitsForDisks) + ": " + message.message);
+        note(call->once() ? NoteKind::waiting_for_disks : NoteKind::repeatable_waiting_for_disks,
+             "waiting for the log: " + message.message);
       return note_delay(calls_, now_, call->group, message.message, options_.for_visitors);
     }
   if (call == nullptr || !call->operation || !(std::holds_alternative<Operation>(*call->operation) || ...)) return;

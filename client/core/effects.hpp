@@ -125,7 +125,10 @@ enum class NoteKind : std::uint8_t {
   gateway_slow,
   refused,
   sent_on,
-  session
+  session,
+  waiting_for_disks,
+  /// The same for a read or for the opening of a session, which the host can safely cancel and repeat.
+  repeatable_waiting_for_disks
 };
 constexpr std::string_view print(NoteKind kind) {
   switch (kind) {
@@ -138,6 +141,8 @@ constexpr std::string_view print(NoteKind kind) {
     case NoteKind::gateway_silent:
       return "node unresponsive:";
     case NoteKind::gateway_slow:
+    case NoteKind::waiting_for_disks:
+    case NoteKind::repeatable_waiting_for_disks:
       return "node slow:";
     case NoteKind::refused:
       return "refused:";

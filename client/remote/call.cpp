@@ -17,8 +17,6 @@
 namespace gavel::cli {
 namespace {
 
-constexpr RefusalCode kUpgradeRequired = "needs_upgrade"_code;
-
 ErrorKind error_of(shop::Refusal refusal) {
   switch (refusal) {
     case shop::Refusal::malformed:
@@ -164,13 +162,11 @@ bool may_be_unknown_request(const client::Outcome& outcome) {
 }
 
 Failed upgrade_required(Level needed) {
-  return fail(kUpgradeRequired, ErrorKind::rejected,
+  return fail("needs_upgrade"_code, ErrorKind::rejected,
               "the cluster cannot do this yet, because not every node has been upgraded to feature level " +
                   std::to_string(needed) +
                   ". Finish the upgrade (gavel cluster nodes shows the versions), then try again");
 }
-
-bool needs_upgrade(const ClusterError& error) { return error.code == kUpgradeRequired.name; }
 
 ClusterResult<Level> Cluster::level() {
   const client::Client& client = connection_->client();

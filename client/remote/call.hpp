@@ -42,13 +42,5 @@ bool may_be_unknown_request(const client::Outcome& outcome);
 
 /// The error for a request that the cluster supports only after an upgrade.
 Failed upgrade_required(Level needed);
-bool needs_upgrade(const ClusterError& error);
-
-/// For data that an older cluster does not keep.
-template <class T>
-ClusterResult<T> empty_before_upgrade(ClusterResult<T> result) {
-  if (!result && needs_upgrade(result.error())) return T();
-  return result;
-}
 
 }  // namespace gavel::cli

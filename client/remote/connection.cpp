@@ -4,7 +4,6 @@
 #include <csignal>
 #include <iostream>
 
-#include "client/core/slow_disks.hpp"
 #include "client/library/socket_effects.hpp"
 #include "client/print/full_screen.hpp"
 #include "client/print/output.hpp"
@@ -392,12 +391,12 @@ void Connection::dispatch() {
 }
 
 void Connection::on_note(const client::Note& note) {
-  if (note.text.starts_with(client::kWaitsForDisks)) {
+  const bool is_repeatable = note.kind == client::NoteKind::repeatable_waiting_for_disks;
+  if (is_repeatable || note.kind == client::NoteKind::waiting_for_disks) {
     const Duration timeout = timeout_through_log(settings_);
     last_slow_disk_report = bus::steady_now();
     // If nothing else is pending, the note is about the awaited request, which allowing_for_slow_disks() repeats.
-    if (timeout_through_log(settings_) > timeout && begun_.empty() && !visitor_ &&
-        note.text.starts_with(client::kRepeatableWaitsForDisks))
+    if (timeout_through_log(settings_) > timeout && begun_.empty() && !visitor_ && is_repeatable)
       client_.cancel(bus::steady_now(), awaited_);
   }
   if (settings_.verbose) std::cerr << "gavel: " << client::print(note.kind) << ' ' << note.text << '\n';

@@ -77,8 +77,8 @@ enum class Feature : Level {
   explained_debits = 10,   ///< A payout run waits until every debit is explained, and a debit can be an advance.
   checked_refunds = 10,    ///< The ledger refuses a payment, a refund or a payout that repeats an earlier one.
   named_steps = 10,        ///< Undo and the hammer name what the clerk saw, and a changed asking price is a step.
-  kept_pictures = 10,      ///< An imported picture replaces the lot's picture of the same name.
-  chosen_details = 10,     ///< Staff choose which details a merge keeps.
+  kept_pictures = 10,      ///< A lot stores the names of the picture files that its row lists.
+  chosen_details = 10,     ///< Staff choose which details a merge keeps, and a walk-in can require a new paddle.
   honest_sign_ups = 10,    ///< A sign-up with a verified account's address mails a link to the login.
   listed_pauses = 10,      ///< A list of sales shows which ones are paused.
   card_receipts = 10,      ///< A buyer who pays online by card gets a receipt by e-mail.

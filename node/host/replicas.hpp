@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "common/hosting/deadlines.hpp"
+#include "common/hosting/event_history.hpp"
 #include "common/order/replica.hpp"
 #include "node/host/counters.hpp"
-#include "node/host/event_history.hpp"
 #include "node/host/node_effects.hpp"
 #include "node/host/service_machine.hpp"
 

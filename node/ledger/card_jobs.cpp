@@ -4,6 +4,7 @@
 #include <cctype>
 #include <utility>
 
+#include "common/base/ascii.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/ledger/cards.hpp"
 #include "node/outbox/payment_calls.hpp"
@@ -19,7 +20,7 @@ outbox::Command to_ledger(const Command& command) { return {ServiceKind::ledger,
 /// For example "invoice winter-0001". It never names the payer.
 std::string subject_of(const CardPayment& payment) {
   std::string subject = payment.description.empty() ? "an unknown order" : payment.description;
-  subject.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(subject.front())));
+  subject.front() = ascii_lower(subject.front());
   return subject;
 }
 

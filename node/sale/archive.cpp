@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/utf8.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "node/directory/archives.hpp"
@@ -16,9 +17,7 @@ namespace {
 std::string card_description(const std::string& text) {
   constexpr std::string_view kEllipsis = "…";
   if (text.size() <= directory::kMaxCardDescription) return text;
-  std::size_t end = directory::kMaxCardDescription - kEllipsis.size();
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80U) --end;
-  return text.substr(0, end).append(kEllipsis);
+  return std::string(utf8_prefix(text, directory::kMaxCardDescription - kEllipsis.size())).append(kEllipsis);
 }
 
 /// When the last lot closed, or the sale was last restored. Returns nothing until a lot has closed and all have ended.

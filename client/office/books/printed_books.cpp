@@ -7,6 +7,7 @@
 #include "client/office/books/printed_catalogue.hpp"
 #include "client/office/invoice.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/base/ascii.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::office {
@@ -19,7 +20,7 @@ Column column_for(std::string key, const Language& words) {
   const ColumnStyle style = key == "lot" ? ColumnStyle::key : key == "title" ? ColumnStyle::title : ColumnStyle::text;
   if (words.entries().contains("column_" + key)) return {words.say("column_" + key), style};
   std::ranges::replace(key, '_', ' ');
-  key.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(key.front())));
+  key.front() = ascii_upper(key.front());
   return {std::move(key), style};
 }
 

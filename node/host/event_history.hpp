@@ -1,3 +1,0 @@
-// Moved.
-#pragma once
-#include "common/hosting/event_history.hpp"
