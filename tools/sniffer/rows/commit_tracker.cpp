@@ -7,7 +7,7 @@
 namespace gavel::sniffer {
 namespace {
 
-constexpr std::size_t kMostTrackedGroups = 16;
+constexpr std::size_t kMostLibraryGroups = 16;
 constexpr std::size_t kMostTrackedBatches = 16384;
 constexpr std::size_t kMostTrackedEntries = 4096;
 
@@ -24,7 +24,7 @@ std::optional<std::pair<wire::Term, Slot>> commit_reported_by(const Seen& seen) 
 void CommitTracker::take(const Seen& seen) {
   const auto commit = commit_reported_by(seen);
   if (!commit) return;
-  if (groups_.size() == kMostTrackedGroups && !groups_.contains(seen.group)) groups_.erase(groups_.begin());
+  if (groups_.size() == kMostLibraryGroups && !groups_.contains(seen.group)) groups_.erase(groups_.begin());
   Group& group = groups_[seen.group];
   if (const auto* order = seen.as<wire::Order>()) on_order(group, *order);
   group.commit = std::max(group.commit, *commit);
