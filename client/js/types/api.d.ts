@@ -145,7 +145,7 @@ export interface components {
             layout: components["schemas"]["BankLayout"] | null;
             /** @description Why the answers were not stored after booking */
             layout_problem: string;
-            /** @description False below feature level 8 */
+            /** @description Always true */
             keeps_lines: boolean;
             /** @description How many lines a confirmation stores, even if it books nothing */
             new_lines: number;
@@ -351,7 +351,7 @@ export interface components {
             /** @description The open lots on which the buyer has the highest bid */
             leading: string[];
             other_sales: components["schemas"]["CashierSale"][];
-            /** @description Whether the cluster accepts POST /api/ledger/transfers */
+            /** @description Always true */
             has_transfers: boolean;
             credited_before_restore: string[];
             lacks_tax_treatment: boolean;
@@ -414,6 +414,14 @@ export interface components {
             kind: "recorded" | "imported" | "card" | "reversal" | "offset" | "netting" | "write_off" | "rebooking";
             counterpart: string;
             reversible: boolean;
+        };
+        ClerkStep: {
+            id: string;
+            /** @enum {string} */
+            kind: "opening" | "floor_bid" | "telephone_bid" | "asking_price" | "going" | "knock_down" | "sale" | "pass";
+            lot: string;
+            amount: number;
+            position: number;
         };
         ClosedDebit: {
             id: number;
@@ -487,12 +495,20 @@ export interface components {
             recipient: components["schemas"]["Recipient"] | null;
             shipments: components["schemas"]["Shipment"][];
         };
+        DeskView: {
+            lot: components["schemas"]["LotView"] | null;
+            leading: number;
+            step: components["schemas"]["ClerkStep"] | null;
+        };
         Destination: {
             sale: string;
             number: string;
             price: number;
             lister: string;
             lister_manages: boolean;
+        };
+        DetailConflicts: {
+            conflicts: components["schemas"]["MergeConflict"][];
         };
         Details: {
             name: string;
@@ -870,6 +886,8 @@ export interface components {
             ready: boolean;
             changed_addresses: string[];
             changed_accounts: string[];
+            uploads: components["schemas"]["LotPhotoNames"][];
+            unused_pictures: string[];
         };
         InvitedAccount: {
             exists: boolean;
@@ -1174,6 +1192,7 @@ export interface components {
         LotPhotoNames: {
             lot: string;
             names: string[];
+            files: number[];
         };
         LotRates: {
             /** @description Thousandths of a percent */
@@ -1237,6 +1256,7 @@ export interface components {
             marks: string;
             billing: components["schemas"]["LotBilling"];
             live: boolean | null;
+            picture_files: string[] | null;
         };
         LotView: {
             number: string;
@@ -1293,6 +1313,20 @@ export interface components {
         MatchedPhotos: {
             lots: components["schemas"]["LotPhotoNames"][];
             unmatched: string[];
+            ambiguous: string[];
+        };
+        MergeConflict: {
+            field: string;
+            of_into: string;
+            of_duplicate: string;
+            takes_duplicate: boolean;
+            is_fixed: boolean;
+        };
+        MergePreview: {
+            duplicate: components["schemas"]["Person"];
+            into: components["schemas"]["Person"];
+            conflicts: components["schemas"]["MergeConflict"][];
+            can_choose: boolean;
         };
         Mine: {
             paddle: number;
@@ -1958,6 +1992,8 @@ export interface components {
             zone: string;
             /** @description When the sale was archived, or 0 */
             archived: components["schemas"]["Time"];
+            /** @description Staff or a restore have paused the whole sale */
+            paused: boolean;
         };
         SaleChanged: {
             sale: string;
@@ -2017,6 +2053,7 @@ export interface components {
             last_end: components["schemas"]["Time"];
             closed: components["schemas"]["Time"];
             held: boolean;
+            last_live: string;
         };
         SalesPayment: {
             id: number;
@@ -2042,6 +2079,10 @@ export interface components {
             paddle: number;
             name: string;
             limit: number;
+        };
+        SeenRecords: {
+            duplicate: number;
+            into: number;
         };
         SellerMatch: {
             seller: string;
@@ -2096,6 +2137,7 @@ export interface components {
         SettlementWarnings: {
             warnings: components["schemas"]["LotWarning"][];
             hold: string;
+            has_debit: boolean;
         };
         SettlementsIssued: {
             issued: boolean;

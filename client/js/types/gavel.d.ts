@@ -10,7 +10,7 @@ export class Refusal extends Error {
     } & Record<string, any>);
     status: number;
     verdict: string;
-    /** The stable reason, such as `payment_exceeds_balance`. An older server sends only the verdict. @type {string} */
+    /** The stable reason, such as `payment_exceeds_balance`. @type {string} */
     code: string;
     body: {
         verdict: string;
