@@ -20,9 +20,13 @@ using Texts = std::vector<std::string>;
 
 CatalogueFile sample(const std::string& name, const Texts& mappings = {}) {
   const std::filesystem::path folder = GAVEL_CATALOGUES;
-  CatalogueFile file{read_file(folder / name, 1U << 20U).value(), [folder](const std::string& path) {
-                       return read_file(folder / path, 1U << 20U).map([](const Bytes&) {});
-                     }};
+  CatalogueFile file{read_file(folder / name, 1U << 20U).value()};
+  file.list_pictures = [folder](const Texts& named) {
+    std::vector<PictureFile> files;
+    for (const std::string& path : named)
+      if (std::filesystem::is_regular_file(folder / path)) files.push_back({.path = path});
+    return files;
+  };
   for (const std::string& mapping : mappings) file.choices.push_back(parse_column_choice(mapping).value());
   return file;
 }
