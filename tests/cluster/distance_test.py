@@ -153,8 +153,8 @@ class DistantPayments(DistantTest):
 
     def test_purchase(self) -> None:
         """a buyer 600 ms from the node pays through a payment service that is 600 ms from the node"""
-        for who, role in (("sue", "seller"), ("ann", "buyer")):
-            self.typed(who, role, "create-account", who)
-            self.typed(who, role, "login", who)
+        for who in ("sue", "ann"):
+            self.typed(who, "account", "create", who)
+            self.typed(who, "login", who)
         self.typed("sue", "shop", "add", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
         self.assertIn("done", self.typed("ann", "-o", "json", "shop", "buy", "1"))

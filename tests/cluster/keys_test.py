@@ -166,9 +166,9 @@ class KeyedPayment(KeyedClusterTest):
 
     def test_purchase(self) -> None:
         """a purchase is paid by a payment service that lets in nodes of its house alone"""
-        for who, role in (("sue", "seller"), ("ann", "buyer")):
+        for who in ("sue", "ann"):
             self.typed(who, "account", "create", who)
-            self.typed(who, role, "login", who)
+            self.typed(who, "login", who)
         self.typed("sue", "shop", "add", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
         self.typed("ann", "shop", "cart", "add", "1", "2")
         self.assertIn("done", self.typed("ann", "-o", "json", "shop", "buy"))
