@@ -109,7 +109,9 @@ void Calls::record(order::Answered answer) {
     sessions_.applied(answered.ticket);
   else
     draining_ = true;
-  if (answer.status == wire::AnswerStatus::expired || answer.status == wire::AnswerStatus::stale)
+  const bool is_lost = answer.status == wire::AnswerStatus::lost;
+  answered.covered = answered.covered || is_lost;
+  if (is_lost || answer.status == wire::AnswerStatus::expired || answer.status == wire::AnswerStatus::stale)
     sessions_.expired(answered.ticket.session);
   // After a snapshot, the answers can come out of order.
   while (!in_flight_.empty() && in_flight_.begin()->second.status) retire(in_flight_.extract(in_flight_.begin()));

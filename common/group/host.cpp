@@ -563,10 +563,7 @@ void Host::Impl::carry_out() {
 /// Queues the callbacks for what has happened.
 void Host::Impl::collect() {
   clients_.collect(effects_);
-  for (const auto& note : std::exchange(effects_.notes, {})) {
-    if (note.kind == order::NoteKind::snapshot_installed) calls_.covered();
-    say(note.text);
-  }
+  for (const auto& note : std::exchange(effects_.notes, {})) say(note.text);
   for (auto& event : effects_.events)
     if (settings_.on_event && event.slot > settings_.events_seen)
       notices_.emplace_back([this, happened = std::move(event)] { settings_.on_event(happened); });

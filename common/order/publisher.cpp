@@ -17,6 +17,11 @@ Bytes payload_of(const std::vector<Submission>& submissions) {
   return wire::encode(list);
 }
 
+/// The session cannot tell whether an earlier copy of the command has run.
+bool is_forgotten(wire::AnswerStatus status) {
+  return status == wire::AnswerStatus::expired || status == wire::AnswerStatus::stale;
+}
+
 }  // namespace
 
 bool Publisher::submit(Submission submission) {
@@ -42,6 +47,8 @@ std::optional<wire::Batch> Publisher::next_batch(TimePoint now) {
     waiting_.pop_front();
   }
   waiting_bytes_ -= bytes;
+  batch.repeated = std::min(repeated_, batch.requests.size());
+  repeated_ -= batch.repeated;
   batch.payload = share(payload_of(batch.requests));
   if (in_flight_.empty()) {
     offer_backoff_ = 2 * options_.heartbeat;
@@ -58,6 +65,7 @@ void Publisher::applied(Applier::OwnBatch batch, TimePoint now, std::vector<Answ
   auto& flying = in_flight_.front();
   for (std::size_t i = 0; i < flying.requests.size() && i < batch.outcomes.size(); ++i) {
     auto& outcome = batch.outcomes[i];
+    if (i < flying.repeated && is_forgotten(outcome.status)) outcome.status = wire::AnswerStatus::lost;
     answers.push_back({flying.requests[i].id, outcome.status, outcome.slot, outcome.session, std::move(outcome.body)});
   }
   in_flight_.pop_front();
@@ -70,6 +78,7 @@ void Publisher::covered(BatchNumber number) {
   while (end != in_flight_.end() && end->number <= number) ++end;
   for (auto flying = end; flying != in_flight_.begin();) {  // from the back, so that they stay in order
     --flying;
+    repeated_ += flying->requests.size();
     for (auto request = flying->requests.rbegin(); request != flying->requests.rend(); ++request) {
       waiting_bytes_ += request->request.body.size();
       waiting_.push_front(std::move(*request));

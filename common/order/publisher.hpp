@@ -36,7 +36,7 @@ class Publisher {
   /// One of this stream's batches was applied: its answers.
   void applied(Applier::OwnBatch batch, TimePoint now, std::vector<Answered>& answers);
   /// A snapshot stands for every batch up to `number`: what became of their requests is asked for anew, in their order
-  /// (§7 makes it safe).
+  /// (§7 makes it safe). If a command's session no longer remembers it, its status is `lost`, because it may have run.
   void covered(BatchNumber number);
   /// The oldest batch in flight, if it is time to offer it again.
   std::optional<wire::Batch> offer_again(TimePoint now);
@@ -55,6 +55,7 @@ class Publisher {
     BatchNumber number;
     SharedBytes payload;
     std::vector<Submission> requests;
+    std::size_t repeated = 0;  ///< How many requests, from the first, were in a batch that a snapshot covers.
   };
 
   const Options& options_;
@@ -62,6 +63,7 @@ class Publisher {
   BatchNumber last_;
   std::deque<Submission> waiting_;
   std::size_t waiting_bytes_ = 0;
+  std::size_t repeated_ = 0;  ///< As Flying::repeated, for `waiting_`.
   std::deque<Flying> in_flight_;
   TimePoint left_at_ = kLongAgo;
   TimePoint offer_at_ = kNever;

@@ -89,7 +89,6 @@ class Caller {
   void turn() {
     if (!pipe[1].replica) return;
     if (pipe[1].noted("installs the snapshot")) {
-      calls->covered();
       ++snapshots;
       for (std::size_t i = next_reply_; i < record_.size(); ++i) record_[i].after_snapshot = true;
     }

@@ -159,5 +159,41 @@ TEST_CASE("P7: what a snapshot covers is asked for anew, in its order, under new
   CHECK(ids == std::vector<std::uint64_t>{5, 6, 1, 2, 3, 4});
 }
 
+TEST_CASE("a command that a snapshot covers may have run, so it is lost if its session has forgotten it") {
+  using enum wire::AnswerStatus;
+  const auto status = GENERATE(expired, stale, ok);
+  const bool covered_twice = GENERATE(false, true);
+  Gateway gateway;
+  const auto half = wire::kMaxBatchBytes / 2;
+  for (int i = 0; i < 4; ++i) gateway.submit(half);
+  REQUIRE(gateway.leaves() == 2);
+  REQUIRE(gateway.leaves() == 2);
+  gateway.submit(half);
+  gateway.publisher.covered(BatchNumber{1});
+  const auto apply = [&](BatchNumber number, std::size_t requests) {
+    gateway.publisher.applied({number, std::vector<Outcome>(requests, {status, {}, {}, {}})}, gateway.now,
+                              gateway.answers);
+  };
+  apply(BatchNumber{2}, 2);
+  REQUIRE(gateway.leaves() == 2);
+  if (covered_twice) {
+    REQUIRE(gateway.leaves() == 1);
+    gateway.publisher.covered(gateway.last);
+    REQUIRE(gateway.leaves() == 2);
+  }
+  apply(gateway.last, 2);
+  gateway.submit(half);
+  REQUIRE(gateway.leaves() == 2);
+  apply(gateway.last, 2);
+
+  std::map<std::uint64_t, wire::AnswerStatus> statuses;
+  for (const auto& answer : gateway.answers) statuses[answer.id.value] = answer.status;
+  const auto repeated = status == ok ? ok : lost;
+  CHECK(
+      statuses ==
+      decltype(statuses){
+          {1, repeated}, {2, repeated}, {3, status}, {4, status}, {5, covered_twice ? repeated : status}, {6, status}});
+}
+
 }  // namespace
 }  // namespace gavel::order
