@@ -18,7 +18,6 @@ namespace gavel::access {
 /// This node's replica of a sale.
 struct LocalSale {
   bool has_state = false;
-  Level level = kFirstLevel;
   std::function<Bytes(BytesView)> query = {};
   std::function<Bytes()> terms = {};
 };
@@ -32,7 +31,6 @@ class NodeFacts {
  public:
   virtual ~NodeFacts() = default;
 
-  virtual bool target_has(Feature feature) const = 0;
   virtual bool target_is_draft() const = 0;
   /// Starts to observe the target if necessary. Returns nothing unless it is a sale with a replica here.
   virtual std::optional<LocalSale> target_sale() const = 0;

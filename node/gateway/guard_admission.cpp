@@ -192,12 +192,6 @@ class Guard::Admission final : public access::NodeFacts {
 
   // What the rules can ask.
 
-  bool target_has(Feature feature) const override {
-    const auto* hosted = guard_.replicas_.find(call_.group);
-    if (hosted == nullptr) hosted = guard_.replicas_.find(kDirectoryGroup);
-    return hosted != nullptr && has(hosted->replica->level(), feature);
-  }
-
   bool target_is_draft() const override { return guard_.is_draft(call_.group); }
 
   std::optional<access::LocalSale> target_sale() const override {
@@ -206,8 +200,7 @@ class Guard::Admission final : public access::NodeFacts {
       return {};
     const host::Hosted* hosted = guard_.replicas_.find(call_.group);
     if (!hosted->serves()) return access::LocalSale{};
-    return access::LocalSale{true, hosted->replica->level(),
-                             [hosted](BytesView question) { return hosted->machine().query(question); },
+    return access::LocalSale{true, [hosted](BytesView question) { return hosted->machine().query(question); },
                              [hosted] { return hosted->machine().terms(); }};
   }
 

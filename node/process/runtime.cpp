@@ -560,7 +560,10 @@ void Runtime::carry_out() {
   tell_people();
   if (effects_.exit) exit_ = std::move(effects_.exit);
   effects_.clear();
-  for (const auto& client : std::exchange(unreachable_, {})) node_->on_client_unreachable(bus::now(), client, effects_);
+  for (const auto& client : unreachable_) node_->on_client_unreachable(bus::now(), client, effects_);
+  // While the node forgets one of them, it can queue a later event for another.
+  std::erase_if(effects_.clients, [this](const auto& send) { return unreachable_.contains(send.routing_id); });
+  unreachable_.clear();
 }
 
 void Runtime::carry_out_links() {
@@ -610,8 +613,8 @@ void Runtime::submit_writes() {
 void Runtime::carry_out_sends() {
   for (const auto& send : effects_.clients) {
     // A later event must not follow one that was dropped, or the watcher would not notice the gap.
-    if (std::ranges::find(unreachable_, send.routing_id) != unreachable_.end()) continue;
-    if (!bus_->send_client(send.routing_id, send.frame)) unreachable_.push_back(send.routing_id);
+    if (unreachable_.contains(send.routing_id)) continue;
+    if (!bus_->send_client(send.routing_id, send.frame)) unreachable_.insert(send.routing_id);
     tap_->to_client(send.routing_id, send.frame);
   }
   for (const auto& publish : effects_.publishes)

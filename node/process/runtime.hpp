@@ -5,6 +5,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -117,7 +118,7 @@ class Runtime final : private bus::Sink {
 
   host::NodeEffects effects_;
   std::vector<host::WriteDisk> unsubmitted_;  ///< the storage's queue was full
-  std::vector<Bytes> unreachable_;
+  std::set<Bytes> unreachable_;               ///< The clients that have missed a frame in this turn.
   std::vector<Uid> lost_;
   Histogram syncs_;
   TimePoint storage_checked_{};  ///< When the loop last looked for a completed sync.
