@@ -571,7 +571,7 @@ void Client::on_frame(TimePoint now, BytesView frame) {
   if (!opened) {
     const auto kind = opened.error().kind;
     if (link_ == Link::connecting && (kind == wire::RefusalKind::cluster || kind == wire::RefusalKind::version))
-      on_refusal(now, opened.error().message);
+      on_refusal(now, opened.error().message + " (the receiver is this client)");
     else
       ++malformed_frames_;
     return;
@@ -778,6 +778,7 @@ void Client::on_ok(const Call& call, wire::Answer& answer) {
   outcome.slot = answer.slot;
   outcome.body = std::move(answer.body);
   outcome.message = std::move(answer.message);
+  outcome.code = std::move(answer.code);
   outcome.session = call.kind == wire::CallKind::open ? answer.session : call.session;
   outcome.number = call.number;
   outcome.sends = call.sends;

@@ -16,10 +16,12 @@
 namespace gavel::group {
 namespace {
 
-Result<Reply> reply_from(client::Outcome&& outcome) {
+Result<Reply> reply_from(client::Outcome&& outcome, bool has_key) {
   using client::OutcomeKind;
   switch (outcome.kind) {
     case OutcomeKind::ok:
+      // The command has run. This is the one error after which a program does not simply repeat it.
+      if (outcome.code == "too_large") return fail("outcome_unknown"_code, outcome.message);
       return Reply{.slot = outcome.slot, .body = std::move(outcome.body)};
     case OutcomeKind::unknown:
     case OutcomeKind::cancelled:
@@ -27,8 +29,10 @@ Result<Reply> reply_from(client::Outcome&& outcome) {
     case OutcomeKind::busy:
       return fail("busy"_code, outcome.message);
     case OutcomeKind::no_answer:
-    case OutcomeKind::unreachable:
       return fail("unavailable"_code, outcome.message);
+    case OutcomeKind::unreachable:  // A member cannot respond to a client with a wrong key.
+      return fail("unavailable"_code,
+                  outcome.message + (has_key ? "; check that the members run, and have this client's key" : ""));
     case OutcomeKind::too_large:
       return fail("too_large"_code, outcome.message);
     case OutcomeKind::forbidden:
@@ -56,7 +60,8 @@ class Client::Impl final : private bus::ClientSink {
  public:
   explicit Impl(const ClientSettings& settings)
       : core(core_options(settings), Random(bus::random_seed())),
-        timeout_(std::clamp<Duration>(settings.timeout, Duration{}, std::chrono::years(100))) {
+        timeout_(std::clamp<Duration>(settings.timeout, Duration{}, std::chrono::years(100))),
+        has_key_(settings.key.has_value()) {
     socket_.set_pass(settings.key);
   }
   ~Impl() override {
@@ -174,7 +179,8 @@ class Client::Impl final : private bus::ClientSink {
   // Notes and probes are for the auction house's clients.
   void deliver(client::Effect& effect) {
     if (auto* completed = std::get_if<client::Completed>(&effect)) {
-      if (auto then = pending_.extract(completed->call)) then.mapped()(reply_from(std::move(completed->outcome)));
+      if (auto then = pending_.extract(completed->call))
+        then.mapped()(reply_from(std::move(completed->outcome), has_key_));
     } else if (auto* event = std::get_if<client::Event>(&effect)) {
       std::shared_ptr(watchers.at(event->topic))->on_event({.slot = event->slot, .body = std::move(event->body)});
     } else if (const auto* gap = std::get_if<client::Resync>(&effect)) {
@@ -183,6 +189,7 @@ class Client::Impl final : private bus::ClientSink {
   }
 
   const Duration timeout_;
+  const bool has_key_;
   bus::ClientSocket socket_;
   std::vector<bus::HostAndPort> members_;
   std::map<std::string, std::vector<std::string>> addresses_;

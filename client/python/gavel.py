@@ -39,7 +39,7 @@ except ImportError as missing:
                       "or run `pip install pyzmq msgpack`") from missing
 
 Fields = list[Any]
-Body = bytes | Sequence[Any]
+Body = bytes | bytearray | str | Sequence[Any]
 
 METADATA_GROUP = 1
 
@@ -119,7 +119,8 @@ def _as_bin(value: Any) -> Any:
 
 
 def _pack(body: Body) -> bytes:
-    return body if isinstance(body, bytes) else bytes(msgpack.packb(_as_bin(body)))
+    plain = _as_bin(body)
+    return bytes(plain if isinstance(plain, (bytes, bytearray, memoryview)) else msgpack.packb(plain))
 
 
 def _text(raw: bytes) -> str:
@@ -419,6 +420,8 @@ class Client:
             session = self._sessions[group]
             session.last_number += 1
             answer = self._call(deadline, group, _COMMAND, packed, session.id, session.last_number)
+            if answer.status == _OK and answer.code == b"too_large":  # It has run, but its reply does not fit a frame.
+                raise OutcomeUnknown(_text(answer.message), "too_large")
             if answer.status == _OK:
                 return Reply(answer.slot, answer.body)
             del self._sessions[group]  # It had expired before the first attempt, so a new number is safe.
@@ -478,6 +481,7 @@ class Client:
             raise Refused(f"the request has {len(body)} bytes, but the limit is {_LONGEST_BODY}")
         unaccounted = 0  # The attempts that may have been executed
         unknown_since = float("inf")
+        cause = ""  # From a gateway that has responded. It explains more than another gateway's silence.
         try:
             while True:
                 self._connect(deadline)
@@ -497,8 +501,10 @@ class Client:
                 if answer.status == _LOST:
                     unaccounted += 1
                     self._leave(message or "the request was lost")
+                    cause = self._problem
                 elif answer.status == _BUSY and answer.body == _UNAVAILABLE:
                     self._leave(message)  # This node may be on the wrong side of a partition.
+                    cause = self._problem
                 elif answer.status == _BUSY:
                     self._problem = f"the cluster is busy: {message}"
                 elif answer.status == _UNKNOWN_GROUP:  # Gateways learn of a new group at different times.
@@ -510,6 +516,8 @@ class Client:
                     raise (NotAuthorized if answer.status in (_FORBIDDEN, _NEEDS_LOG_IN) else Refused)(message, code)
                 time.sleep(min(max(answer.retry_after / 1e6, 0.1), 1))
         except Error as error:
+            if isinstance(error, Unavailable) and cause not in str(error):
+                error.args = (f"{error}. The last response was from {cause}",)
             if kind == _COMMAND and unaccounted:
                 raise OutcomeUnknown(f"the command may or may not have been executed: {error}") from error
             raise
@@ -575,7 +583,7 @@ class Client:
             tried, seconds = {}, min(2 * seconds, 4)
             time.sleep(0.2)
         raise Unavailable(f"the cluster did not serve the request within {self.timeout:g} s ({self._problem}). "
-                          "Check it with `gavel health`")
+                          "Check its logs, or run `gavel health` if it is an auction cluster")
 
     def _greet(self, address: str, seconds: float) -> Error | None:
         """Tries one gateway. Returns its refusal, unless a later attempt could succeed."""
@@ -606,7 +614,8 @@ class Client:
             return NotAuthorized(f"wrong cluster key: {address} has {theirs.fingerprint}, and you have {ours.fingerprint}. "
                                  "Ask the cluster's operator for the current key")
         if ours and responded and not theirs and seconds > 1:  # A node with an optional key shows none, and may just be slow.
-            return NotAuthorized(f"{address} has no key, but you have {ours.fingerprint}. Check the address and GAVEL_KEY")
+            return NotAuthorized(f"{address} does not accept your key {ours.fingerprint}: it has no key, or another one. "
+                                 "Check the address and your key file")
         return refusal
 
     def _on_welcome(self, address: str, _node: int, name: bytes, gateways: list[bytes], _level: int = 1, cluster_id: int = 0,

@@ -164,8 +164,7 @@ bool may_be_unknown_request(const client::Outcome& outcome) {
 Failed upgrade_required(Level needed) {
   return fail("needs_upgrade"_code, ErrorKind::rejected,
               "the cluster cannot do this yet, because not every node has been upgraded to feature level " +
-                  std::to_string(needed) +
-                  ". Finish the upgrade (gavel cluster nodes shows the versions), then try again");
+                  std::to_string(needed) + ". Finish the upgrade (gavel status shows the versions), then try again");
 }
 
 ClusterResult<Level> Cluster::level() {

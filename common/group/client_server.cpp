@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/digest.hpp"
+#include "common/wire/limits.hpp"
 #include "common/wire/unavailable.hpp"
 
 namespace gavel::group {
@@ -13,11 +14,26 @@ namespace {
 constexpr std::uint64_t kClientBit = std::uint64_t{1} << 62U;
 /// One client must not use up the member's rate of new sessions.
 constexpr std::uint32_t kSessionsPerSecond = 20;
+/// A client drops a frame that is too large. The rest of the frame is for the envelope, and for the responses that were
+/// gathered before this one.
+constexpr std::size_t kMaxReplyBytes = wire::kMaxFrameBytes - 2 * wire::kGatheredBytes;
 
 /// A group without keys shows its log to anyone who can connect, so a cryptographic hash would protect nothing.
 Bytes plain_owner_of(BytesView secret) { return std::to_string(digest_of(secret).value); }
 
 wire::Refused not_understood(std::string reason) { return {std::move(reason), wire::RefusedFor::not_understood}; }
+
+/// A command keeps the status `ok`, because a refusal would claim that it has not run.
+void drop_large_reply(wire::Answer& response, bool is_command) {
+  const std::string cause = "its reply of " + std::to_string(response.body.size()) + " bytes exceeds the limit of " +
+                            std::to_string(kMaxReplyBytes);
+  response.body = Bytes();
+  response.code = ("too_large"_code).name;
+  if (!is_command) response.status = wire::AnswerStatus::malformed;
+  response.message = is_command
+                         ? "the command has run, but " + cause + "; do not repeat it, and query the state instead"
+                         : "cannot serve the query, because " + cause + "; read the value in parts";
+}
 
 }  // namespace
 
@@ -161,7 +177,9 @@ std::optional<wire::Answer> ClientServer::check(const Sender& sender, const wire
   if (call.group != kServedGroup)
     return declined(call, wire::AnswerStatus::malformed, "a library group has the number 1; call that group");
   if (call.kind == wire::CallKind::local || call.kind == wire::CallKind::mark)
-    return declined(call, wire::AnswerStatus::malformed, "a library group serves no local read or mark; send a query");
+    return declined(
+        call, wire::AnswerStatus::malformed,
+        "a library group serves no local read or mark; send a query. The gavel command works only with gavel-node");
   if (call.kind == wire::CallKind::query) return ask_policy(sender, call);
   if (sender.client.owner.empty())
     return declined(call, wire::AnswerStatus::malformed, "a session needs an owner; send a Credential first");
@@ -201,7 +219,8 @@ std::optional<wire::Answer> ClientServer::ask_policy(const Sender& sender, const
     admitted = fail("the service could not check the request, because its admit() has thrown an exception");
   }
   if (admitted) return {};
-  return with_code("forbidden"_code, gateway::declined(call, wire::AnswerStatus::forbidden, admitted.error().message));
+  return with_code("forbidden"_code, gateway::declined(call, wire::AnswerStatus::forbidden,
+                                                       admitted.error().message.substr(0, kMaxReplyBytes)));
 }
 
 /// Returns the refusal, or nothing if the call now waits for the replica.
@@ -235,6 +254,7 @@ void ClientServer::finish(order::Answered&& answered) {
   if (!call) return;
   wire::Answer result = gateway::response_for(std::move(answered));
   if (result.status == wire::AnswerStatus::busy) front_.explain_busy(result);
+  if (result.body.size() > kMaxReplyBytes) drop_large_reply(result, call->is_command());
   Front::for_each_waiter(*call, std::move(result), [this](const gateway::Waiter& waiter, wire::Answer&& response) {
     if (Front::end_wait(front_.clients.find(waiter.routing_id), waiter, response))
       front_.gathered.add(waiter.routing_id, std::move(response));

@@ -165,6 +165,34 @@ class ClientsTest(MembersTest):
         with self.python_client() as client:
             self.assertEqual(client.query(GROUP, b"count").body, b"0")
 
+    def test_python_learns_that_a_reply_is_too_large(self) -> None:
+        self.start_group("sequencer")
+        with self.python_client() as client:
+            with self.assertRaisesRegex(gavel.Refused, "5000000 bytes"):
+                client.query(GROUP, b"large")
+            for body in ("large", bytearray(b"large")):  # These must reach the service as the same five bytes.
+                with self.assertRaisesRegex(gavel.Refused, "5000000 bytes"):
+                    client.query(GROUP, body)
+            with self.assertRaisesRegex(gavel.OutcomeUnknown, "^the command has run") as raised:
+                client.command(GROUP, b"large")
+            self.assertEqual(raised.exception.code, "too_large")
+            self.assertEqual(client.query(GROUP, b"count").body, b"1")
+
+    def test_python_learns_of_a_wrong_key_and_of_a_lost_quorum(self) -> None:
+        self.start_group("sequencer")
+        self.leader()
+        for arguments in (["other.key"], ["--from", "other.key", "--client", "other-client.key"]):
+            subprocess.run([GAVEL, "cluster", "keygen", *arguments], cwd=self.folder, check=True, capture_output=True)
+        with self.python_client(key="other-client.key") as client, self.assertRaisesRegex(gavel.NotAuthorized, "or another one"):
+            client.query(GROUP, b"count")
+        with self.python_client() as client:
+            client.query(GROUP, b"count")
+            self.kill(1)
+            self.kill(2)
+            client.timeout = 10
+            with self.assertRaisesRegex(gavel.Unavailable, "quorum"):
+                client.query(GROUP, b"count")
+
     def test_the_check_of_events_finds_a_loss_and_a_repeat(self) -> None:
         self.assertEqual(faults_in(["1", "2", "gap", "7", "8"]), [])
         for events in (["2"], ["1", "3"], ["1", "1"], ["1", "2", "gap", "2"]):

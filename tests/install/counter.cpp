@@ -20,14 +20,18 @@ namespace {
 using namespace gavel;
 using Words = std::vector<std::string>;
 
+constexpr std::size_t kLargeReply = 5'000'000;
+
 class Counter final : public order::StateMachine {
  public:
   std::uint16_t kind() const override { return 1003; }
-  Bytes apply(const order::CommandContext& /*context*/, BytesView /*command*/, Events& events) override {
+  Bytes apply(const order::CommandContext& /*context*/, BytesView command, Events& events) override {
     events.push_back({std::to_string(++count_)});
-    return events.back().body;
+    return command == "large" ? Bytes(kLargeReply, 'x') : events.back().body;
   }
-  Bytes query(BytesView /*question*/) const override { return std::to_string(count_); }
+  Bytes query(BytesView question) const override {
+    return question == "large" ? Bytes(kLargeReply, 'x') : std::to_string(count_);
+  }
   Rope snapshot() const override { return query({}); }
   Result<void> restore(BytesView snapshot) override {
     count_ = std::stoull(Bytes(snapshot));

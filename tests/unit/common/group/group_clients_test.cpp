@@ -176,6 +176,22 @@ TEST_CASE("a session survives a key rotation") {
   CHECK(members.list(0) == "own,a");
 }
 
+TEST_CASE("while a group gets its first key, clients with and without it find a member") {
+  ServingMembers members(3);
+  const std::vector<std::string> all{members.address(0), members.address(1), members.address(2)};
+  members.adjust = [](Settings& settings) {
+    settings.clients.emplace();
+    settings.keys = {key_of('k')};
+    settings.allow_plaintext = true;
+  };
+  members.kill(1);
+  members.start(1);
+  members.list(1);
+  const auto keyless = *Client::open({.members = {all[1], all[0], all[2]}});
+  CHECK(members.send(*keyless, "a") == "2");
+  CHECK(members.send(**Client::open({.members = all, .key = pass_for(keys::Holder::clients)}), "b") == "3");
+}
+
 TEST_CASE("a member refuses the node's other requests") {
   ServingMembers members(1);
   HandClient client(members, kAlicesSecret);
@@ -288,6 +304,63 @@ TEST_CASE("a client past a limit gets a refusal that names it") {
   SECTION("size") { CHECK_THAT(members.send(*members.client(), Bytes(65'537, 'x')), Contains("too_large: ")); }
 }
 
+TEST_CASE("a client learns of a reply or an event that does not fit a frame") {
+  constexpr std::size_t kLimit = 4'128'768;
+  /// "reply N" and "event N" produce N bytes.
+  struct Machine : order::ListMachine {
+    static Bytes bytes_for(BytesView request) { return Bytes(std::stoul(Bytes(request.substr(6))), 'x'); }
+    Bytes apply(const order::CommandContext& context, BytesView command, Events& events) override {
+      const Bytes count = ListMachine::apply(context, command, events);
+      if (command.starts_with("event ")) events.back().body = bytes_for(command);
+      return command.starts_with("reply ") ? bytes_for(command) : count;
+    }
+    Bytes query(BytesView question) const override { return question.empty() ? list() : bytes_for(question); }
+  };
+  ServingMembers members(1, [](Settings& settings) {
+    settings.clients->admit = [](BytesView /*key*/, ClientRequest /*kind*/, BytesView body) -> Result<void> {
+      if (body.starts_with("admit ")) return fail(Machine::bytes_for(body));
+      return {};
+    };
+  });
+  members.kill(0);
+  members.make_machine = [] { return std::make_unique<Machine>(); };
+  members.start(0);
+  const auto client = members.client();
+
+  SECTION("a query is refused") {
+    CHECK_THAT(members.send(*client, "reply 5000000", ClientRequest::query),
+               Catch::StartsWith("refused: ") && Contains("5000000 bytes") && Contains(std::to_string(kLimit)));
+  }
+  SECTION("a command has run once") {
+    const std::string command = "reply " + std::to_string(kLimit + 1);
+    CHECK_THAT(members.send(*client, command).substr(0, 200),
+               Catch::StartsWith("outcome_unknown: the command has run"));
+    CHECK(members.send(*client, "a") == "3");
+    CHECK(members.list(0) == "own," + command + ",a");
+  }
+  SECTION("a refusal is shortened") { CHECK(members.send(*client, "admit 5000000").starts_with("forbidden: xxx")); }
+  SECTION("replies up to the limit arrive together") {
+    const std::vector<std::size_t> sizes{wire::kGatheredBytes - 65, kLimit, kLimit, 3'000'000, 3'000'000, 1};
+    std::vector<std::size_t> received;
+    for (const std::size_t size : sizes)
+      client->query("reply " + std::to_string(size),
+                    [&received](const Result<Reply>& reply) { received.push_back(reply ? reply->body.size() : 0); });
+    REQUIRE(members.poll_until(*client, [&] { return received.size() == sizes.size(); }));
+    CHECK_THAT(received, Catch::UnorderedEquals(sizes));
+  }
+  SECTION("a watcher gets a gap") {
+    std::string seen;
+    REQUIRE(client->watch({}, {.on_event = [&seen](const Reply& event) { seen += event.body.substr(0, 3) + ";"; },
+                               .on_gap = [&seen] { seen += "gap;"; }}));
+    members.ask(0, "a");
+    REQUIRE(members.poll_until(*client, [&seen] { return seen.ends_with("a;"); }));
+    seen.clear();
+    for (const char* command : {"event 5000000", "b"}) members.ask(0, command);
+    REQUIRE(members.poll_until(*client, [&seen] { return seen.ends_with("b;"); }));
+    CHECK(seen == "gap;b;");
+  }
+}
+
 TEST_CASE("new sessions cannot evict each other before their first command") {
   ServingMembers members(1, [](Settings& settings) { settings.options.sessions = 10; });
   HandClient client(members, kAlicesSecret);
@@ -376,7 +449,11 @@ TEST_CASE("a client names what is wrong with its settings") {
   CHECK_THAT(Client::open({.members = {"127.0.0.1"}}).error().message, Contains("HOST:PORT"));
   ServingMembers members(1);
   const auto stranger = *Client::open({.members = {members.address(0)}, .name = "other"});
-  CHECK_THAT(members.send(*stranger, "a"), Contains("refused: ") && Contains("other"));
+  CHECK_THAT(members.send(*stranger, "a"),
+             Contains("refused: ") && Contains("the receiver is in 'other' (the receiver is this client)"));
+  const auto keyed =
+      *Client::open({.members = {members.address(0)}, .key = pass_for(keys::Holder::clients), .timeout = 300ms});
+  CHECK_THAT(members.send(*keyed, "a"), Contains("unavailable: ") && Contains("this client's key"));
 }
 
 }  // namespace gavel::group
