@@ -10,7 +10,7 @@ const phone = { viewport: { width: 360, height: 740 } };
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.saleWithoutGuests('winter', 2, '--premium', '25 1000:20', '--tax', '19');
-  for (const lot of ['A', 'B', 'C']) await house.gavel(`lot add winter/${lot} --title Clock --start 100 --buy-now 250`);
+  for (const lot of ['A', 'B', 'C', 'D']) await house.gavel(`lot add winter/${lot} --title Clock --start 100 --buy-now 250`);
   await house.gavel('sale start winter --duration 1h');
   const { url } = await house.web();
   const nextMail = await mailboxFor(house, url);
@@ -73,6 +73,15 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(second, '#wrong', 'The amount that you entered was not bid.');
     await shows(first, '#standing', 'Won');
     assert.equal(await first.evaluate(() => window.said), '');
+  });
+
+  await claim('a tab without a login says only that bidding has closed, because its visitor may be the buyer', async () => {
+    const anonymous = await open(`${url}/sales/winter/lots/D`, phone);
+    await anonymous.fill('#amount', '250');
+    await annElsewhere.command(`${api}/lots/D/bids`, { amount: eur(250), meant: true });
+    await shows(anonymous, '#wrong', /^Bidding on this lot has closed\.$/);
+    await look(anonymous, 'closed-without-login');
+    await anonymous.close();
   });
 
   await claim('a confirmation does not pass to the next person who logs in', async () => {

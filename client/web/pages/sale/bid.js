@@ -572,7 +572,10 @@ function closeEntry(now) {
 
 /** The visitor may have bid the amount in another browser, so this waits until their bids have been read again. */
 function drawUnsent() {
-  if (!unsent || (account.me && mine.readSince < unsent.since)) return;
+  if (!unsent) return;
+  // Without a login, the page cannot tell whether the visitor has bid or bought the lot.
+  if (!account.me) return say(t('Bidding on this lot has closed.'));
+  if (mine.readSince < unsent.since) return;
   const { minor, buys } = unsent;
   const wasBid = (mine.lots.get(lot)?.highest ?? 0) >= minor;
   const notBid = wasBid ? '' : t('Bidding on this lot has closed. The amount that you entered was not bid.');
