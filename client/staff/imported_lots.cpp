@@ -69,4 +69,22 @@ void remark_on_known_lots(cli::Cluster& cluster, const std::string& sale_id, off
         known_lots_in_brief(conflicting) + ". If it is the same object, omit its row or withdraw one of the two lots");
 }
 
+cli::ClusterResult<sale::Done> remove_picture(cli::RemoteSale& sale, const std::string& lot, const std::string& seen,
+                                              const std::string& reason) {
+  // A change to any other lot is a conflict too, and the browser uploads to several lots at once.
+  constexpr int kMostAttempts = 10;
+  for (int attempt = 1;; ++attempt) {
+    const auto view = sale.view();
+    if (!view) return cli::fail(view.error());
+    const auto found = sale.call(sale::AskCatalogue{lot, true});
+    if (!found) return cli::fail(found.error());
+    sale::LotTerms terms = found->lots.at(0).terms;
+    if (terms.picture != seen) return sale::Done{};
+    terms.picture.clear();
+    terms.picture_hash.clear();
+    auto done = sale.call(sale::PutLot{terms, reason, view->edition});
+    if (done || done.error().code != "edit_conflict"_code || attempt == kMostAttempts) return done;
+  }
+}
+
 }  // namespace gavel::staff

@@ -56,6 +56,35 @@ class Photographs(PhotographTest):
         self.typed("sale add winter Winter")
         self.typed("sale import winter lots.csv")
         self.assertEqual([self.photos(f"winter/A{n}") for n in range(12)], [[("0.jpg", 20)], [("1.jpg", 21)], [("2.jpg", 20)]] * 4)
+        self.assertIn("0 added, 12 unchanged", self.typed("sale photos winter ."))
+
+    @no_faults
+    def test_outside(self) -> None:
+        """a spreadsheet's path never leads out of the pictures' directory"""
+        outside, inside = self.picture("scans/passport.jpg", 21), self.picture("sent/vase.jpg", 22)
+        self.typed("sale add winter Winter")
+        for path in ("../scans/passport.jpg", outside):
+            (self.directory / "sent/lots.csv").write_text(f"Lot,Title,Start,Picture\n1,Jug,10,{path}\n2,Vase,10,{inside}\n")
+            self.assertRegex(self.typed("sale import winter sent/lots.csv", REJECTED), "(?s)cannot find the picture.*must be inside")
+        self.typed("sale import winter sent/lots.csv --no-pictures")
+        self.assertEqual([row["file"] for row in self.data("sale photos winter sent --dry-run")], ["sent/vase.jpg"])
+        self.typed("sale import winter sent/lots.csv --pictures .")
+        self.assertEqual(self.photos("winter/1") + self.photos("winter/2"), [("passport.jpg", 21), ("vase.jpg", 22)])
+
+    @no_faults
+    def test_retouched(self) -> None:
+        """a later file replaces no photograph of another lot, also if the names were first stored in a running sale"""
+        self.picture("a/1.jpg", 21)
+        self.picture("b/1.jpg", 22)
+        self.picture("new/1.jpg", 23)
+        (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Jug,10,a/1.jpg\n11,Vase,10,b/1.jpg\n")
+        for line in ("sale add winter Winter", "lot add winter/1 --title Jug --start 10 --picture a/1.jpg",
+                     "lot add winter/11 --title Vase --start 10 --picture b/1.jpg", "sale start winter --duration 1h"):
+            self.typed(line)
+        self.assertIn("0 new, 0 changed, 2 unchanged\nphotographs: 0 added", self.typed("sale import winter lots.csv"))
+        self.assertIn("2 unchanged; nothing was imported", self.typed("sale import winter lots.csv"))
+        self.assertIn("cannot tell", self.typed("sale photos winter new", REJECTED))
+        self.assertEqual(self.photos("winter/1") + self.photos("winter/11"), [("1.jpg", 21), ("1.jpg", 22)])
 
     def test_import(self) -> None:
         """photographs come from columns and file names, a broken file is named while the rest continue, and an import resumes"""
@@ -76,7 +105,7 @@ class Photographs(PhotographTest):
         self.picture("photos/13.jpg", 30)
         self.picture("photos/12A-2.webp", 31)
         self.interrupt_at_second_file("sale photos winter photos", lambda: ("12A-2.webp", 31) in self.photos("winter/12A"))
-        self.assertEqual(self.data("sale photos winter photos"), {"sale": "winter", "added": 1, "unchanged": 3, "failed": 0})
+        self.assertEqual(self.data("sale photos winter photos"), {"sale": "winter", "added": 1, "unchanged": 5, "failed": 0})
         self.assertEqual([width for _, width in self.photos("winter/12A")], [23, 31, 25])
 
         self.assertEqual([row["picture"] for row in self.data("lot list winter")], ["front.jpg", "12A.jpg", "13.jpg"])
@@ -136,7 +165,7 @@ class Photographs(PhotographTest):
                 wait_until("the first lot is saved", first_is_saved, PATIENCE, 0.2)
             finally:
                 running.send_signal(signal.SIGINT)
-            self.assertIn("1 added, 2 unchanged so far. Run the command again", running.communicate(timeout=PATIENCE)[1])
+            self.assertIn("1 added, 4 unchanged so far. Run the command again", running.communicate(timeout=PATIENCE)[1])
         self.assertEqual(running.returncode, INTERRUPTED)
         self.assertEqual(list(scratch.iterdir()), [])
 

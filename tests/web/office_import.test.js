@@ -184,6 +184,28 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual(await photoNames(), ['IMG.png', 'IMG.png,2.png', '1.png']);
   });
 
+  await claim('a file that two sheets name is refused on Lots, and replaces a picture URL when it comes with its sheet', async () => {
+    await house.gavel('sale add fall Fall');
+    const sheets = [['1', '2', '3'], ['51']].map(lots => sheet('Lot,Title,Start,Picture', ...lots.map(lot => `${lot},Jug,5,IMG.png`)));
+    for (const lot of [1, 2, 3, 51]) await house.gavel(`lot add fall/${lot} --title Jug --start 5 --picture https://example.org/old.png`);
+    for (const { buffer } of sheets) await admin.post('/api/sales/fall/import', { file: buffer.toString('base64'), commit: true });
+    await page.route('https://example.org/**', route => route.fulfill({ contentType: 'image/png', body: logo }));
+    await page.goto(`${url}/office#/sales/fall/lots`);
+    await shows(page, '#screen:not([inert]) h2', 'Lots: 4');
+    await page.getByLabel('Drop photographs').setInputFiles(picture('IMG.png'));
+    await shows(page, 'dialog', /No files were added.*IMG.png could belong to lot 1 or lot 2.*import its spreadsheet again/);
+    await look(page, 'office-picture-contested');
+    await press(page, 'Close');
+    await follow(page, 'Import a spreadsheet');
+    await page.getByLabel('Drop a spreadsheet').setInputFiles(sheets[0]);
+    await shows(page, '.drop', 'Rows that name pictures: 3');
+    await page.getByLabel('Drop photographs').setInputFiles(picture('IMG.png'));
+    await press(page, 'Import');
+    await shows(page, '#notice', 'Done Rows imported: 3. Photographs added: 3 of 3');
+    const { lots } = await admin.get('/api/sales/fall/catalogue');
+    assert.deepEqual(lots.map(lot => [lot.terms.picture, lot.photos.length]), [['', 1], ['', 1], ['', 1], ['https://example.org/old.png', 0]]);
+  });
+
   const named = async (/** @type {string} */ q) => (await admin.get('/api/people/search', { q })).people;
   const address = (/** @type {string} */ street) => ({ street, city: 'Chicago', region: 'IL', country: 'US' });
 

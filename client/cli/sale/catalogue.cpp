@@ -54,7 +54,7 @@ std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Co
   for (const office::CatalogueLine& line : plan.lines) {
     lots.push_back(line.lot.number);
     if (line.files.empty()) continue;
-    wanted.push_back({.lot = line.lot.number, .replace_picture = !line.photos.empty() && !line.sets_picture});
+    wanted.push_back({.lot = line.lot.number, .replace_picture = !line.replaced_picture().empty()});
     for (const std::size_t file : line.files) wanted.back().files.push_back(folder / plan.picture_files[file].path);
   }
   if (typed.has("--pictures") && std::filesystem::is_directory(folder))
@@ -136,9 +136,12 @@ void import_catalogue(Context& context, const TypedWords& typed) {
   staff::remark_on_known_lots(context.cluster(), opened.id(), plan);
   show_preview(context, plan, opened.currency());
   if (!plan.can_be_imported())
-    fail_with(Exit::rejected,
-              why_not_imported(typed["FILE"], plan, plan.count(office::Finding::bad), plan.lines.size()) +
-                  (plan.lacks_pictures ? "\nName the pictures' directory with --pictures, or add --no-pictures" : ""));
+    fail_with(
+        Exit::rejected,
+        why_not_imported(typed["FILE"], plan, plan.count(office::Finding::bad), plan.lines.size()) +
+            (plan.lacks_pictures ? "\nPictures must be inside the directory of --pictures, or else of the spreadsheet. "
+                                   "Name a directory that contains them with --pictures, or add --no-pictures"
+                                 : ""));
 
   const std::string sum = import_summary(planned_lines(plan));
   const bool changes_lots = !plan.lots_to_send().empty();

@@ -11,6 +11,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// Another person may have written the path, and the picture becomes public.
+bool can_leave_folder(const fs::path& path) {
+  return path.is_absolute() || std::find(path.begin(), path.end(), "..") != path.end();
+}
+
 /// Returns the name of a skipped file, with the reason if the name shows one.
 std::string with_skip_reason(const std::string& name, const std::vector<std::string>& lots) {
   if (!office::has_picture_extension(name))
@@ -47,10 +52,10 @@ std::vector<office::PictureFile> list_picture_folder(const fs::path& folder, con
   std::vector<office::PictureFile> files;
   std::set<fs::path> listed;
   std::set<std::string> named_folders;
-  for (const std::string& path : named) {
+  for (const std::string& path : std::set(named.begin(), named.end())) {
     const std::vector<std::string> parts = office::folded_path(path);
     named_folders.insert(parts.begin(), parts.end() - 1);
-    if (!fs::is_regular_file(root / path, unknown)) continue;
+    if (can_leave_folder(path) || !fs::is_regular_file(root / path, unknown)) continue;
     files.push_back({.path = path, .by_name = false});
     listed.insert(identity(root / path));
   }

@@ -13,6 +13,7 @@
 #include "client/office/import/photo_names.hpp"
 #include "client/photo/storing.hpp"
 #include "client/remote/interrupts.hpp"
+#include "client/staff/imported_lots.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/threads/worker_pool.hpp"
 
@@ -195,7 +196,8 @@ class PhotoImport {
             1);
       progress_.show(++done_);
     }
-    if (save(lot, id, office::merged_photos(lot.photos, named), receipts) && !keeps_picture) remove_picture(lot.terms);
+    if (save(lot, id, office::merged_photos(lot.photos, named), receipts) && !keeps_picture)
+      went_through(staff::remove_picture(opened_.sale, lot.terms.number, lot.terms.picture, reason_), 1);
   }
 
   const PhotoCounts& counts() const { return counts_; }
@@ -242,15 +244,6 @@ class PhotoImport {
     counts_.added += added;
     counts_.renewed += renewed;
     return true;
-  }
-
-  void remove_picture(const sale::LotTerms& seen) {
-    const std::uint64_t edition = need(opened_.sale.view()).edition;
-    auto terms = need(opened_.sale.call(sale::AskCatalogue{seen.number, true})).lots.at(0).terms;
-    if (terms.picture_hash != seen.picture_hash) return;  // Another user has changed it since.
-    terms.picture.clear();
-    terms.picture_hash.clear();
-    went_through(opened_.sale.call(sale::PutLot{terms, reason_, edition}), 1);
   }
 
   /// A refusal concerns one lot, and counts as that many failed files. Any other error stops the import.

@@ -43,6 +43,7 @@ ClusterResult<sale::Done> save_lot_photos(RemoteSale& sale, const std::string& l
                                           const std::string& lot_id = {});
 
 /// The files in `folder`, in those of its subfolders that occur in the `named` paths, and at those paths themselves.
+/// No path leads out of `folder`.
 std::vector<office::PictureFile> list_picture_folder(const std::filesystem::path& folder,
                                                      const std::vector<std::string>& named, bool by_name);
 /// `unused` has positions in `files`. Throws Failure{not_found} if the folder cannot be read.

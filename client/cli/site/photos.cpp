@@ -75,9 +75,6 @@ std::vector<LotFiles> files_for_lots(const std::filesystem::path& folder, const 
   std::vector<std::string> named;
   for (const sale::LotEntry& lot : catalogue)
     if (const auto& paths = lot.terms.picture_files) named.insert(named.end(), paths->begin(), paths->end());
-  // Another user may have stored these paths, so they must not lead out of the folder.
-  std::erase_if(named, [](const std::string& path) { return path.find("..") != std::string::npos; });
-  for (std::string& path : named) path.erase(0, path.find_first_not_of('/'));
   const office::PictureFiles files(list_picture_folder(folder, named, true));
   const office::PictureMatch match = files.match(catalogue);
   std::vector<LotFiles> wanted;

@@ -18,6 +18,9 @@ struct CatalogueLine : PlannedLine {
   bool sets_picture = false;             ///< The row decides the picture in the terms, so `photos` do not replace it.
   std::vector<std::size_t> files = {};   ///< The lot's pictures, as positions in Comparison::picture_files.
   bool stores_names = false;             ///< LotTerms::picture_files changes, which alone does not make a changed lot.
+
+  /// The picture in the terms that the row's files replace once they have arrived. It is empty if there is none.
+  std::string replaced_picture() const { return photos.empty() || sets_picture ? "" : lot.picture; }
 };
 
 struct Comparison : ColumnPlan {

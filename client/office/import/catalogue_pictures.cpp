@@ -5,8 +5,6 @@
 #include <utility>
 
 #include "client/office/import/lot_label.hpp"
-#include "client/office/import/photo_names.hpp"
-#include "common/sale/lot_number.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::office {
@@ -66,23 +64,6 @@ void refuse_line(CatalogueLine& line, const std::string& why) {
   line.finding = Finding::bad;
 }
 
-/// The lot that each of these paths is named after, by the file's name.
-std::map<std::string, std::string> lots_by_picture_name(const std::vector<PictureClaim>& claims) {
-  std::vector<std::string> names;
-  std::vector<std::string> lots;
-  for (const PictureClaim& claim : claims) {
-    lots.push_back(claim.lot);
-    for (const std::string& path : claim.paths) {
-      const std::string name = name_in_path(path);
-      names.push_back(has_picture_extension(name) ? name : name + ".jpg");
-    }
-  }
-  std::map<std::string, std::string> found;
-  for (const auto& [lot, its_names] : match_files(names, lots).by_lot)
-    for (const std::string& name : its_names) found[name] = found[name.substr(0, name.rfind('.'))] = sale::lot_key(lot);
-  return found;
-}
-
 bool fits_into_terms(const std::vector<std::string>& paths) {
   std::string text;
   for (const std::string& path : paths) text.append(path) += ';';
@@ -110,17 +91,20 @@ void CataloguePictures::read(const std::string& text, const ImportColumn& column
 /// The first claims are those of the lines, in their order.
 std::vector<PictureClaim> CataloguePictures::claims_of(std::span<const sale::LotEntry> present,
                                                        const Comparison& plan) const {
-  const std::vector<std::string> none;
+  // Files that merely lie beside the spreadsheet go only to the rows that name them.
+  const bool has_chosen_files = std::ranges::any_of(files_.all(), &PictureFile::by_name);
+  std::map<std::string, const sale::LotEntry*> unlisted;
+  for (const sale::LotEntry& lot : present) unlisted[lot.terms.number] = &lot;
   std::vector<PictureClaim> claims;
-  std::set<std::string> listed;
   for (const CatalogueLine& line : plan.lines) {
-    claims.push_back(
-        {.lot = line.lot.number, .paths = line.photos.empty() ? line.lot.picture_files.value_or(none) : line.photos});
-    if (line.finding != Finding::bad) listed.insert(line.lot.number);
+    const sale::LotEntry* stored =
+        line.finding == Finding::bad ? nullptr : std::exchange(unlisted[line.lot.number], {});
+    claims.push_back(stored != nullptr && line.photos.empty()
+                         ? remembered_claim(*stored, has_chosen_files)
+                         : PictureClaim{.lot = line.lot.number, .paths = line.photos});
   }
   for (const sale::LotEntry& lot : present)
-    if (!listed.contains(lot.terms.number))
-      claims.push_back({.lot = lot.terms.number, .paths = lot.terms.picture_files.value_or(none), .receives = false});
+    if (unlisted.at(lot.terms.number) != nullptr) claims.push_back(remembered_claim(lot, false));
   if (const ImportColumn* number = plan.column_for("lot"))
     for (const SheetRow& row : plan.skipped)
       if (number->index < row.cells.size())
@@ -159,7 +143,6 @@ void CataloguePictures::assign(std::span<const sale::LotEntry> present, Comparis
   const std::vector<PictureClaim> claims = claims_of(present, plan);
   const PictureMatch match = files_.match(claims);
   const bool has_named_files = std::ranges::any_of(match.lots, [](const LotPictures& lot) { return lot.named > 0; });
-  const auto lot_of_name = lots_by_picture_name(claims);
   plan.picture_files = files_.all();
   plan.unused_pictures = match.unused;
   for (std::size_t i = 0; i < plan.lines.size(); ++i) {
@@ -171,14 +154,9 @@ void CataloguePictures::assign(std::span<const sale::LotEntry> present, Comparis
     for (const std::string& why : found.ambiguous) refuse_line(line, why);
     if (line.finding == Finding::bad) continue;
     line.files = found.files;
+    // An exported catalogue only repeats the names of a lot's photographs, without their folders.
     if (!has_names || (!lacks_file && found.named == 0) || !file_.stores_picture_files) continue;
-    // Clients of older releases cannot back up a sale that stores names, so only a lot that needs them does.
-    const bool is_misleading = std::ranges::any_of(paths, [&](const std::string& path) {
-      const auto other = lot_of_name.find(name_in_path(path));
-      return other != lot_of_name.end() && other->second != sale::lot_key(line.lot.number);
-    });
-    const bool needs_names = (lacks_file && file_.without_pictures) || is_misleading || line.lot.picture_files;
-    line.stores_names = needs_names && line.lot.picture_files != paths && fits_into_terms(paths);
+    line.stores_names = line.lot.picture_files != paths && fits_into_terms(paths);
     if (line.stores_names) line.lot.picture_files = paths;
   }
 }

@@ -30,7 +30,34 @@ std::string several_files_fit(const std::string& path) {
   return "several files fit the picture " + path + "; keep only one of them, or name its folder";
 }
 
+std::string picture_key(const std::string& path) {
+  return unicode::folded_name(picture_stem(folded_path(path).back()));
+}
+
+/// The remembered paths and the names of the lot's other photographs, each with its photograph's hash, if there is one.
+std::map<std::string, Bytes> pictures_in_use(const PictureClaim& claim) {
+  std::multimap<std::string, std::string> by_key;
+  std::map<std::string, Bytes> pictures;
+  for (const std::string& path : claim.paths) {
+    by_key.emplace(picture_key(path), path);
+    pictures[path] = {};
+  }
+  for (const Photo& photo : claim.remembered_by->photos) {
+    auto [at, end] = by_key.equal_range(picture_key(photo.name));
+    if (at == end) pictures[photo.name] = photo.hash;
+    for (; at != end; ++at) pictures[at->second] = photo.hash;
+  }
+  return pictures;
+}
+
 }  // namespace
+
+PictureClaim remembered_claim(const sale::LotEntry& lot, bool receives) {
+  return {.lot = lot.terms.number,
+          .paths = lot.terms.picture_files.value_or(std::vector<std::string>()),
+          .receives = receives,
+          .remembered_by = &lot};
+}
 
 std::vector<std::string> folded_path(const std::string& path) {
   FoldedPath parts;
@@ -72,6 +99,30 @@ std::vector<PictureFiles::Fit> PictureFiles::best_fits(const std::string& path) 
   return fits;
 }
 
+PictureFiles::TextByFile PictureFiles::contested_files(const std::vector<PictureClaim>& claims) const {
+  struct Use {
+    const PictureClaim* claim = nullptr;
+    std::size_t folders = 0;
+    Bytes photo = {};
+  };
+  std::map<std::size_t, std::vector<Use>> uses;
+  for (const PictureClaim& claim : claims)
+    if (claim.remembered_by != nullptr)
+      for (const auto& [path, photo] : pictures_in_use(claim))
+        for (const Fit& fit : best_fits(path)) uses[fit.file].push_back({&claim, fit.folders, photo});
+  TextByFile errors;
+  for (const auto& [file, all] : uses) {
+    const Use& best = *std::ranges::max_element(all, {}, &Use::folders);
+    const auto rival = std::ranges::find_if(all, [&best](const Use& use) {
+      return use.claim != best.claim && use.folders == best.folders && (use.photo.empty() || use.photo != best.photo);
+    });
+    if (rival != all.end())
+      errors[file] = "the picture " + files_[file].path + " could belong to lot " + best.claim->lot + " or lot " +
+                     rival->claim->lot + "; leave it out, or import its spreadsheet again together with its pictures";
+  }
+  return errors;
+}
+
 void PictureFiles::add_named(const std::string& path, const FitsByPath& fits,
                              const std::multimap<std::size_t, std::string>& claimants, LotPictures& lot) const {
   const std::vector<Fit>& own = fits.at(path);
@@ -92,11 +143,14 @@ void PictureFiles::add_named(const std::string& path, const FitsByPath& fits,
   if (std::ranges::count(lot.files, fit.file) == 0) lot.files.push_back(fit.file);
 }
 
-void PictureFiles::add_by_name(const std::vector<PictureClaim>& claims,
-                               const std::multimap<std::size_t, std::string>& claimants, PictureMatch& match) const {
+void PictureFiles::add_by_name(const std::vector<PictureClaim>& claims, const FitsByPath& fits,
+                               PictureMatch& match) const {
+  std::set<std::size_t> claimed;
+  for (const auto& [path, its_fits] : fits)
+    for (const Fit& fit : its_fits) claimed.insert(fit.file);
   std::map<std::string, std::vector<std::size_t>> free;
   for (std::size_t file = 0; file < files_.size(); ++file)
-    if (const std::string& path = files_[file].path; files_[file].by_name && !claimants.contains(file))
+    if (const std::string& path = files_[file].path; files_[file].by_name && !claimed.contains(file))
       free[path.substr(path.find_last_of("/\\") + 1)].push_back(file);
   std::vector<std::string> names;
   names.reserve(free.size());
@@ -123,20 +177,36 @@ void PictureFiles::add_by_name(const std::vector<PictureClaim>& claims,
 
 PictureMatch PictureFiles::match(const std::vector<PictureClaim>& claims) const {
   FitsByPath fits;
-  std::multimap<std::size_t, std::string> claimants;
-  for (const PictureClaim& claim : claims)
-    for (const std::string& path : claim.paths)
-      if (!fits.contains(path))
-        for (const Fit& fit : fits[path] = best_fits(path)) claimants.emplace(fit.file, path);
+  const auto claimants_among = [&](bool remembered) {
+    std::set<std::string> paths;
+    for (const PictureClaim& claim : claims)
+      if ((claim.remembered_by != nullptr) == remembered) paths.insert(claim.paths.begin(), claim.paths.end());
+    std::multimap<std::size_t, std::string> claimants;
+    for (const std::string& path : paths)
+      for (const Fit& fit : fits[path] = best_fits(path)) claimants.emplace(fit.file, path);
+    return claimants;
+  };
+  const auto in_sheet = claimants_among(false);
+  const auto remembered = claimants_among(true);
+  const TextByFile contested = remembered.empty() ? TextByFile() : contested_files(claims);
+  const auto is_in_sheet = [&](const Fit& fit) { return in_sheet.contains(fit.file); };
 
   PictureMatch match;
   for (const PictureClaim& claim : claims) {
     LotPictures& lot = match.lots.emplace_back(LotPictures{.lot = claim.lot});
     if (!claim.receives) continue;
-    for (const std::string& path : claim.paths) add_named(path, fits, claimants, lot);
+    if (claim.remembered_by == nullptr) {
+      for (const std::string& path : claim.paths) add_named(path, fits, in_sheet, lot);
+    } else {
+      for (const std::string& path : claim.paths)
+        if (std::ranges::none_of(fits.at(path), is_in_sheet)) add_named(path, fits, remembered, lot);
+      for (const std::size_t file : lot.files)
+        if (contested.contains(file)) lot.ambiguous.push_back(contested.at(file));
+      std::erase_if(lot.files, [&](std::size_t file) { return contested.contains(file); });
+    }
     lot.named = lot.files.size();
   }
-  add_by_name(claims, claimants, match);
+  add_by_name(claims, fits, match);
 
   std::set<std::size_t> used;
   for (const LotPictures& lot : match.lots) used.insert(lot.files.begin(), lot.files.end());
@@ -150,8 +220,8 @@ PictureMatch PictureFiles::match(const std::vector<PictureClaim>& claims) const 
 
 PictureMatch PictureFiles::match(std::span<const sale::LotEntry> lots) const {
   std::vector<PictureClaim> claims;
-  for (const sale::LotEntry& lot : lots)
-    claims.push_back({.lot = lot.terms.number, .paths = lot.terms.picture_files.value_or(std::vector<std::string>())});
+  claims.reserve(lots.size());
+  for (const sale::LotEntry& lot : lots) claims.push_back(remembered_claim(lot, true));
   return match(claims);
 }
 

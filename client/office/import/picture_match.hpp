@@ -22,7 +22,12 @@ struct PictureClaim {
   std::string lot = {};
   std::vector<std::string> paths = {};
   bool receives = true;  ///< If false, the claim only keeps its files from other lots.
+  /// Set if the paths are from an earlier import, so that the files may belong to another spreadsheet.
+  const sale::LotEntry* remembered_by = nullptr;
 };
+
+/// The paths that the lot's row named in an earlier import. `lot` must outlive the claim.
+PictureClaim remembered_claim(const sale::LotEntry& lot, bool receives);
 
 struct LotPictures {
   std::string lot = {};
@@ -42,6 +47,7 @@ std::vector<std::string> folded_path(const std::string& path);
 
 /// A path fits a file if their names agree, and so do the folders that both state. A path may lack the extension.
 /// Accents count only if they tell two files apart. A file never serves rows that name it in different folders.
+/// Remembered claims yield to those of a spreadsheet, and share a file only if their lots already share its photograph.
 class PictureFiles {
  public:
   explicit PictureFiles(std::vector<PictureFile> files);
@@ -61,12 +67,14 @@ class PictureFiles {
     auto rank() const { return std::tuple(is_literal, folders, has_accents); }
   };
   using FitsByPath = std::map<std::string, std::vector<Fit>>;
+  using TextByFile = std::map<std::size_t, std::string>;
 
   std::vector<Fit> best_fits(const std::string& path) const;
+  /// An error for each file that could belong to several of the lots with remembered claims.
+  TextByFile contested_files(const std::vector<PictureClaim>& claims) const;
   void add_named(const std::string& path, const FitsByPath& fits,
                  const std::multimap<std::size_t, std::string>& claimants, LotPictures& lot) const;
-  void add_by_name(const std::vector<PictureClaim>& claims, const std::multimap<std::size_t, std::string>& claimants,
-                   PictureMatch& match) const;
+  void add_by_name(const std::vector<PictureClaim>& claims, const FitsByPath& fits, PictureMatch& match) const;
 
   std::vector<PictureFile> files_;
   std::vector<std::vector<std::string>> folded_;

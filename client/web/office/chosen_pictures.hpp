@@ -23,7 +23,8 @@ struct LotPhotoNames {
   std::string lot = {};
   std::vector<std::string> names = {};
   std::vector<std::uint32_t> files = {};  ///< Their positions in the request, because two files can have one name.
-  GAVEL_FIELDS(lot, names, files);
+  std::string replaced_picture = {};      ///< The picture in the lot's terms that these files replace, if any.
+  GAVEL_FIELDS(lot, names, files, replaced_picture);
 };
 
 inline LotPhotoNames photo_names_of(const std::string& lot, const std::vector<std::size_t>& files,

@@ -158,7 +158,9 @@ ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
     add_planned_row(plan, line, line.lot.title, cells);
     plan.rows.back().lot = line.lot.number;
     plan.rows.back().photos = line.photos;
-    if (!line.files.empty()) plan.uploads.push_back(photo_names_of(line.lot.number, line.files, request.pictures));
+    if (line.files.empty()) continue;
+    plan.uploads.push_back(photo_names_of(line.lot.number, line.files, request.pictures));
+    plan.uploads.back().replaced_picture = line.replaced_picture();
   }
   for (const std::size_t unused : comparison.unused_pictures) plan.unused_pictures.push_back(request.pictures[unused]);
   plan.remarks = comparison.remarks;

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "client/office/import/photo_names.hpp"
+#include "client/staff/imported_lots.hpp"
 #include "client/web/office/chosen_pictures.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -35,8 +36,10 @@ struct ImportedPhotos {
   std::vector<PhotoRef> photos = {};
   std::string reason = {};
   std::string lot_id = {};
-  GAVEL_FIELDS(photos, reason, lot_id);
-  static constexpr FieldNote kNotes[]{{"photos", "The photographs that were just uploaded to the lot, in order"}};
+  std::string replaced_picture = {};
+  GAVEL_FIELDS(photos, reason, lot_id, replaced_picture);
+  static constexpr FieldNote kNotes[]{{"photos", "The photographs that were just uploaded to the lot, in order"},
+                                      {"replaced_picture", "Remove the lot's `picture` if it still has this value"}};
 };
 
 sale::Done replace_earlier_photos(TaskCall& call, const ImportedPhotos& request) {
@@ -52,10 +55,11 @@ sale::Done replace_earlier_photos(TaskCall& call, const ImportedPhotos& request)
     named.push_back(*photo);
   }
   const Photos merged = office::merged_photos(present, named);
+  const std::string reason = request.reason.empty() ? "a photograph was replaced" : request.reason;
+  if (!request.replaced_picture.empty()) must(staff::remove_picture(sale, lot, request.replaced_picture, reason));
   if (merged == present) return {};
   sale::SetPhotos set{.lot = lot, .append = true, .lot_id = request.lot_id, .seen = std::vector<PhotoRef>()};
-  if (merged.size() < present.size())
-    set.reason = request.reason.empty() ? "a photograph was replaced" : request.reason;
+  if (merged.size() < present.size()) set.reason = reason;
   for (const Photo& photo : merged) set.order.push_back({photo.hash});
   for (const Photo& photo : present) set.seen->push_back({photo.hash});
   return must(sale.call(set));

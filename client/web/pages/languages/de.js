@@ -2657,6 +2657,9 @@ export default {
   'keep only one of them': 'behalten Sie nur eine davon',
   'cannot tell {0} from {1}': '{0} lässt sich nicht von {1} unterscheiden',
   'choose the folder that contains both of their folders': 'wählen Sie den Ordner, der beide Ordner enthält',
+  'the picture {0} could belong to lot {1} or lot {2}': 'das Bild {0} könnte zu Los {1} oder zu Los {2} gehören',
+  'leave it out, or import its spreadsheet again together with its pictures':
+    'lassen Sie es weg, oder importieren Sie seine Tabelle noch einmal zusammen mit ihren Bildern',
   'a lot can have only one picture URL, so the first one is used':
     'ein Los kann nur eine Bildadresse haben, daher gilt die erste',
   'a lot can have only one picture URL, so {0} is skipped':

@@ -181,8 +181,10 @@ class Import {
     return false;
   }
 
-  /** Leaving the screen stops the upload. @param {Sale} sale @param {[string, File[]][]} lots */
-  async uploadPhotos(sale, lots) {
+  /** Leaving the screen stops the upload. @param {Sale} sale @param {Api['LotPhotoNames'][]} uploads @param {File[]} files */
+  async uploadPhotos(sale, uploads, files) {
+    const lots = filesByLot(uploads, files);
+    const replacedPictures = new Map(uploads.map(one => [one.lot, one.replaced_picture]));
     const uploading = (this.uploading = new AbortController());
     screen.onLeave.push(() => uploading.abort());
     screen.draw();
@@ -190,7 +192,7 @@ class Import {
     try {
       // Only a draft's lots can be renumbered, so only they need their IDs.
       const current = sale.isDraft ? await Sale.load(sale.id) : sale;
-      return await upload(current, lots, { replaces: true, reason, signal: uploading.signal });
+      return await upload(current, lots, { replaces: true, replacedPictures, reason, signal: uploading.signal });
     } catch (error) {
       return { isComplete: false, summary: explain(error) };
     } finally {
@@ -212,8 +214,7 @@ class Import {
       return this.update({});
     }
     this.isDone = true;
-    const uploaded =
-      sale && done.uploads.length > 0 && (await this.uploadPhotos(sale, filesByLot(done.uploads, photos)));
+    const uploaded = sale && done.uploads.length > 0 && (await this.uploadPhotos(sale, done.uploads, photos));
     const rows = t('Rows imported: {0}', done.rows.filter(row => row.finding !== 'bad').length);
     const summary = uploaded ? `${rows}. ${uploaded.summary}` : rows;
     const tell = () =>

@@ -185,6 +185,8 @@ const clauses = [
   phrase('keep only one of them'),
   phrase('cannot tell {0} from {1}'),
   phrase('choose the folder that contains both of their folders'),
+  phrase('the picture {0} could belong to lot {1} or lot {2}'),
+  phrase('leave it out, or import its spreadsheet again together with its pictures'),
   phrase('a lot can have only one picture URL, so the first one is used'),
   phrase('a lot can have only one picture URL, so {0} is skipped'),
   phrase('a new person needs a name or a company'),

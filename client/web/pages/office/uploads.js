@@ -10,6 +10,7 @@ import { runTask } from './view.js';
 /**
  * @typedef {object} Options
  * @property {boolean} [replaces] a file replaces the lot's photograph of the same name
+ * @property {Map<string, string>} [replacedPictures] by lot, the picture URL that its files replace
  * @property {string} [reason] for replacing photographs of lots that are open or have bids
  * @property {AbortSignal} [signal] stops the upload after the files that are on their way
  */
@@ -91,8 +92,9 @@ class Upload {
     if (files.some(file => !hashes.has(file))) return;
     const photos = files.map(file => ({ hash: hashes.get(file) }));
     if (!options.replaces) return void this.finishedLots.add(number);
+    const replaced_picture = options.replacedPictures?.get(number);
     await this.send(number, (now, lot_id) =>
-      gavel.post(`${sale.lotApi(now)}/imported-photos`, { photos, reason: options.reason, lot_id }),
+      gavel.post(`${sale.lotApi(now)}/imported-photos`, { photos, reason: options.reason, lot_id, replaced_picture }),
     ).then(() => this.finishedLots.add(number), report(t('Lot {0}', number)));
   }
 
@@ -141,7 +143,7 @@ export const filesByLot = (matched, files) => matched.map(one => [one.lot, one.f
 /** The server decides which lot gets each file. @param {Sale} sale @param {File[]} files */
 export async function uploadByName(sale, files) {
   const { lots, unmatched, ambiguous } = await runTask(`${sale.api}/photo-names`, { names: files.map(pathOf) });
-  if (ambiguous.length) return inform(t('No files were added'), [listOf(ambiguous.map(importWords))]);
+  if (ambiguous.length) return inform(t('No files were added'), [listOf([...new Set(ambiguous)].map(importWords))]);
   const { summary } = await upload(sale, filesByLot(lots, files), { replaces: true });
   if (!unmatched.length) return;
   notice('out', t('Incomplete'), summary);

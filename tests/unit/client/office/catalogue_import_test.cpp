@@ -157,7 +157,7 @@ TEST_CASE("a lot remembers the files of its row, and importing the sheet again s
   const office::CatalogueFile file = sheet_with(sheet_naming({"", "1.jpg", "c.jpg"}), paths);
   const Lots lots = lots_after(plan_of(file));
   REQUIRE(lots.size() == 3);
-  CHECK(lots[2].terms.picture_files.has_value() == paths.empty());
+  CHECK(lots[2].terms.picture_files == Names{"c.jpg"});
   const office::PictureMatch later = office::PictureFiles({{"1.jpg"}}).match(lots);
   CHECK(later.lots[0].files.empty());
   CHECK(later.lots[1].files == std::vector<std::size_t>{0});
@@ -167,6 +167,55 @@ TEST_CASE("a lot remembers the files of its row, and importing the sheet again s
   CHECK(outcome_of(corrected) == Names{"1.jpg", "b.jpg"});
   CHECK(corrected.count(office::Finding::same) == 2);
   CHECK(corrected.lots_to_send().at(0).picture_files == Names{"b.jpg"});
+}
+
+/// For each lot, the file that it gets, or its error.
+Names dropped_on(const Lots& lots, const std::string& path) {
+  Names outcome;
+  for (const office::LotPictures& lot : office::PictureFiles({{path}}).match(lots).lots)
+    outcome.push_back(!lot.ambiguous.empty() ? lot.ambiguous.front() : lot.files.empty() ? "" : path);
+  return outcome;
+}
+
+TEST_CASE("a later file that fits several lots is refused, unless they already share its photograph") {
+  const std::string refusal =
+      "the picture a.jpg could belong to lot 1 or lot 2; leave it out, or import its spreadsheet again together with "
+      "its pictures";
+  Lots lots = lots_after(plan_of(sheet_with(sheet_naming({"a.jpg", "A"}), {})));
+  CHECK(dropped_on(lots, "a.jpg") == Names{refusal, refusal});
+  lots[0].photos = photos_named({"a.jpg"});
+  CHECK(dropped_on(lots, "a.jpg") == Names{refusal, refusal});
+  lots[1].photos = lots[0].photos;
+  CHECK(dropped_on(lots, "a.jpg") == Names{"a.jpg", "a.jpg"});
+  lots[1].photos[0].hash = hash_named("another");
+  CHECK(dropped_on(lots, "a.jpg") == Names{refusal, refusal});
+
+  lots[1].terms.picture_files = Names{"b/a.jpg"};
+  CHECK(dropped_on(lots, "a.jpg") == Names{refusal, ""});
+  CHECK(dropped_on(lots, "b/a.jpg") == Names{"", "b/a.jpg"});
+  lots[0].terms.picture_files.reset();
+  CHECK(dropped_on(lots, "a.jpg") == Names{"", refusal});
+}
+
+TEST_CASE("files that come with a sheet go to its rows, whatever other lots remember") {
+  const std::string earlier = GENERATE("a.jpg", "one/a.jpg");
+  const std::string named = GENERATE("a.jpg", "two/a.jpg");
+  const Lots lots = lots_after(plan_of(sheet_with(sheet_naming({earlier}), {})));
+  CHECK(outcome_of(plan_of(sheet_with("Lot,Title,Start,Picture\n51,Jug,5," + named, {"a.jpg"}), lots)) ==
+        Names{"a.jpg"});
+  CHECK(outcome_of(plan_of(sheet_with(sheet_naming({"", named}), {"a.jpg"}), lots)) == Names{"", "a.jpg"});
+}
+
+TEST_CASE("a row without a picture gets its remembered file only if staff chose it, and no other lot could own it") {
+  office::CatalogueFile file = sheet_with(sheet_naming({""}), {"a.jpg"});
+  const Lots one = lots_after(plan_of(sheet_with(sheet_naming({"a.jpg"}), {})));
+  const Lots two = lots_after(plan_of(sheet_with(sheet_naming({"a.jpg", "a.jpg"}), {})));
+  CHECK(outcome_of(plan_of(file, one)) == Names{"a.jpg"});
+  CHECK_THAT(outcome_of(plan_of(file, two)).at(0), Catch::Contains("could belong to lot 1 or lot 2"));
+  file.list_pictures = [](const Names& /*named*/) {
+    return std::vector<office::PictureFile>{{.path = "a.jpg", .by_name = false}};
+  };
+  CHECK(outcome_of(plan_of(file, one)) == Names{""});
 }
 
 TEST_CASE("a repeated import keeps a linked consignor, but a different name replaces them") {
