@@ -76,6 +76,14 @@ std::string changed_since_step() {
   return worded(released::kUndoAfterChange, "cannot undo: the lot has changed since that step");
 }
 
+Amount ask_to_restore(const Lot& lot, Level level) { return has(level, Feature::named_steps) ? lot.record().ask : 0; }
+
+bool has_bid_after(const Lot& lot, std::uint64_t bid) {
+  for (auto ordinal = bid + 1; ordinal <= lot.record().offers; ++ordinal)
+    if (!lot.is_voided(ordinal)) return true;
+  return false;
+}
+
 LotTerms with_reserve(const Lot& lot, Amount reserve) {
   LotTerms terms = lot.terms();
   terms.reserve = reserve;
@@ -254,8 +262,9 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
     case Call::hammer:
       return sell(context, index, desk, events);
     case Call::pass:
+      remember(Call::pass, index).cleared_ask = ask_to_restore(lot, context.level);
       book_->change(index, [&](Lot& one) { one.pass(context.time); });
-      break;
+      return {};
     case Call::here:
     case Call::next:
     case Call::undo:
@@ -279,6 +288,7 @@ Result<void> SaleService::sell(const Context& context, LotIndex index, const Des
   }
   if (auto checked = check_floor(lot, standing, desk, context.level); !checked) return checked;
   DeskStep& step = remember(Call::hammer, index);
+  step.cleared_ask = ask_to_restore(lot, context.level);
   if (!standing.met) {
     step.old_reserve = lot.terms().reserve;
     const Amount reserve = standing.price > lot.terms().start_price.minor ? standing.price : 0;
@@ -342,17 +352,20 @@ Result<void> SaleService::undo(const Context& context, const DeskStep& step, Eve
     book_->change(step.lot, [&](Lot& one) { one.open(context.time, {}); });
     put_on_desk(context.time, step.lot);
   };
+  // The next Undo then reverses the asking price, and not the bid before it.
+  const auto restore_ask = [&] {
+    if (step.cleared_ask != 0 && !has_bid_after(lot, step.offers))
+      book_->change(step.lot, [&](Lot& one) { one.ask(step.cleared_ask); });
+  };
   switch (step.call) {
     case Call::going:
       book_->change(step.lot, [&](Lot& one) { one.set_calls(lot.record().calls - 1); });
       return {};
     case Call::next:
       if (!on_desk) return fail("undo_outdated"_code, changed_since_step());
-      for (auto ordinal = step.offers + 1; ordinal <= lot.record().offers; ++ordinal)
-        if (!lot.is_voided(ordinal))
-          return fail(
-              "lot_has_bids"_code,
-              worded(released::kUndoAfterBids, "cannot undo the opening: the lot has received bids; void them first"));
+      if (has_bid_after(lot, step.offers))
+        return fail("lot_has_bids"_code, worded(released::kUndoAfterBids,
+                                                "cannot undo the opening: the lot has received bids; void them first"));
       book_->change(step.lot, [](Lot& one) { one.back_to_planned(); });
       record.live.reset();
       return {};
@@ -364,6 +377,7 @@ Result<void> SaleService::undo(const Context& context, const DeskStep& step, Eve
         return fail("undo_outdated"_code, changed_since_step());
       reopen();
       if (step.old_reserve) set_reserve(context, step.lot, *step.old_reserve, {}, events);
+      restore_ask();
       return {};
     case Call::ask: {
       if (step.old_ask) {
@@ -375,6 +389,7 @@ Result<void> SaleService::undo(const Context& context, const DeskStep& step, Eve
         return fail("undo_outdated"_code, changed_since_step());
       book_->change(step.lot, [&](Lot& one) { one.void_offer(step.offers); });
       if (had_ended) reopen();  // The bid had bought the lot outright.
+      restore_ask();
       return {};
     }
     case Call::here:

@@ -56,8 +56,9 @@ struct DeskStep {
   std::uint64_t offers = 0;                ///< The lot's number of bids after the step.
   std::optional<Amount> old_ask = {};      ///< LotRecord::ask before the clerk changed it.
   std::optional<Amount> old_reserve = {};  ///< The reserve before the hammer lowered it.
-  GAVEL_FIELDS(call, lot, offers, old_ask, old_reserve);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::named_steps) ? 5 : 3; }
+  Amount cleared_ask = 0;                  ///< The asking price that a bid, a hammer or a pass has ended.
+  GAVEL_FIELDS(call, lot, offers, old_ask, old_reserve, cleared_ask);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::named_steps) ? 6 : 3; }
 };
 
 /// What the latest restore from a backup has paused. A recovery pauses nothing.

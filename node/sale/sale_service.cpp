@@ -311,13 +311,14 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
     return false;
   }
   const LotView before = lot.view(book_->now());
+  const Amount ask = has(context.level, Feature::named_steps) ? lot.record().ask : 0;
   reply.lot = book_->take(*index, offer, before);
   reply.ordinal = lot.record().offers;
   reply.chain = lot.record().chain;
   const bool shows = lot.state() != State::planned && !lot.is_sealed();
   if (shows && lot.standing().leader != offer.paddle) reply.verdict = Verdict::outbid;
   if (has_ended(lot.state())) tell(context, *index, events);
-  if (lot.record().live && offer.via >= Via::floor) remember(Call::ask, *index);
+  if (lot.record().live && offer.via >= Via::floor) remember(Call::ask, *index).cleared_ask = ask;
   // Publish only a visible change. Otherwise the event would reveal that the high bidder raised their maximum bid.
   return !has_ended(lot.state()) && (reply.lot->bids != before.bids || *reply.lot != before);
 }

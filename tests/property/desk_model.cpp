@@ -30,6 +30,9 @@ struct NotedStep {
   StepKind kind = StepKind::opening;
   std::size_t lot = 0;
   Amount before = 0;  ///< The asking price or the reserve.
+  /// The asking price that this step has ended, and the steps that had set it.
+  Amount ended_ask = 0;
+  std::vector<NotedStep> ended_steps = {};
 };
 struct NotedLot {
   State state = State::planned;
@@ -108,11 +111,14 @@ class TwoClerks {
   void strike(StepKind kind) {
     std::erase_if(steps_, [kind](const NotedStep& step) { return step.kind == kind; });
   }
-  void reset_calls_and_ask() {
+  /// Returns what an Undo of the current step brings back.
+  std::pair<Amount, std::vector<NotedStep>> reset_calls_and_ask() {
+    std::vector<NotedStep> asks = steps_;
+    std::erase_if(asks, [](const NotedStep& step) { return step.kind != StepKind::asking_price; });
     live().calls = 0;
-    live().ask = 0;
     strike(StepKind::going);
     strike(StepKind::asking_price);
+    return {std::exchange(live().ask, 0), std::move(asks)};
   }
 
   void open_next() {
@@ -130,8 +136,9 @@ class TwoClerks {
     const Amount amount = live().enough();
     const Bid bid{number(*live_), via == Via::online ? "ann" : "", {amount, {}}, false, true, via};
     REQUIRE(std::get<BidReply>(room_.apply(bid)).verdict == Verdict::accepted);
-    reset_calls_and_ask();
+    const auto ended = reset_calls_and_ask();
     via == Via::online ? void(++serial_) : note(via == Via::floor ? StepKind::floor_bid : StepKind::telephone_bid);
+    if (via != Via::online) std::tie(steps_.back().ended_ask, steps_.back().ended_steps) = ended;
     live().bids.push_back({serial_, via == Via::online ? 1U : 0U, amount});
   }
 
@@ -183,8 +190,9 @@ class TwoClerks {
     const bool may_sell = top.amount >= live().reserve || !desk.below_reserve.empty();
     if (!expect(can && (passes || (!live().bids.empty() && may_sell && !is_wrong_paddle)), desk)) return;
     strike(StepKind::knock_down);
-    reset_calls_and_ask();
+    const auto ended = reset_calls_and_ask();
     note(passes ? StepKind::pass : StepKind::sale, live().reserve);
+    std::tie(steps_.back().ended_ask, steps_.back().ended_steps) = ended;
     live().state = passes ? State::passed : State::sold;
     if (!passes && top.amount < live().reserve) live().reserve = top.amount > kStart ? top.amount : 0;
     live_.reset();
@@ -209,6 +217,10 @@ class TwoClerks {
     ++clerks_actions_;
     live_ = step.lot;
     lot.state = State::open;
+    if (step.ended_ask != 0 && lot.top().serial <= step.serial) {
+      lot.ask = step.ended_ask;
+      steps_.insert(steps_.end(), step.ended_steps.begin(), step.ended_steps.end());
+    }
     if (step.kind == StepKind::opening) {
       lot.state = State::planned;
       live_.reset();
