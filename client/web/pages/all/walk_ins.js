@@ -114,8 +114,11 @@ async function completeRecord(api, id, typed, wanted) {
     !(await ask(title, [paddles?.element, ...details.content], t('Continue'), () => {}))
   )
     throw new Error(t('Not saved'));
+  const getsPaddle = wanted && (!held || paddles?.read() === 1);
+  // A taken paddle must stop the registration before it changes the record.
+  if (getsPaddle) await gavel.post(`${api}/paddles`, { paddle: wanted, check_only: true });
   await gavel.post('/api/people/complete', { person, take: details.fieldsWith(1) });
-  if (!wanted || (held && paddles?.read() !== 1)) return { paddle: 0 };
+  if (!getsPaddle) return { paddle: 0 };
   return { paddle: wanted, seen: held ? { paddle: held.paddle, name: held.name, limit: held.limit } : { paddle: 0 } };
 }
 
