@@ -60,8 +60,8 @@ class AddressCheckJobs final : public outbox::Sequence {
   AddressCheckJobs() : Sequence({.interval = std::chrono::milliseconds(500)}) {}
 
  private:
-  void begin(const outbox::View& /*view*/) override {
-    if (done_) return;
+  void begin(const outbox::View& view) override {
+    if (done_ || !has(view.level, Feature::account_safeguards)) return;
     send(ServiceKind::people, wire::encode_any(Command(RecheckAddresses{})),
          [this](const outbox::View& /*view*/, BytesView bytes) {
            const auto reply = wire::decode_any<Reply>(bytes);

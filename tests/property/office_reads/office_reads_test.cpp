@@ -24,8 +24,6 @@
 namespace gavel::office_reads {
 namespace {
 
-constexpr Level kBeforeOfficeQueries = level_of(Feature::office_queries) - 1;
-
 struct Difference : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
@@ -287,13 +285,12 @@ TEST_CASE("office reads: each report and search equals the result from all recor
   std::set<std::string> filled;
   for (std::uint64_t seed = 1; seed <= random_cases(18); ++seed) {
     CAPTURE(seed);
-    const bool is_upgraded = seed % 3 != 0;
-    OfficeRun run(seed, is_upgraded ? kLevel : kBeforeOfficeQueries);
+    OfficeRun run(seed, seed % 3 != 0 ? kLevel : kOldestServedLevel);
     run.play();
     filled.merge(run.filled);
     for (const std::uint64_t kind :
          {ledger::AskDatedPayments::kKind, people::AskChangedPeople::kKind, customers::AskAccountsWithoutRole::kKind})
-      CHECK(run.queries.contains(kind) == is_upgraded);
+      CHECK(run.queries.contains(kind));
   }
   CHECK(filled ==
         std::set<std::string>{"consignors", "findings", "journal", "open-items", "sellers", "takings", "tax"});

@@ -476,7 +476,7 @@ TEST_CASE("of many single invitations, only ten go before an outbid message") {
 }
 
 TEST_CASE_METHOD(MailingSale, "a buyer's first timed win goes out alone, and later wins share a message") {
-  level = office.level = GENERATE(Level{6}, kLevel);
+  level = office.level = GENERATE(Level{kOldestServedLevel}, kLevel);
   std::vector<std::string> sent;
   for (const char* lot : {"1", "2", "3"}) {
     put_up(sale::lot_from(lot, 100));
@@ -489,7 +489,7 @@ TEST_CASE_METHOD(MailingSale, "a buyer's first timed win goes out alone, and lat
   }
   sent.push_back(office.send_all_after(kWinGap));
   using Sent = std::vector<std::string>;
-  CHECK(sent == (level == kLevel ? Sent{"1", "", "", "2 3"} : Sent{"1", "2", "3", ""}));
+  CHECK(sent == Sent{"1", "", "", "2 3"});
 }
 
 TEST_CASE("later wins wait until ten minutes after the last message") {
@@ -791,10 +791,6 @@ TEST_CASE("a restore warns each bidder once, although the sale's mail is held an
     room.pass(1h);
     registered.clear();
   }
-  SECTION("the cluster is not upgraded") {
-    room.level = level_of(Feature::restore_warnings) - 1;
-    registered.clear();
-  }
   room.office.now = room.now;
   room.now = room.now + 2s;  // The sale's clock is ahead.
   room.sale.hold_overdue(room.slot, room.now);
@@ -1035,7 +1031,7 @@ TEST_CASE("a person gets no message about what happened before the record was ma
 
 TEST_CASE("a new leader repeats what the queue has accepted, and only later notices are sent") {
   MailingSale room;
-  room.level = room.office.level = GENERATE(Level{3}, kLevel);
+  room.level = room.office.level = GENERATE(Level{kOldestServedLevel}, kLevel);
   room.put_up(sale::lot_from("1", 100));
   room.bid("1", "ann", 100);
   room.bid("1", "bob", 110);
