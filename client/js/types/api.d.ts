@@ -1193,6 +1193,7 @@ export interface components {
             lot: string;
             names: string[];
             files: number[];
+            replaced_picture: string;
         };
         LotRates: {
             /** @description Thousandths of a percent */

@@ -242,7 +242,7 @@ export interface PostRoutes {
     "/api/sales/{}/invoices/{}/pay": { request: { bidder?: string }; reply: Api["Done"] };
     "/api/sales/{}/lots/{}/bids": { request: { bidder?: string; amount?: Api["Money"]; maximum?: boolean; meant?: boolean; via?: "online" | "absentee" | "floor" | "telephone"; lot_id?: string }; reply: Api["BidReply"] };
     "/api/sales/{}/lots/{}/cancel": { request: { reason?: string; paddle?: number }; reply: Api["Done"] };
-    "/api/sales/{}/lots/{}/imported-photos": { request: { photos?: Array<Api["PhotoRef"]>; reason?: string; lot_id?: string }; reply: Api["Done"] };
+    "/api/sales/{}/lots/{}/imported-photos": { request: { photos?: Array<Api["PhotoRef"]>; reason?: string; lot_id?: string; replaced_picture?: string }; reply: Api["Done"] };
     "/api/sales/{}/lots/{}/knock-down": { request: { amount?: number; bids?: number | null; leading?: number | null }; reply: Api["Done"] };
     "/api/sales/{}/lots/{}/move": { request: { to?: string; number?: string; lot_id?: string }; reply: Api["LotMove"] };
     "/api/sales/{}/lots/{}/photo-order": { request: { photos?: Array<Api["Photo"]>; append?: boolean; reason?: string; order?: Array<Api["PhotoRef"]>; lot_id?: string; seen?: Array<Api["PhotoRef"]> | null }; reply: Api["Done"] };
