@@ -109,13 +109,16 @@ class Records(PeopleTest):
         self.gavel("office", "person requirements --address required --approval required")
         self.wait_for_exit("john", "sale register winter --accept", NOT_AUTHORISED)
         self.gavel("office", "person approve john")
+        self.gavel("office", "sale add spring Spring")
         wait_until("only the address is missing",
-                   lambda: "a billing address" in self.run_as("john", "sale register winter --accept").stderr, PATIENCE)
-        self.gavel("john", "account details --street '1 High St' --city Leeds --country England")
-        self.wait_for_exit("john", "sale register winter --accept")
+                   lambda: "a billing address" in self.run_as("john", "sale register spring --accept").stderr, PATIENCE)
+        self.gavel("john", "sale register winter --accept")  # He has a paddle there, so he only accepts the terms.
         self.assertEqual([(row["paddle"], len(row["lots"])) for row in self.data("john", "account export")["sales"]], [(101, 1)])
+        self.gavel("john", "account details --street '1 High St' --city Leeds --country England")
+        self.wait_for_exit("john", "sale register spring --accept")
         self.gavel("office", "person requirements --email required")
-        self.assertIn("a verified e-mail address", self.gavel("john", "sale register winter --accept", NOT_AUTHORISED))
+        self.gavel("office", "sale add summer Summer")
+        self.assertIn("a verified e-mail address", self.gavel("john", "sale register summer --accept", NOT_AUTHORISED))
 
 
 @no_faults
