@@ -223,7 +223,7 @@ class Photographs(PhotographTest):
             self.typed(f"--as ann {line}", NOT_FOUND)
         self.run_with("--as ann show winter", NOT_FOUND, program=old)
         for program in ("", old):
-            for line in ("sale list --all", "status", "rooms"):
+            for line in ("sale list --all", "status", "rooms" if program else "room list"):
                 self.assertNotIn("winter", self.run_with(f"--as ann {line}", program=program))
         self.typed("--as ann cluster backup --to backup.gavel")
         self.assertEqual(self.data("sale show winter --file backup.gavel")["cover"], "vase.jpg")

@@ -1,7 +1,7 @@
 // The shop pays a lot's real owner, whenever staff correct the lot and whatever a restore loses.
 #include "common/sale/mistakes.hpp"
-#include "common/wire/ledger/bank.hpp"
 #include "common/wire/ledger/payouts.hpp"
+#include "common/wire/ledger/statement_lines.hpp"
 #include "tests/unit/node/sale/handover_driver.hpp"
 
 namespace gavel::sale {
