@@ -99,7 +99,7 @@ class Client::Impl final : private bus::ClientSink {
     const auto result = std::make_shared<std::optional<Result<Reply>>>();
     begin(kind, std::move(body), [result](Result<Reply> reply) { *result = std::move(reply); });
     while (!*result) turn(bus::steady_now() + 1s);
-    return **std::move(result);
+    return std::move(**result);
   }
 
   void turn(TimePoint until) {

@@ -25,26 +25,27 @@ class AccountJobs final : public outbox::Source {
 
   void list_new(const outbox::View& view, outbox::Jobs& due) override {
     for (const AccountUpdate& update : due_work(view).value_or(DueWork{}).accounts)
-      if (listed_.insert(update.version).second) due.push_back(job_for(update));
+      if (listed_.insert(update.version).second) due.push_back(job_for(update, view.level));
   }
 
  private:
-  static outbox::Job job_for(const AccountUpdate& update) {
+  static outbox::Job job_for(const AccountUpdate& update, Level level) {
     const std::string key = "account " + std::to_string(update.version);
     const auto record = [key, update](const outbox::View& /*view*/, BytesView bytes, outbox::Jobs& next) {
       const auto reply = wire::decode_any<customers::Reply>(bytes);
       const auto* refused = reply ? std::get_if<customers::Refused>(&*reply) : nullptr;
       const bool unknown = refused && refused->refusal == shop::Refusal::unknown_account;
       const bool last_admin = refused && refused->refusal == shop::Refusal::conflict;
-      if (!reply || (refused && !unknown && !last_admin)) return;
+      if (!reply || (refused && !unknown && !last_admin)) return;  // That group has not reached feature level 3 yet.
       const Command done = AccountUpdated{update.name, update.version, unknown, last_admin};
       next.push_back({key, outbox::Command{ServiceKind::people, wire::encode_any(done)}});
     };
+    const bool lacks_name = update.nameless && has(level, Feature::account_safeguards);
     const customers::Command set = customers::SetPerson{.name = update.name,
                                                         .version = update.version,
                                                         .person = update.person,
                                                         .email_verified = update.email_verified,
-                                                        .has_address = update.has_address && !update.nameless,
+                                                        .has_address = update.has_address && !lacks_name,
                                                         .approved = update.approved,
                                                         .leaving = update.state != State::active,
                                                         .remove = update.state == State::deleted};

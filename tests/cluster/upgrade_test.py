@@ -140,7 +140,8 @@ class SampleTest(MixedClusterTest):
 
     def gavel(self, line: str, code: int = 0) -> Any:
         """Returns the command's JSON, or its message if it must fail."""
-        done = subprocess.run(self.client.command("-o", "json", *([] if "--timeout" in line else ["--timeout", PATIENCE]), *shlex.split(line)),
+        timeout = [] if "--timeout" in line else ["--timeout", PATIENCE]
+        done = subprocess.run(self.client.command("-o", "json", *timeout, *shlex.split(line)),
                               input="correct horse\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
                               cwd=self.directory, env={"HOME": str(self.directory)})
         self.say(f"$ gavel {line}\n{done.stderr}")
