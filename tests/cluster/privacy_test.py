@@ -144,7 +144,9 @@ class Secrets(ClusterTest):
         received = b""
         events.settimeout(20)
         while b'"offered_to":1' not in received:
-            received += events.recv(1 << 16, socket.MSG_NOSIGNAL)
+            piece = events.recv(1 << 16, socket.MSG_NOSIGNAL)
+            self.assertTrue(piece, "the web server has closed the WebSocket")
+            received += piece
         self.assert_no_secret("the WebSocket", received.decode(errors="replace"), "290000")
 
         history = json.loads(self.typed("stranger", "-o json auction history winter/1"))
