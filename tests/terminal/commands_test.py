@@ -35,7 +35,8 @@ class Commands(unittest.TestCase):
         for number in (1, 2, 3):
             node = Process.start(
                 [NODE, "--data-dir", f"{cls.place.name}/n{number}", "--name", f"node-{number}", "--cluster", "house",
-                 "--beacon-port", cls.environment["GAVEL_BEACON_PORT"], *(["--bootstrap"] if number == 1 else [])],
+                 "--beacon-port", cls.environment["GAVEL_BEACON_PORT"], "--slots", "64",  # Most auctions outlast their test.
+                 *(["--bootstrap"] if number == 1 else [])],
                 pathlib.Path(cls.place.name, f"n{number}.log"), tied=True)
             cls.nodes.append(node)
             cls.addClassCleanup(node.kill)

@@ -176,7 +176,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(german, 'Passwort vergessen?');
     await german.fill('dialog [name=email]', email);
     await press(german, 'Link senden');
-    await shows(german, 'dialog', 'Falls es zu dieser Adresse ein Konto oder eine Einladung gibt');
+    await shows(german, 'dialog', 'Wenn es zu dieser Adresse ein Konto oder eine Einladung gibt');
     const link = linkIn(await nextMail(email, /reset your password/), '/account/reset');
     await german.goto(link);
     await german.click('#form button:text("Anmelden")');
