@@ -187,8 +187,9 @@ void Node::Parts::on_discovery(Now now, const wire::Discovery& message, Uid unic
   if (const auto* ask = std::get_if<wire::AskTime>(&message)) return clock.on(now.at, unicast_from, *ask, effects);
   if (const auto* told = std::get_if<wire::TellTime>(&message)) return clock.on(now.at, unicast_from, *told);
   const bool newcomer = !mesh.has_heard_of(beacon->uid) && beacon->uid != setup.self.uid;
+  const auto contact = mesh.contact_with(beacon->uid);
   mesh.on_beacon(now, *beacon, unicast_from, effects);
-  if (!restart_check.takes_part()) restart_check.on_met(now);
+  if (!restart_check.takes_part()) restart_check.on_beacon(now, mesh.contact_with(beacon->uid) > contact);
   if (newcomer && !replicas.quiet())
     effects.beacon_now = true;  // The peer then need not wait for this node's next beacon.
   if (found_at != kNever && beacon->member && beacon->uid != setup.self.uid) {

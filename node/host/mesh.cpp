@@ -33,6 +33,12 @@ bool Mesh::believes(Uid uid) const {
   return !cluster_ || (it != peers_.end() && it->second.level != 0);
 }
 
+std::tuple<Incarnation, bool, bool> Mesh::contact_with(Uid uid) const {
+  const auto it = peers_.find(uid);
+  if (it == peers_.end()) return {};
+  return {it->second.incarnation, it->second.level != 0, it->second.introduced};
+}
+
 /// A node that is of no cluster yet goes to the first whose member it hears, and keeps to that; one that was told of
 /// nodes goes to where those are, whom it hears by unicast. If nobody leads there, as in what is left of a cluster that
 /// was restored elsewhere, another one that it hears will do.
@@ -56,6 +62,17 @@ void Mesh::keep_out(Now now, const wire::Beacon& beacon, NodeEffects& effects) {
   stranger.place = beacon.name + " at " + beacon.client.substr(beacon.client.rfind('/') + 1);
   stranger.cluster = wire::introduction_in(beacon).cluster;
   stranger.heard = now.at;
+}
+
+/// Without UDP, a node that names this one in --join has no other way to learn that the clusters differ. It gets only
+/// this node's own beacon. If a key is required, the connections in both directions need that key.
+void Mesh::answer_stranger(Now now, const std::string& endpoint, NodeEffects& effects) {
+  if (!own_.member || !told_cluster_) return;
+  if (stranger_answered_at_.size() >= kMostAnsweredStrangers && !stranger_answered_at_.contains(endpoint)) return;
+  TimePoint& answered = stranger_answered_at_.try_emplace(endpoint, kLongAgo).first->second;
+  if (now.at < answered + kAnswerStranger) return;  // This also keeps two nodes from answering each other's answers.
+  answered = now.at;
+  effects.seeds.push_back({endpoint, sealed(own_)});
 }
 
 /// Who has a leader is asked about the other; who has none may be what is left of a cluster that was restored
@@ -129,7 +146,10 @@ void Mesh::on_beacon(Now now, const wire::Beacon& beacon, Uid unicast_from, Node
   ++counters_.beacons;
   if (beacon.uid == setup_.self.uid) return on_twin(beacon, effects);
   const bool third_hand = unicast_from && unicast_from != beacon.uid;
-  if (!third_hand && is_stranger(now, beacon, bool(unicast_from))) return keep_out(now, beacon, effects);
+  if (!third_hand && is_stranger(now, beacon, bool(unicast_from))) {
+    if (unicast_from) answer_stranger(now, beacon.peer, effects);
+    return keep_out(now, beacon, effects);
+  }
   if (!third_hand) strangers_.erase(beacon.uid);
   const bool returning = wire::introduction_in(beacon).returning;
   const bool twin = returning && hears_twin(now, {beacon.uid, beacon.incarnation}, beacon.peer);
@@ -321,12 +341,18 @@ void Mesh::introduce(Now now, bool settled, NodeEffects& effects) {
     effects.peers.push_back({uid, sealed(own_)});
     effects.peers.push_back({uid, sealed_probe()});
   }
-  if (now.at < seeds_told_ + (settled ? kReintroduce : kIntroduce)) return;
+  if (now.at < seeds_told_ + seed_interval(now.at, settled)) return;
   seeds_told_ = now.at;
   for (const auto& seed : seeds_) {
     effects.seeds.push_back({seed, sealed(own_)});
     effects.seeds.push_back({seed, sealed_probe()});
   }
+}
+
+Duration Mesh::seed_interval(TimePoint at, bool settled) const {
+  if (!settled) return kIntroduce;
+  const auto is_heard = [at](const auto& entry) { return at <= entry.second.heard + kStrangerGone; };
+  return std::ranges::any_of(strangers_, is_heard) ? kRecheckStranger : kReintroduce;
 }
 
 void Mesh::forget_gone(Now now, NodeEffects& effects) {

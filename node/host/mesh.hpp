@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "common/wire/client_messages.hpp"
@@ -55,6 +56,9 @@ class Mesh {
   bool has_heard_of(Uid uid) const {
     return peers_.contains(uid) || strangers_.contains(uid) || strangers_.size() >= kMostStrangers;
   }
+  /// How far the introduction to that node has come: its incarnation, whether it has spoken for itself, and whether it
+  /// has done so by unicast. The value grows with each step.
+  std::tuple<Incarnation, bool, bool> contact_with(Uid uid) const;
   /// Whether what that node says in this cluster's groups counts.
   bool believes(Uid uid) const;
 
@@ -135,6 +139,11 @@ class Mesh {
   /// Until then a node that starts may find its own cluster.
   static constexpr Duration kFindsItsOwn = 3s;
   static constexpr Duration kStrangerGone = 5s;
+  /// Each response to a node of another cluster needs a connection, so only this many addresses get one.
+  static constexpr std::size_t kMostAnsweredStrangers = 16;
+  static constexpr Duration kAnswerStranger = 1s;
+  /// How often the seeds are contacted while another cluster is heard. It keeps the alarm from lapsing in between.
+  static constexpr Duration kRecheckStranger = 2s;
   /// So long a new node tries to join the cluster that it heard first.
   static constexpr Duration kTriesAnother = 10s;
 
@@ -153,6 +162,8 @@ class Mesh {
   void move(Uid uid, Peer& peer, const directory::Endpoints& endpoints, NodeEffects& effects);
   bool is_stranger(Now now, const wire::Beacon& beacon, bool by_unicast);
   void keep_out(Now now, const wire::Beacon& beacon, NodeEffects& effects);
+  void answer_stranger(Now now, const std::string& endpoint, NodeEffects& effects);
+  Duration seed_interval(TimePoint at, bool settled) const;
   void tell_of_strangers(Now now, NodeEffects& effects);
   std::string words_for(const Stranger& stranger) const;
   void on_twin(const wire::Beacon& beacon, NodeEffects& effects) const;
@@ -175,6 +186,7 @@ class Mesh {
   TimePoint chosen_at_ = kNever;  ///< when a new node heard of it; kNever: it belongs there
   ClusterId told_cluster_;        ///< in the beacon of now
   std::map<Uid, Stranger> strangers_;
+  std::map<std::string, TimePoint> stranger_answered_at_;  ///< By endpoint.
   bool settled_ = false;
   bool unused_ = false;
   bool returning_ = false;

@@ -14,6 +14,8 @@ namespace {
 
 constexpr Duration kFirstInterval = 10ms;
 constexpr Duration kLongestInterval = 200ms;
+/// The usual time to connect to a peer after its beacon.
+constexpr Duration kConnectTime = 2ms;
 /// Once this node takes part, who has been away is still asked: what it knows may come late, but not for nothing.
 constexpr Duration kLateInterval = 1s;
 
@@ -39,7 +41,8 @@ void RestartCheck::begin(Now now, NodeEffects& effects) {
 void RestartCheck::run(Now now, NodeEffects& effects) {
   if (!admission_) return;
   for (const GroupId group : admission_->admitted(now.at)) let_in(now, group, effects);
-  if (ask_at_ <= now.at) ask(now, effects);
+  if (ask_at_ <= now.at) greet_and_ask(now, effects);
+  if (extra_ask_at_ <= now.at) ask(now, effects);
 }
 
 void RestartCheck::let_in(Now now, GroupId group, NodeEffects& effects) {
@@ -54,8 +57,15 @@ void RestartCheck::let_in(Now now, GroupId group, NodeEffects& effects) {
     if (hosted.replica->held() && !admission_->waits_for(other)) replicas_.step(now, other, order::LetIn{}, effects);
 }
 
-void RestartCheck::ask(Now now, NodeEffects& effects) {
+void RestartCheck::greet_and_ask(Now now, NodeEffects& effects) {
   if (!takes_part_) mesh_.greet(now, effects);
+  ask(now, effects);
+  ask_at_ = now.at + (waits() ? interval_ : kLateInterval);
+  interval_ = std::min(2 * interval_, kLongestInterval);
+}
+
+void RestartCheck::ask(Now now, NodeEffects& effects) {
+  extra_ask_at_ = kNever;
   const auto follow_up = admission_->follow_up(now.at);
   for (const auto& [uid, peer] : mesh_.peers()) {
     if (peer.level == 0) continue;  // It has not spoken yet.
@@ -64,8 +74,6 @@ void RestartCheck::ask(Now now, NodeEffects& effects) {
     else if (follow_up)
       effects.peers.push_back({uid, sealed(*follow_up)});
   }
-  ask_at_ = now.at + (waits() ? interval_ : kLateInterval);
-  interval_ = std::min(2 * interval_, kLongestInterval);
 }
 
 void RestartCheck::on_restarted(GroupId group) {
@@ -73,12 +81,17 @@ void RestartCheck::on_restarted(GroupId group) {
   if (admission_ && hosted) admission_->replace(group, *hosted->replica);
 }
 
-/// Its connection is there in a moment.
-void RestartCheck::on_met(Now now) { ask_at_ = std::min(ask_at_, now.at + 2ms); }
+/// Peers respond to a greeting with beacons, so a repeated beacon must not cause another greeting. A question causes no
+/// beacon, and goes only to peers that have not answered.
+void RestartCheck::on_beacon(Now now, bool is_new) {
+  TimePoint& due = is_new ? ask_at_ : extra_ask_at_;
+  due = std::min(due, now.at + kConnectTime);
+  if (is_new) interval_ = kFirstInterval;
+}
 
 /// What comes late goes with what wakes the node anyway.
 TimePoint RestartCheck::next_deadline() const {
-  return waits() ? std::min(ask_at_, admission_->next_deadline()) : kNever;
+  return waits() ? std::min({ask_at_, extra_ask_at_, admission_->next_deadline()}) : kNever;
 }
 
 void RestartCheck::on_question(Now now, const wire::Member& from, const wire::Returning& question,

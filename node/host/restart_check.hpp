@@ -27,8 +27,8 @@ class RestartCheck {
 
   /// A recovery has restarted this node's replica of the group.
   void on_restarted(GroupId group);
-  /// Somebody said where it is, and what its program can do.
-  void on_met(Now now);
+  /// A beacon has arrived while this node waits. `is_new` means that it advanced the introduction to a peer.
+  void on_beacon(Now now, bool is_new);
   void on_question(Now now, const wire::Member& from, const wire::Returning& question, NodeEffects& effects);
   /// Who knows what that shows the data to be an old copy, so that this node is to end; empty: it goes on, or waits.
   std::string on_answer(Now now, const wire::Member& from, const wire::Remembered& answer, NodeEffects& effects);
@@ -41,6 +41,7 @@ class RestartCheck {
  private:
   bool waits() const { return admission_ && admission_->waits(); }
   void let_in(Now now, GroupId group, NodeEffects& effects);
+  void greet_and_ask(Now now, NodeEffects& effects);
   void ask(Now now, NodeEffects& effects);
   void watch_for_twin(Now now, bool heard, NodeEffects& effects);
   std::string name_of(Uid uid) const;
@@ -54,7 +55,8 @@ class RestartCheck {
   TimePoint began_ = kLongAgo;
   TimePoint ask_at_ = kNever;
   Duration interval_{};
-  TimePoint twin_since_ = kNever;  ///< others say that they hear another process of this uid
+  TimePoint extra_ask_at_ = kNever;  ///< When to repeat only the question, because a beacon has arrived.
+  TimePoint twin_since_ = kNever;    ///< others say that they hear another process of this uid
   bool takes_part_ = false;
 };
 
