@@ -43,13 +43,14 @@ Result<host::Exit> live(const Settings& settings, const Signals& signals, Log& l
   const auto dropped = dropped_options(settings.data_directory + kCardFile, settings);
   if (!dropped) return tl::unexpected<Error>(dropped.error());
   const auto former = former_name(settings.data_directory + kCardFile);
+  const auto last_address = former_address(settings.data_directory + kCardFile);
   auto directory = open_directory(settings, leaves_cluster, recovery.has_restarted());
   if (!directory) return tl::unexpected<Error>(directory.error());
   recovery.on_opened();
   const auto uid = directory->identity.uid();
   log.set_name(!settings.name.empty() ? settings.name : !former.empty() ? former : name_from(uid));
   for (const auto& warning : *dropped) log.warn(warning);
-  const auto place = find_whereabouts(settings, subnet, signals, log);
+  const auto place = find_whereabouts(settings, subnet, last_address, signals, log);
   if (!place || !*place) directory->take_back();
   if (!place) return tl::unexpected<Error>(place.error());
   if (!*place) return host::Exit{};  // asked to go before there was a network

@@ -4,6 +4,7 @@ import json
 import pathlib
 import signal
 import tempfile
+import time
 import unittest
 
 from client import EXIT_NO_QUORUM, Client
@@ -83,6 +84,27 @@ class OneName(MachinesTest):
                                        f"node n{3 - number} at {self.at(3 - number)} is ignored because it belongs to a different cluster")
             self.machines.wait_for_members(self.at(number), number)
             self.assertEqual([item["title"] for item in clients(number).ask("auction", "item", "list")], [f"of n{number}"])
+
+    def test_join_with_key(self) -> None:
+        """--join to another cluster is reported on both sides, but a node without that cluster's key learns nothing of it"""
+        key, other_key = self.machines.directory / "cluster.key", self.machines.directory / "other.key"
+        for file in (key, other_key):
+            self.machines.client().ask("cluster", "keygen", file)
+        self.found("--listen", self.at(1), "--no-beacon", "--key", key)
+        second = "--listen", self.at(2), "--no-beacon"
+        self.machines.start(2, *second, "--bootstrap")
+        self.machines.wait_for_log(2, "ready")
+        for starts, own_key in enumerate(((), ("--key", other_key)), 2):
+            self.machines.nodes[2].end(PATIENCE)
+            self.machines.start(2, *second, "--join", self.at(1), *own_key)
+            self.machines.wait_for_log(2, "ready", times=starts)
+            time.sleep(4)  # A node reports another cluster within three seconds.
+            self.assertNotIn("different cluster", self.machines.log(1) + self.machines.log(2))
+        self.machines.nodes[2].end(PATIENCE)
+        self.machines.start(2, *second, "--join", self.at(1), "--key", key)
+        for number in (1, 2):
+            self.machines.wait_for_log(number, f"node n{3 - number} at {self.at(3 - number)} is ignored")
+        self.assertIn("[foreign_cluster]", self.machines.client(self.at(2)).run("--key", key, "health")[1])
 
 
 class Boot(MachinesTest):
@@ -180,6 +202,26 @@ class Networks(MachinesTest):
         after = json.loads(card.read_text())
         self.assertNotEqual(before["pid"], after["pid"])
         self.assertEqual(before["endpoints"], after["endpoints"])
+
+    def test_second_address(self) -> None:
+        """a node on 0.0.0.0 keeps its address, or else its subnet, when the machine has gained another address"""
+        options = "--listen", f"0.0.0.0:{PORT}"
+        self.found(*options)
+
+        def restart_with(*addresses: str) -> None:
+            self.machines.nodes[1].end(PATIENCE)
+            self.machines.take_address(1)
+            for address in addresses:
+                ip("-n", self.machines.namespace(1), "addr", "add", f"{address}/24", "dev", "eth0")
+            self.machines.start(1, *options)
+
+        restart_with("172.17.0.1", self.machines.address(50), self.machines.address(1))
+        self.assertIn(self.at(1), self.machines.wait_for_log(1, "ready", times=2))
+        restart_with("172.17.0.1", self.machines.address(51))
+        self.assertIn(self.at(51), self.machines.wait_for_log(1, "ready", times=3))
+        self.machines.wait_for_members(self.at(51), 1)
+        restart_with("172.17.0.1", "192.168.78.2")
+        self.machines.wait_for_log(1, "this machine has several addresses")
 
     def test_old_kernel(self) -> None:
         """a node serves where the kernel has no epoll_pwait2"""

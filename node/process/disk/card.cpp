@@ -18,6 +18,13 @@ nlohmann::ordered_json as_object(const bus::Endpoints& at) {
   return {{"client", at.client}, {"peer", at.peer}, {"pub", at.pub}};
 }
 
+/// The host and port for clients in a result of as_object(). Both are empty if it is invalid.
+bus::HostAndPort client_address_in(const nlohmann::ordered_json& endpoints) {
+  if (!endpoints.contains("client") || !endpoints["client"].is_string()) return {};
+  const auto endpoint = endpoints["client"].get<std::string>();
+  return bus::parse_host(endpoint.substr(endpoint.rfind('/') + 1)).value_or(bus::HostAndPort{});
+}
+
 }  // namespace
 
 std::string as_json(const Card& card) {
@@ -47,16 +54,17 @@ std::string former_name(const std::string& file) {
   return is_node_name(name) && name != name_from({uid}) ? name : std::string();
 }
 
+std::string former_address(const std::string& file) {
+  const auto card = nlohmann::ordered_json::parse(read_whole_file(file).value_or(Bytes()), nullptr, false);
+  return card.contains("endpoints") ? client_address_in(card["endpoints"]).host : std::string();
+}
+
 std::uint16_t former_port(const std::string& file, Uid uid) {
   const auto text = read_whole_file(file);
   const auto card = nlohmann::ordered_json::parse(text.value_or(Bytes()), nullptr, false);
   if (!card.is_object() || card.value("uid", nlohmann::ordered_json()) != hex(uid.value)) return 0;
   const auto& at = card.contains("listening") ? card["listening"] : card.value("endpoints", nlohmann::ordered_json());
-  const auto client = at.is_object() ? at.value("client", nlohmann::ordered_json()) : nlohmann::ordered_json();
-  if (!client.is_string()) return 0;
-  const auto endpoint = client.get<std::string>();
-  const auto place = bus::parse_host(endpoint.substr(endpoint.rfind('/') + 1));
-  return place ? place->port : 0;
+  return client_address_in(at).port;
 }
 
 Result<std::vector<std::string>> dropped_options(const std::string& file, const Settings& settings) {

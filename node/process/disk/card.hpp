@@ -29,6 +29,8 @@ struct Card {
 std::string as_json(const Card& card);
 /// The name that this file's node was given; empty if it had none, or it is no card.
 std::string former_name(const std::string& file);
+/// The address that this file's node advertised, without the port. Empty if the file is missing or invalid.
+std::string former_address(const std::string& file);
 /// The first port at which this node listened in the life that this file is of; 0 if it is another node's, or no card.
 std::uint16_t former_port(const std::string& file, Uid uid);
 /// Returns a warning for --listen and for --key, if the run that wrote this file had the option and this run does not.

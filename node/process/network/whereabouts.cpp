@@ -1,5 +1,6 @@
 #include "node/process/network/whereabouts.hpp"
 
+#include <arpa/inet.h>
 #include <netdb.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -27,6 +28,28 @@ std::vector<std::string> outside_of(const std::vector<bus::Interface>& all) {
   for (const auto& each : all)
     if (!each.loopback) out.push_back(each.address);
   return out;
+}
+
+/// `subnet` has the form of bus::Interface::subnet.
+bool is_in_subnet(const std::string& address, const std::string& subnet) {
+  const std::size_t slash = subnet.find('/');
+  in_addr host{};
+  in_addr network{};
+  if (::inet_pton(AF_INET, address.c_str(), &host) != 1 ||
+      ::inet_pton(AF_INET, subnet.substr(0, slash).c_str(), &network) != 1)
+    return false;
+  const std::uint64_t different_bits = ntohl(host.s_addr ^ network.s_addr);
+  return different_bits >> (32 - std::stoi(subnet.substr(slash + 1))) == 0;
+}
+
+/// Returns the addresses that a node on 0.0.0.0 could advertise. Docker or a VPN may have added some since its last
+/// run, so it keeps its last address, or else that address's subnet, in which DHCP may have assigned another.
+std::vector<std::string> candidates_among(std::vector<bus::Interface> all, const std::string& last_address) {
+  auto outside = outside_of(all);
+  if (std::ranges::count(outside, last_address) > 0) return {last_address};
+  std::erase_if(all, [&](const bus::Interface& each) { return !is_in_subnet(last_address, each.subnet); });
+  auto nearby = outside_of(all);
+  return nearby.empty() ? outside : nearby;
 }
 
 /// Beacons go by IPv4, whatever they tell.
@@ -57,8 +80,9 @@ struct Look {
 
 class Search {
  public:
-  Search(const Settings& settings, std::string subnet)
+  Search(const Settings& settings, std::string subnet, std::string last_address)
       : subnet_(std::move(subnet)),
+        last_address_(std::move(last_address)),
         listen_(*bus::parse_host(settings.listen)),
         advertise_(settings.advertise.empty() ? bus::HostAndPort{} : *bus::parse_host(settings.advertise)),
         metrics_(settings.metrics.empty() ? std::string() : bus::parse_address(settings.metrics)->host) {
@@ -75,6 +99,7 @@ class Search {
   std::string address_of(const std::string& host, const std::vector<bus::Interface>& all, Look& look);
 
   const std::string subnet_;
+  const std::string last_address_;
   const bus::HostAndPort listen_;
   const bus::HostAndPort advertise_;
   const std::string metrics_;
@@ -103,7 +128,7 @@ std::string Search::address_of(const std::string& host, const std::vector<bus::I
 
 /// All interfaces: others are told the only address that the machine has, or the one that the operator names.
 Result<Look> Search::look_everywhere(const std::vector<bus::Interface>& all) const {
-  const auto outside = outside_of(all);
+  const auto outside = candidates_among(all, last_address_);
   Look out;
   out.found.listen = {listen_.host, listen_.port};
   if (bus::is_ipv6(listen_.host)) {
@@ -178,9 +203,9 @@ bool is_here(const std::string& address) {
 }
 
 Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, const std::string& subnet,
-                                                    const Signals& signals, Log& log) {
+                                                    const std::string& last_address, const Signals& signals, Log& log) {
   constexpr int kLooksBeforeAnswer = 10;
-  Search search(settings, subnet);
+  Search search(settings, subnet, last_address);
   std::string said;
   for (int looks = 0;; ++looks) {
     auto look = search.look();

@@ -26,7 +26,8 @@ bool is_here(const std::string& address);
 /// Returns when the machine has the addresses that the node is to listen at, for metrics too; says once what it waits
 /// for. Nothing: a signal came first. Error: it can never be, and what would be right.
 /// A node that has followed a change of address passes its `subnet`, and gets an address in it.
+/// On 0.0.0.0, `last_address` from the node's previous run chooses among several addresses.
 Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, const std::string& subnet,
-                                                    const Signals& signals, Log& log);
+                                                    const std::string& last_address, const Signals& signals, Log& log);
 
 }  // namespace gavel::node
