@@ -252,7 +252,10 @@ ClusterResult<Sight> look_around(Cluster& cluster, const Sight* before) {
   if (before != nullptr) sight.sales = before->sales;
   const auto read = read_directory(cluster, known, sight);
   if (!read && read.error().kind == ErrorKind::interrupted) return fail(read.error());
-  const bool somebody_is_there = read || !known.empty() || read.error().kind == ErrorKind::not_found;
+  // A node that responds without metadata explains why itself, so that error has no remedy.
+  const bool somebody_is_there =
+      read || !known.empty() || read.error().kind == ErrorKind::not_found ||
+      (read.error().kind == ErrorKind::unavailable && read.error().help.remedy == Remedy::none);
   // A node that waits to join cannot list the cluster, but it names the members that it hears.
   if (!somebody_is_there && read.error().help.remedy != Remedy::try_later) return fail(read.error());
   if (sight.standing.empty() && before != nullptr) sight.standing = before->standing;

@@ -46,6 +46,10 @@ ClusterResult<void> check_answer(const client::Outcome& outcome, const wire::Dec
   if (auto error = error_in(outcome, shows_in)) return fail(*error);
   if (!answer) return fail(ErrorKind::internal, undecodable_response(outcome.gateway_name, answer.error()));
   if (const auto* refused = answer.template get_if<std::variant_alternative_t<0, Answer>>()) {
+    // No metadata query names a node. A gateway refuses this way if it lacks the metadata, as without a quorum.
+    if constexpr (std::is_same_v<Answer, directory::Answer>)
+      if (refused->refusal == directory::Refusal::unknown_node)
+        return fail(ErrorKind::unavailable, harmless(refused->message));
     ClusterError error = refusal_of(*refused);
     error.code = wire::refusal_code_in(outcome.body);
     return fail(error);

@@ -1,8 +1,10 @@
 """A node whose metadata may be outdated neither denies that a sale exists, nor stops the sales that it knows."""
 
 import json
+import os
 import re
 import shlex
+import subprocess
 import urllib.error
 import urllib.request
 from typing import Any
@@ -59,3 +61,23 @@ class WithoutMetadataQuorum(OldViewTest):
         for line in ("bid may/1 10 --as ann", f"bid {auction} 20 --as ann", f"auction show {auction}", "auction show may"):
             self.gavel(line)
         self.assertEqual([self.get(f"/api/sales{rest}")[0] for rest in ("?state=past", "/may", "/june")], [200, 200, 503])
+
+
+class RestartWithoutQuorum(OldViewTest):
+    NODES = 3
+
+    def test_exit_code(self) -> None:
+        """a node that restarts without a quorum is an outage, also for the bidding screen, and health still describes it"""
+        self.client.wait_for_voters("directory", {node.name for node in self.cluster.nodes}, PATIENCE)
+        first = self.cluster.nodes[0]
+        self.kill(*self.cluster.nodes)
+        self.cluster.launch(first)
+        wait_until("it listens", lambda: first.log.read_text().count("ready: uid") == 2, PATIENCE)
+        client = self.cluster.client([first])
+        wait_until("it names the cause", lambda: "has no quorum" in client.run("cluster", "nodes")[2], PATIENCE)
+        self.assertEqual(client.run("cluster", "nodes")[0], UNAVAILABLE)
+        screen = subprocess.run(["script", "-qec", shlex.join(map(str, client.command("bid", "--screen"))), "/dev/null"],
+                                input="", env=os.environ | {"TERM": "xterm"}, capture_output=True, text=True,
+                                timeout=PATIENCE, check=False)
+        self.assertEqual((screen.returncode, "has no quorum" in screen.stdout), (UNAVAILABLE, True), screen.stdout)
+        self.assertIn("[restart_waiting]", client.run("health")[1])
