@@ -225,6 +225,10 @@ bench: bench-programs ## run the main benchmarks (RUNS=2: about 90 seconds)
 bench-limits: bench-programs ## compare bid rates with raw ZeroMQ messages and disk syncs
 	@build/bin/gavel-bench limits
 
+bench-features: deps modules ## time each feature at two sizes (ARGS="--only checkout")
+	@$(if $(GAVEL_BIN),,$(call targets,release,$(served) gavel-sniff))
+	@tools/bench/features/main.py $(ARGS)
+
 bench-programs: deps-programs
 	@$(call targets,release,gavel-node gavel-bench)
 
@@ -416,4 +420,4 @@ clean: ## stop the local cluster, and remove all build output
 	@test ! -f build/cluster/cluster.json || tools/cluster/cluster down || true
 	@rm -rf build $(modules)
 
-.PHONY: generate thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: generate thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-features bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

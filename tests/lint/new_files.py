@@ -30,7 +30,7 @@ ALONE = ("common/requests/table.cpp", "client/screen/terminal.cpp",  # Their mac
          "tests/unit/tools/sniffer/sniffer_keeping_test.cpp", "tests/unit/tools/sniffer/sniffer_services_test.cpp")
 CLANG_TIDY = shutil.which("clang-tidy-22") or "clang-tidy"  # Version 22 is faster, because it skips system headers.
 HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
-MODULES = ROOT / "tools/cluster"  # where Python programs have their modules
+MODULES = f"{ROOT}/tools/cluster:{ROOT}/tests/cluster"  # where Python programs have their modules
 
 
 class Unit(NamedTuple):
@@ -130,7 +130,7 @@ def check_python(new: list[str]) -> str:
     for command, names in commands:
         if names:
             found += subprocess.run([*command, *names], cwd=ROOT, capture_output=True, text=True, check=False,
-                                    env={**os.environ, "MYPYPATH": str(MODULES)}).stdout
+                                    env={**os.environ, "MYPYPATH": MODULES}).stdout
     return found
 
 
