@@ -1,0 +1,159 @@
+"""A temporary house of `gavel serve` with a logged-in admin, and its CLI."""
+
+import contextlib
+import json
+import math
+import os
+import pathlib
+import re
+import shlex
+import signal
+import subprocess
+import time
+from collections.abc import Iterator
+from typing import Any
+
+import usage
+from awkward_bucket import REGION, AwkwardBucket
+from delay_proxy import DelayProxy
+from local_cluster import programs_directory
+from ports import own_ports
+from processes import Failure, Process, plain_environment, wait_until
+from web_user import PASSWORD, WebUser
+
+PATIENCE = 60  # seconds
+ADMIN, OPERATOR = "office", "operator"
+NODE_PORTS = 9
+ROUND_TRIP = 0.02  # seconds
+S3_KEYS = {"AWS_ACCESS_KEY_ID": "bench", "AWS_SECRET_ACCESS_KEY": "bench"}
+
+
+class Machine:
+    """Only its ports and its metrics differ from the defaults."""
+
+    def __init__(self, folder: pathlib.Path, *options: str) -> None:
+        self.folder, self.port = folder, own_ports(15)
+        self.site, self.metrics = f"127.0.0.1:{self.port + 13}", f"127.0.0.1:{self.port + 14}"
+        self.log = folder.with_suffix(".log")
+        self.process = Process.start(
+            [programs_directory() / "gavel", "serve", folder, "-o", "jsonl", "--name", folder.name, "--listen", self.site,
+             "--set", f"machine.port={self.port}", "--set", f"machine.options=--metrics {self.metrics}", *options],
+            self.log, tied=True, env=S3_KEYS)
+
+    def announcement(self) -> Any:
+        if not self.process.alive():
+            raise Failure(f"gavel serve has exited: {self.log.read_text()[-500:]}")
+        found = re.search(r"(?m)^\{.*\}$", self.log.read_text())
+        return found and json.loads(found[0])
+
+    def pids(self, program: str) -> list[int]:
+        return [pid for pid in usage.descendants(self.process.pid) if usage.program_of(pid) == program]
+
+
+class House:
+    def __init__(self, folder: pathlib.Path, cleanup: contextlib.ExitStack) -> None:
+        self.folder, self.cleanup = folder, cleanup
+        self.machines: list[Machine] = []
+        self.host = "127.0.0.1"  # Where the CLI connects
+        self.client_megabytes = 0.0  # The largest peak of any command since this was last set to 0
+        self.deadline = 0.0
+
+    def allow(self, seconds: float) -> None:
+        """Sets the time after which commands fail."""
+        self.deadline = time.monotonic() + seconds
+
+    def seconds_left(self) -> float:
+        if time.monotonic() >= self.deadline:
+            raise Failure("the time limit has passed (--limit)")
+        return self.deadline - time.monotonic()
+
+    def start(self, machines: int) -> None:
+        """Several machines need a shared file store, so they get a bucket."""
+        shared = ["--address", "127.0.0.1"] if machines > 1 else []
+        setup_token = self.add_machine(*shared)["setup_url"].rpartition("/")[2]
+        self.admin = self.visitor()
+        self.admin.sign_up(ADMIN, setup_token=setup_token)
+        if machines > 1:
+            self.gavel(f"files move {self.bucket().url} --region {REGION}", OPERATOR)
+            self.gavel(f"cluster invite {self.machines[0].folder} --to house.invite", OPERATOR)
+            for _ in range(1, machines):
+                self.add_machine("--join", str(self.folder / "house.invite"))
+            self.gavel(f"health --wait {PATIENCE}s --expect {machines}", OPERATOR)
+        for machine in self.machines:
+            self.run(f"serve {machine.folder} --back-up", OPERATOR)  # Otherwise the first backup would run during a row.
+        self.log_in(ADMIN)
+        self.signal_mail(signal.SIGSTOP)
+        self.cleanup.callback(self.signal_mail, signal.SIGCONT)
+
+    def add_machine(self, *options: str) -> Any:
+        machine = Machine(self.folder / f"n{len(self.machines) + 1}", *options)
+        self.machines.append(machine)
+        self.cleanup.callback(machine.process.end, PATIENCE)
+        return wait_until("gavel serve is ready", machine.announcement, self.seconds_left())
+
+    def bucket(self) -> AwkwardBucket:
+        """Starts a stand-in for S3 in this script's memory."""
+        bucket = self.cleanup.enter_context(AwkwardBucket())
+        self.cleanup.callback(bucket.shutdown)
+        bucket.refusals.append(-math.inf)  # Its second of refusals is over.
+        return bucket
+
+    def visitor(self) -> WebUser:
+        return WebUser(self.machines[0].site, self.seconds_left)
+
+    def log_in(self, name: str) -> None:
+        self.run(f"login {name}", name, PASSWORD + "\n")
+
+    def signal_mail(self, number: int) -> None:
+        for machine in self.machines:
+            for pid in machine.pids("gavel-mail"):
+                os.kill(pid, number)
+
+    @contextlib.contextmanager
+    def mail_running(self) -> Iterator[None]:
+        """At all other times gavel-mail is frozen, so that its work does not count for another feature."""
+        self.signal_mail(signal.SIGCONT)
+        try:
+            yield
+        finally:
+            self.signal_mail(signal.SIGSTOP)
+
+    def restart(self, program: str) -> None:
+        """Returns when `gavel serve` has started the program again, and the site works."""
+        machine = self.machines[0]
+        old = machine.pids(program)[0]
+        os.kill(old, signal.SIGTERM)
+        wait_until(f"{program} runs again", lambda: set(machine.pids(program)) - {old}, PATIENCE)
+        wait_until("the site works", self.admin.is_logged_in, PATIENCE)
+
+    def delayed(self, port: int, count: int = 1) -> str:
+        """Returns a host at which these ports of 127.0.0.1 are ROUND_TRIP away."""
+        proxy = self.cleanup.enter_context(contextlib.closing(DelayProxy()))
+        for one in range(port, port + count):
+            proxy.forward(("127.0.0.2", one), ("127.0.0.1", one), ROUND_TRIP)
+        return "127.0.0.2"
+
+    def move_client_away(self) -> None:
+        self.host = self.delayed(self.machines[0].port, NODE_PORTS)
+
+    def environment(self, user: str) -> dict[str, str]:
+        """The operator has the operator key. Everyone else has the public key, and so the rate limit."""
+        first = self.machines[0]
+        return {"GAVEL_NODE": f"{self.host}:{first.port}", "XDG_STATE_HOME": str(self.folder / "users" / user), "TZ": "UTC",
+                "GAVEL_KEY": str(first.folder / "keys" / ("operator.key" if user == OPERATOR else "cluster.pub"))}
+
+    def run(self, line: str, user: str = ADMIN, typed: str = "", program: str = "gavel") -> str:
+        """Returns the output. GNU time reports the memory, because a child of this script would inherit the script's peak."""
+        peak, seconds = self.folder / "peak", self.seconds_left()
+        command = ["time", "-q", "-f", "%M", "-o", str(peak), "timeout", "-s", "KILL", "--foreground", f"{seconds:.3f}",
+                   str(programs_directory() / program), *shlex.split(line)]
+        done = subprocess.run(command, input=typed, capture_output=True, text=True, errors="replace", cwd=self.folder,
+                              env=plain_environment() | self.environment(user), check=False)
+        self.client_megabytes = max(self.client_megabytes, int(peak.read_text()) * 1024 / 1e6)
+        if done.returncode != 0:
+            self.seconds_left()
+            raise Failure(f"`{program} {line[:80]}` exited with code {done.returncode}: {(done.stderr or done.stdout).strip()[-300:]}")
+        return done.stdout
+
+    def gavel(self, line: str, user: str = ADMIN) -> Any:
+        return json.loads(self.run(f"-o json {line}", user) or "null")

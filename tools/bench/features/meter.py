@@ -1,0 +1,84 @@
+"""Measures what a step costs the client and all programs of a house."""
+
+import contextlib
+import dataclasses
+import http.client
+import re
+import resource
+import time
+from collections.abc import Iterator
+
+import usage
+from house import PATIENCE, House
+
+METRICS_SECONDS = 0.11  # A node reuses its metrics for 100 ms.
+ROLES = {"gavel-node": "node", "gavel-web": "web"}
+
+
+@dataclasses.dataclass
+class Cost:
+    count: int  # The number of rows, documents or operations
+    wall_seconds: float = 0
+    cpu_seconds: dict[str, float] = dataclasses.field(default_factory=dict)  # By role: client, node, web and other
+    peak_megabytes: dict[str, float] = dataclasses.field(default_factory=dict)  # Of each role's largest process
+    web_added_megabytes: float = 0
+    file_megabytes: float = 0
+    requests: int = 0
+    limited: int = 0
+
+
+class Meter:
+    def __init__(self, house: House) -> None:
+        self.house = house
+        self.clients: list[int] = []  # Running clients, such as a screen or a browser. Their descendants count too.
+        self.last_scrape = 0.0
+
+    def _roles(self) -> dict[int, str]:
+        roles = {pid: "client" for client in self.clients for pid in (client, *usage.descendants(client))}
+        for machine in self.house.machines:
+            for pid in (machine.process.pid, *usage.descendants(machine.process.pid)):
+                roles[pid] = ROLES.get(usage.program_of(pid), "other")
+        return roles
+
+    def _requests(self) -> tuple[int, int]:
+        """The requests that the nodes have received, and those that the rate limit has refused."""
+        time.sleep(max(0, self.last_scrape + METRICS_SECONDS - time.monotonic()))
+        text = ""
+        for machine in self.house.machines:
+            with contextlib.closing(http.client.HTTPConnection(machine.metrics, timeout=PATIENCE)) as connection:
+                connection.request("GET", "/metrics")
+                text += connection.getresponse().read().decode()
+        self.last_scrape = time.monotonic()
+
+        def total(name: str) -> int:
+            return int(sum(map(float, re.findall(rf"(?m)^{re.escape(name)} (\S+)", text))))
+        return total("gavel_calls_total"), total('gavel_calls_refused_total{reason="rate"}')
+
+    @contextlib.contextmanager
+    def measure(self, cost: Cost) -> Iterator[None]:
+        """Fills in `cost`, also if the step fails."""
+        requests, limited = self._requests()
+        roles = self._roles()
+        for pid in roles:
+            usage.reset_peak(pid)
+        web_before = max((usage.peak_megabytes(pid) for pid, role in roles.items() if role == "web"), default=0)
+        cpu_before = {pid: usage.cpu_seconds(pid) for pid in roles}
+        self.house.client_megabytes = 0
+        commands_before, start = _cpu_of_commands(), time.monotonic()
+        try:
+            yield
+        finally:
+            cost.wall_seconds += time.monotonic() - start
+            cost.cpu_seconds = {"client": _cpu_of_commands() - commands_before, "node": 0, "web": 0, "other": 0}
+            cost.peak_megabytes = {"client": self.house.client_megabytes, "node": 0, "web": 0, "other": 0}
+            for pid, role in self._roles().items():
+                cost.cpu_seconds[role] += usage.cpu_seconds(pid) - cpu_before.get(pid, 0)
+                cost.peak_megabytes[role] = max(cost.peak_megabytes[role], usage.peak_megabytes(pid))
+            cost.web_added_megabytes = max(0, cost.peak_megabytes["web"] - web_before)
+            requests_after, limited_after = self._requests()
+            cost.requests, cost.limited = max(0, requests_after - requests), max(0, limited_after - limited)
+
+
+def _cpu_of_commands() -> float:
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_utime + used.ru_stime
