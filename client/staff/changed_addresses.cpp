@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <set>
 #include <utility>
 
 #include "client/office/people/person_json.hpp"
 #include "client/remote/account_queries.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/bank_accounts.hpp"
+#include "client/staff/batches.hpp"
 #include "client/staff/drafts.hpp"
 #include "client/staff/invitations.hpp"
 #include "client/staff/known_consignors.hpp"
@@ -26,30 +29,28 @@ bool replaces_login_address(const people::Person& person, const people::Put& cha
          !people::check(change.details) && !people::check(change.staff);
 }
 
-cli::ClusterResult<AccountHolder> holder_of_account(cli::Cluster& cluster, const people::Person& person,
-                                                    const std::vector<customers::Account>& accounts,
-                                                    const std::set<people::PersonId>& consignors) {
-  if (const auto own = std::ranges::find(accounts, person.account, &customers::Account::name); own != accounts.end()) {
-    if (own->profile.role == shop::AccountRole::house || own->profile.clerk) return AccountHolder::staff;
-    if (own->profile.role == shop::AccountRole::seller) return AccountHolder::consignor;
-  }
-  const auto stored = cluster.call(people::AskBankAccount{person.id});
-  if (!stored) return cli::fail(stored.error());
-  if (stored->bank_account != people::BankAccount{}) return AccountHolder::consignor;
-  const auto consigns = is_known_consignor(cluster, person, consignors);
-  if (!consigns) return cli::fail(consigns.error());
-  return *consigns ? AccountHolder::consignor : AccountHolder::guest;
-}
-
 cli::ClusterResult<void> identify_account_holders(cli::Cluster& cluster, std::vector<ChangedAddress>& found) {
   const auto accounts = cli::all_accounts(cluster);
   if (!accounts) return cli::fail(accounts.error());
-  const auto consignors = consignors_of_current_sales(cluster);
+  std::map<std::string, shop::Profile> profiles;
+  for (const customers::Account& account : *accounts) profiles[account.name] = account.profile;
+  std::vector<const people::Person*> records;
+  std::set<people::PersonId> ids;
+  for (const ChangedAddress& one : found) {
+    records.push_back(&one.person);
+    ids.insert(one.person.id);
+  }
+  const auto consignors = consignors_among(cluster, records);
   if (!consignors) return cli::fail(consignors.error());
+  const auto bank_accounts = read_bank_accounts(cluster, ids);
+  if (!bank_accounts) return cli::fail(bank_accounts.error());
   for (ChangedAddress& one : found) {
-    const auto holder = holder_of_account(cluster, one.person, *accounts, *consignors);
-    if (!holder) return cli::fail(holder.error());
-    one.holder = *holder;
+    const shop::Profile& profile = profiles[one.person.account];
+    if (profile.role == shop::AccountRole::house || profile.clerk)
+      one.holder = AccountHolder::staff;
+    else if (profile.role == shop::AccountRole::seller || consignors->contains(one.person.id) ||
+             bank_accounts->at(one.person.id).bank_account != people::BankAccount{})
+      one.holder = AccountHolder::consignor;
   }
   return {};
 }
@@ -100,9 +101,11 @@ cli::ClusterResult<std::vector<ChangedAddress>> plan_changed_addresses(cli::Clus
       changes.push_back(line.put);
   auto found = find_changed_addresses(cluster, changes, will_unlink);
   if (!found || !will_unlink) return found;
+  std::map<people::PersonId, std::string> guests;
   for (const ChangedAddress& one : *found)
-    for (office::PersonLine& line : plan.lines)
-      if (one.holder == AccountHolder::guest && line.put.id == one.person.id) line.unlinks = one.person.account;
+    if (one.holder == AccountHolder::guest) guests[one.person.id] = one.person.account;
+  for (office::PersonLine& line : plan.lines)
+    if (const auto guest = guests.find(line.put.id); guest != guests.end()) line.unlinks = guest->second;
   return found;
 }
 
@@ -124,17 +127,29 @@ std::string describe_kept_login(const ChangedAddress& changed) {
   return words;
 }
 
-cli::ClusterResult<void> unlink_and_save(cli::Cluster& cluster, const std::string& account, people::Put change) {
-  const auto unlinked = cluster.call(people::LinkAccount{.id = change.id, .seen = account});
-  if (!unlinked) return cli::fail(unlinked.error());
-  if (change.revision != 0) ++change.revision;  // The unlinking has changed the record once.
-  const auto saved = cluster.call(people::PutPeople{{change}});
-  if (saved) return {};
-  cli::ClusterError error = saved.error();
-  error.message =
-      "unlinked the account of person " + std::to_string(change.id) +
-      ", but the record may still have the old address. Correct it before you invite them: " + error.message;
-  return cli::fail(error);
+cli::ClusterResult<void> unlink_and_save(cli::Cluster& cluster, const std::vector<UnlinkingChange>& changes) {
+  people::LinkAccounts links;
+  std::vector<people::Put> puts;
+  for (const auto& [account, change] : changes) {
+    links.rows.push_back({.id = change.id, .seen = account});
+    puts.push_back(change);
+    if (change.revision != 0) ++puts.back().revision;  // The unlinking changes the record once.
+  }
+  for (std::size_t done = 0; done < puts.size();) {
+    const auto unlinked = send_batch(cluster, links, done);
+    if (!unlinked) return cli::fail(unlinked.error());
+    if (auto saved = put_people(cluster, std::span(puts).subspan(done, *unlinked)); !saved) {
+      const std::string what =
+          *unlinked == 1 ? "the account of person " + std::to_string(puts[done].id) +
+                               ", but the record may still have the old address. Correct it"
+                         : "the accounts of " + std::to_string(*unlinked) +
+                               " people, but their records may still have the old addresses. Import the file again";
+      saved.error().message = "unlinked " + what + " before you invite them: " + saved.error().message;
+      return cli::fail(saved.error());
+    }
+    done += *unlinked;
+  }
+  return {};
 }
 
 cli::ClusterResult<std::string> invite_to_latest_sale(cli::Cluster& cluster, people::PersonId id) {

@@ -40,9 +40,13 @@ std::string describe_old_access(const ChangedAddress& changed);
 /// and Gavel cannot tell, so the advice to unlink has a condition.
 std::string describe_kept_login(const ChangedAddress& changed);
 
-/// Unlinks the account, and then saves the change. In this order, the old account never sees the new address, and an
-/// interruption leaves it without access. `change.revision` must be that of the record with this account.
-cli::ClusterResult<void> unlink_and_save(cli::Cluster& cluster, const std::string& account, people::Put change);
+struct UnlinkingChange {
+  std::string account = {};
+  people::Put change = {};  ///< Its revision must be that of the record with this account.
+};
+/// Unlinks the accounts, and then saves the changes. In this order, an old account never sees the new address, and an
+/// interruption leaves it without access.
+cli::ClusterResult<void> unlink_and_save(cli::Cluster& cluster, const std::vector<UnlinkingChange>& changes);
 
 /// Invites the person to the newest published sale in which they have a paddle. Accepting gives them all their paddles.
 /// Returns that sale's ID, or an empty text if the person cannot be invited.

@@ -1,8 +1,11 @@
 #include "client/staff/imported_payees.hpp"
 
 #include <map>
+#include <set>
 
 #include "client/office/books/sale_row.hpp"
+#include "client/staff/bank_accounts.hpp"
+#include "client/staff/batches.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/requests/people.hpp"
 #include "common/text/bank_details.hpp"
@@ -65,17 +68,19 @@ cli::ClusterResult<void> plan_bank_accounts(cli::Cluster& cluster, office::Peopl
   if (const auto probe = cluster.call(people::AskBankAccount{});
       !probe && leave_out_if_refused(plan, "bank_account", probe.error()))
     return {};
+  std::set<people::PersonId> ids;
+  for (const office::PersonLine& line : plan.lines)
+    if (line.put.id != 0 && !line.bank_account.number.empty()) ids.insert(line.put.id);
+  auto stored = read_bank_accounts(cluster, ids);
+  if (!stored) return cli::fail(stored.error());
   for (office::PersonLine& line : plan.lines) {
     if (line.finding == office::Finding::bad || line.bank_account.number.empty()) continue;
     if (has_lost_zeros(line.bank_account, plan)) {
       refuse_payee(line, "a sort code has 6 digits, and its account number has 8; format both columns as text");
       continue;
     }
-    cli::ClusterResult<people::BankAccountNow> stored;
-    if (line.put.id != 0) stored = cluster.call(people::AskBankAccount{line.put.id});
-    if (!stored) return cli::fail(stored.error());
     const bool lacks_holder = line.bank_account.holder.empty();
-    if (const std::string why = plan_bank_account(line, stored->bank_account); !why.empty())
+    if (const std::string why = plan_bank_account(line, (*stored)[line.put.id].bank_account); !why.empty())
       plan.remarks.push_back("line " + std::to_string(line.number) + ": the bank account is left out, because " + why);
     if (const people::Details& details = line.put.details; lacks_holder && !line.bank_account.holder.empty() &&
                                                            !details.name.empty() &&
@@ -138,20 +143,17 @@ cli::ClusterResult<void> plan_payee_details(cli::Cluster& cluster, office::Peopl
 
 cli::ClusterResult<void> save_payee_details(cli::Cluster& cluster, const std::vector<office::PersonLine>& lines,
                                             const Progress& progress) {
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    const office::PersonLine& line = lines[i];
+  people::FillBankAccounts accounts;
+  ledger::ImportStandingTerms commissions;
+  for (const office::PersonLine& line : lines) {
     for (const office::FieldChange& change : line.changes) {
-      if (change.field == "bank_account") {
-        if (const auto saved = cluster.call(people::FillBankAccount{line.put.id, line.bank_account}); !saved)
-          return cli::fail(saved.error());
-      } else if (change.field == "commission") {
-        const ledger::StandingTerms terms{line.put.id, standing_commission_in(line.commission).value()};
-        if (const auto saved = cluster.call(ledger::SetStandingTerms{terms}); !saved) return cli::fail(saved.error());
-      }
-      if (progress) progress(i + 1, lines.size());
+      if (change.field == "bank_account") accounts.rows.push_back({line.put.id, line.bank_account});
+      if (change.field == "commission")
+        commissions.rows.push_back({{line.put.id, standing_commission_in(line.commission).value()}});
     }
   }
-  return {};
+  if (auto saved = send_in_batches(cluster, accounts, progress); !saved) return saved;
+  return send_in_batches(cluster, commissions, progress);
 }
 
 }  // namespace gavel::staff

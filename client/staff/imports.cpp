@@ -1,5 +1,8 @@
 #include "client/staff/imports.hpp"
 
+#include <algorithm>
+
+#include "client/staff/batches.hpp"
 #include "client/staff/changed_addresses.hpp"
 #include "client/staff/imported_payees.hpp"
 
@@ -16,23 +19,23 @@ cli::Failed not_ready_to_import() {
 /// Gives the new people's lines their IDs. It skips the lines that unlink an account.
 ClusterResult<void> save_people(cli::Cluster& cluster, std::vector<office::PersonLine>& lines,
                                 const Progress& progress) {
-  constexpr std::size_t kBatchBytes = std::size_t{32} << 10U;
-  for (std::size_t next = 0; next < lines.size();) {
-    people::PutPeople batch;
-    std::vector<office::PersonLine*> sent;
-    for (std::size_t bytes = 0; next < lines.size() && bytes < kBatchBytes && sent.size() < people::kPage; ++next) {
-      if (lines[next].finding == office::Finding::same || !lines[next].unlinks.empty()) continue;
-      sent.push_back(&lines[next]);
-      batch.people.push_back(lines[next].put);
-      bytes += wire::encode(lines[next].put).size();
-    }
-    if (sent.empty()) break;
-    const auto saved = cluster.call(batch);
-    if (!saved) return fail(saved.error());
-    for (std::size_t i = 0; i < sent.size(); ++i) sent[i]->put.id = saved->ids.at(i);
-    if (progress) progress(next, lines.size());
+  std::vector<office::PersonLine*> sent;
+  std::vector<people::Put> puts;
+  for (office::PersonLine& line : lines) {
+    if (line.finding == office::Finding::same || !line.unlinks.empty()) continue;
+    sent.push_back(&line);
+    puts.push_back(line.put);
   }
+  const auto ids = put_people(cluster, puts, progress);
+  if (!ids) return fail(ids.error());
+  for (std::size_t i = 0; i < sent.size(); ++i) sent[i]->put.id = ids->at(i);
   return {};
+}
+
+bool changes_payee_details(const office::PersonLine& line) {
+  return std::ranges::any_of(line.changes, [](const office::FieldChange& change) {
+    return change.field == "bank_account" || change.field == "commission";
+  });
 }
 
 }  // namespace
@@ -56,11 +59,14 @@ ClusterResult<void> import_people(cli::Cluster& cluster, office::PeoplePlan plan
                                   const Progress& progress) {
   if (!plan.can_be_imported()) return not_ready_to_import();
   plan.drop_bad_lines();
+  // A refusal after the people are stored would leave half of an import.
+  if (registrar || std::ranges::any_of(plan.lines, changes_payee_details))
+    if (auto ready = cluster.require_level(level_of(Feature::batched_people)); !ready) return ready;
   if (auto saved = save_people(cluster, plan.lines, progress); !saved) return saved;
-  for (const office::PersonLine& line : plan.lines) {
-    if (line.unlinks.empty()) continue;
-    if (auto saved = unlink_and_save(cluster, line.unlinks, line.put); !saved) return saved;
-  }
+  std::vector<UnlinkingChange> unlinking;
+  for (const office::PersonLine& line : plan.lines)
+    if (!line.unlinks.empty()) unlinking.push_back({line.unlinks, line.put});
+  if (auto saved = unlink_and_save(cluster, unlinking); !saved) return saved;
   if (auto saved = save_payee_details(cluster, plan.lines, progress); !saved || !registrar) return saved;
   return registrar->add_all(std::move(plan.lines), progress);
 }

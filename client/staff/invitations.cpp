@@ -66,7 +66,10 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
   const auto buyers =
       selection.paddles.empty() ? list_buyers(cluster, remote) : find_buyers(cluster, remote, selection.paddles);
   if (!buyers) return cli::fail(buyers.error());
-  const auto consignors = consignors_of_current_sales(cluster);
+  std::vector<const people::Person*> records;
+  records.reserve(buyers->size());
+  for (const Buyer& buyer : *buyers) records.push_back(&buyer.person);
+  const auto consignors = consignors_among(cluster, records);
   if (!consignors) return cli::fail(consignors.error());
 
   std::vector<ListedGuest> guests;
@@ -87,9 +90,7 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
     } else if (buyer.entry.blocked) {
       guest.status = InviteeStatus::blocked;
     } else if (!guest.email.empty()) {
-      const auto consigns = is_known_consignor(cluster, person, *consignors);
-      if (!consigns) return cli::fail(consigns.error());
-      if (*consigns)
+      if (consignors->contains(person.id))
         guest.status = InviteeStatus::consignor;
       else
         candidates.push_back(&guest);

@@ -1,12 +1,15 @@
 #include "client/staff/known_consignors.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
-#include "client/remote/ledger_queries.hpp"
+#include "common/requests/ledger.hpp"
 #include "common/sale/parties.hpp"
+#include "common/wire/people/messages.hpp"
 
 namespace gavel::staff {
+namespace {
 
 cli::ClusterResult<std::set<people::PersonId>> consignors_of_current_sales(cli::Cluster& cluster) {
   const auto sales = cluster.current_sales();
@@ -28,18 +31,31 @@ cli::ClusterResult<std::set<people::PersonId>> consignors_of_current_sales(cli::
   return consignors;
 }
 
-cli::ClusterResult<bool> is_known_consignor(cli::Cluster& cluster, const people::Person& person,
-                                            const std::set<people::PersonId>& current) {
-  std::vector<people::PersonId> ids = person.merged_ids;
-  ids.push_back(person.id);
-  for (const people::PersonId id : ids) {
-    if (current.contains(id)) return true;
-    const auto statements = cli::read_statements(cluster, {.person = id});
-    if (!statements) return cli::fail(statements.error());
-    for (const ledger::Statement& one : *statements)
-      if (is_for_consignor(one.document.kind)) return true;
+}  // namespace
+
+cli::ClusterResult<std::set<people::PersonId>> consignors_among(cli::Cluster& cluster,
+                                                                const std::vector<const people::Person*>& people) {
+  if (const auto ready = cluster.require_level(ledger::AskSettledPeople::kSince); !ready)
+    return cli::fail(ready.error());
+  auto known = consignors_of_current_sales(cluster);
+  if (!known) return known;
+  std::vector<people::PersonId> ids;
+  for (const people::Person* person : people) {
+    ids.push_back(person->id);
+    ids.insert(ids.end(), person->merged_ids.begin(), person->merged_ids.end());
   }
-  return false;
+  for (auto first = ids.begin(); first != ids.end();) {
+    const auto last = first + std::min<std::ptrdiff_t>(people::kPage, ids.end() - first);
+    const auto settled = cluster.call(ledger::AskSettledPeople{{first, last}});
+    if (!settled) return cli::fail(settled.error());
+    known->insert(settled->people.begin(), settled->people.end());
+    first = last;
+  }
+  const auto is_known = [&known](people::PersonId id) { return known->contains(id); };
+  std::set<people::PersonId> consignors;
+  for (const people::Person* person : people)
+    if (is_known(person->id) || std::ranges::any_of(person->merged_ids, is_known)) consignors.insert(person->id);
+  return consignors;
 }
 
 }  // namespace gavel::staff

@@ -3,17 +3,16 @@
 #pragma once
 
 #include <set>
+#include <vector>
 
 #include "client/remote/remote_sale.hpp"
 #include "common/wire/people/person.hpp"
 
 namespace gavel::staff {
 
-/// A donor gets no settlement, and so does not count.
-cli::ClusterResult<std::set<people::PersonId>> consignors_of_current_sales(cli::Cluster& cluster);
-
-/// Whether the person is among the `current` consignors, or has had a settlement.
-cli::ClusterResult<bool> is_known_consignor(cli::Cluster& cluster, const people::Person& person,
-                                            const std::set<people::PersonId>& current);
+/// The IDs of those people who consign a lot to a sale that is not archived, or have had a settlement. A donor gets no
+/// settlement, and so does not count.
+cli::ClusterResult<std::set<people::PersonId>> consignors_among(cli::Cluster& cluster,
+                                                                const std::vector<const people::Person*>& people);
 
 }  // namespace gavel::staff

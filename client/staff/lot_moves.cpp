@@ -28,6 +28,28 @@ cli::ClusterResult<sale::LotEntry> LotMover::read_lot(const std::string& number)
   return std::move(found->lots.front());
 }
 
+cli::ClusterResult<std::vector<sale::LotEntry>> LotMover::read_lots(const std::vector<std::string>& numbers) {
+  auto all = sale_.catalogue_with_ids();
+  if (!all) return cli::fail(all.error());
+  std::map<std::string, std::size_t> positions;
+  for (std::size_t i = 0; i < all->lots.size(); ++i) positions[sale::lot_key(all->lots[i].terms.number)] = i;
+  std::vector<sale::LotEntry> chosen;
+  std::set<std::string> seen;
+  for (const std::string& number : numbers) {
+    const std::string key = sale::lot_key(number);
+    if (const auto listed = positions.find(key); listed != positions.end()) {
+      expected_ids_.try_emplace(key, all->ids.at(listed->second));
+      if (seen.insert(key).second) chosen.push_back(std::move(all->lots[listed->second]));
+      continue;
+    }
+    // The sale words the refusal.
+    auto added = read_lot(number);
+    if (!added) return cli::fail(added.error());
+    if (seen.insert(key).second) chosen.push_back(*std::move(added));
+  }
+  return chosen;
+}
+
 cli::ClusterResult<LotMoves> LotMover::list() {
   return cli::read_pages(sale_, handover::AskMoves{}, &handover::AskMoves::from, &handover::LotMoves::moves);
 }
@@ -81,6 +103,12 @@ cli::ClusterResult<LotMoves> LotMover::await(const std::vector<std::string>& lot
 
 cli::ClusterResult<LotMoves> LotMover::move(const std::vector<sale::LotEntry>& lots, const handover::Destination& to,
                                             cli::FileClient& files, const cli::RemoteSale::Progress& progress) {
+  return move_as(lots, to, {}, files, progress);
+}
+
+cli::ClusterResult<LotMoves> LotMover::move_as(const std::vector<sale::LotEntry>& lots, const handover::Destination& to,
+                                               const std::vector<std::string>& numbers, cli::FileClient& files,
+                                               const cli::RemoteSale::Progress& progress) {
   if (!to.sale.empty()) {
     const auto target = cli::RemoteSale::open(cluster_, to.sale);
     if (!target) return cli::fail(target.error());
@@ -89,17 +117,25 @@ cli::ClusterResult<LotMoves> LotMover::move(const std::vector<sale::LotEntry>& l
                        "cannot move lots to sale " + to.sale + ": it is archived. Choose another sale");
   }
   LotMoves all;
+  const auto summary = [&] {
+    return std::to_string(std::ranges::count(all, handover::MoveState::moved, &handover::LotMove::state)) + " of " +
+           std::to_string(lots.size()) + " lots moved; see gavel sale moves " + sale_.id();
+  };
   while (all.size() < lots.size()) {
     handover::MoveLots batch{{}, to};
     for (std::size_t i = all.size(); i < lots.size() && batch.lots.size() < handover::kMovesPerMessage; ++i) {
       batch.lots.push_back(lots[i].terms.number);
+      if (!numbers.empty()) batch.numbers.push_back(numbers[i]);
       if (!expected_ids_.empty()) batch.lot_ids.push_back(expected_ids_[sale::lot_key(batch.lots.back())]);
       // A clean-up may remove the photographs of an archived sale, but not those that were just stored.
       if (!sale_.listed().archived) continue;
       if (const auto stored = receipts_for(files, sale_.listed().group, lots[i].photos); !stored)
         return cli::fail(stored.error());
     }
-    if (const auto told = tell(batch); !told) return cli::fail(told.error());
+    if (auto told = tell(batch); !told) {
+      if (!all.empty()) told.error().message += ". " + summary();
+      return cli::fail(told.error());
+    }
     const auto finished = await(batch.lots);
     if (!finished) return cli::fail(finished.error());
     all.insert(all.end(), finished->begin(), finished->end());
@@ -109,22 +145,17 @@ cli::ClusterResult<LotMoves> LotMover::move(const std::vector<sale::LotEntry>& l
   if (stayed == all.end()) return all;
   std::string message = "cannot move lot " + stayed->lot + ": " +
                         (stayed->reason.empty() ? "it was recalled" : cli::harmless(stayed->reason));
-  if (all.size() > 1)
-    message += ". " + std::to_string(std::ranges::count(all, handover::MoveState::moved, &handover::LotMove::state)) +
-               " of " + std::to_string(all.size()) + " lots moved; see gavel sale moves " + sale_.id();
+  if (all.size() > 1) message += ". " + summary();
   return cli::fail(cli::ErrorKind::rejected, std::move(message));
 }
 
 cli::ClusterResult<LotMoves> LotMover::append_to(const std::string& target, const std::vector<std::string>& numbers,
                                                  bool keep_numbers, cli::FileClient& files,
                                                  const cli::RemoteSale::Progress& progress) {
-  std::vector<sale::LotEntry> chosen;
-  std::set<std::string> seen;
-  for (const std::string& number : numbers) {
-    auto found = read_lot(number);
-    if (!found) return cli::fail(found.error());
-    if (seen.insert(sale::lot_key(number)).second) chosen.push_back(*std::move(found));
-  }
+  if (const auto ready = cluster_.require_level(level_of(Feature::batched_people)); !ready)
+    return cli::fail(ready.error());
+  const auto chosen = read_lots(numbers);
+  if (!chosen) return cli::fail(chosen.error());
   auto receiver = cli::RemoteSale::open(cluster_, target);
   if (!receiver) return cli::fail(receiver.error());
   const auto present = receiver->lots();
@@ -139,18 +170,12 @@ cli::ClusterResult<LotMoves> LotMover::append_to(const std::string& target, cons
   };
   for (const sale::LotEntry& lot : *present) take(lot.terms.number);
   std::set<std::string> kept;
-  for (const sale::LotEntry& lot : chosen)
+  for (const sale::LotEntry& lot : *chosen)
     if (keep_numbers && take(lot.terms.number)) kept.insert(lot.terms.number);
-  LotMoves all;
-  for (const sale::LotEntry& lot : chosen) {
-    const std::string number = kept.contains(lot.terms.number) ? lot.terms.number : std::to_string(++highest);
-    auto moved = move({lot}, {target, number}, files);
-    if (!moved && !all.empty()) moved.error().message += ". The lots before it have moved";
-    if (!moved) return moved;
-    all.push_back(moved->at(0));
-    if (progress) progress(all.size(), chosen.size());
-  }
-  return all;
+  std::vector<std::string> new_numbers;
+  for (const sale::LotEntry& lot : *chosen)
+    new_numbers.push_back(kept.contains(lot.terms.number) ? lot.terms.number : std::to_string(++highest));
+  return move_as(*chosen, {target}, new_numbers, files, progress);
 }
 
 cli::ClusterResult<handover::LotMove> LotMover::recall(const std::string& lot) {

@@ -31,14 +31,20 @@ class LotMover {
   /// Fails if the target refuses a lot. The other lots move all the same.
   cli::ClusterResult<LotMoves> move(const std::vector<sale::LotEntry>& lots, const handover::Destination& to,
                                     cli::FileClient& files, const cli::RemoteSale::Progress& progress = {});
-  /// Moves these lots one at a time. They get the numbers that follow the target's highest one. With `keep_numbers`,
-  /// only those do whose own number is taken there.
+  /// As move(), but the lots get the numbers that follow the target's highest one. With `keep_numbers`, only those do
+  /// whose own number is taken there.
   cli::ClusterResult<LotMoves> append_to(const std::string& target, const std::vector<std::string>& numbers,
                                          bool keep_numbers, cli::FileClient& files,
                                          const cli::RemoteSale::Progress& progress = {});
   cli::ClusterResult<handover::LotMove> recall(const std::string& lot);
 
  private:
+  /// `numbers` is empty, or has each lot's number in the target.
+  cli::ClusterResult<LotMoves> move_as(const std::vector<sale::LotEntry>& lots, const handover::Destination& to,
+                                       const std::vector<std::string>& numbers, cli::FileClient& files,
+                                       const cli::RemoteSale::Progress& progress);
+  /// As read_lot() for each number, in few requests. Omits repetitions.
+  cli::ClusterResult<std::vector<sale::LotEntry>> read_lots(const std::vector<std::string>& numbers);
   cli::ClusterResult<void> tell(cli::RequestFor<sale::Done> command);
   /// The latest move of each lot, once none of them waits for its target.
   cli::ClusterResult<LotMoves> await(const std::vector<std::string>& lots);

@@ -31,6 +31,8 @@ class Registrar {
  private:
   Registrar(cli::Cluster& cluster, cli::RemoteSale& sale) : cluster_(&cluster), sale_(&sale) {}
 
+  ClusterResult<sale::Register> registration_for(const people::Person& person, sale::Paddle paddle) const;
+
   cli::Cluster* cluster_;
   cli::RemoteSale* sale_;
   std::vector<sale::BidderEntry> bidders_;

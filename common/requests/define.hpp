@@ -2,6 +2,7 @@
 // whole row.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -103,6 +104,14 @@ inline std::string only_one(const std::vector<std::string>& names) { return name
 inline std::string person_name(people::PersonId id) { return id == 0 ? "" : "person:" + std::to_string(id); }
 inline std::string person_name(const people::PersonRef& person) {
   return person.id == 0 ? person.name : person_name(person.id);
+}
+
+/// Logs each row of a batch. `person_of` gives the ID of the row's person.
+template <class Batch, class PersonOf>
+LogEntry log_rows(std::string_view action, const Batch& batch, PersonOf person_of) {
+  LogEntry entry{.action = action};
+  for (const auto& row : batch.rows) entry.row_subjects.push_back(person_name(std::invoke(person_of, row)));
+  return entry;
 }
 
 constexpr auto log_column(LogEntry (*log)(const void*)) { return log; }

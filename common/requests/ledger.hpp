@@ -96,6 +96,9 @@ GAVEL_REQUEST(ledger::SetDefaultTerms, ledger::OfficeDone, Group::ledger, needs(
 GAVEL_REQUEST(ledger::SetStandingTerms, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("change_standing_terms", person_name(request.terms.person)), kAllSecret,
               post("/api/ledger/standing-terms", "Set a consignor's commission and VAT for all sales"));
+GAVEL_REQUEST(ledger::ImportStandingTerms, ledger::Finished, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, log_rows("change_standing_terms", request, [](const auto& row) { return row.terms.person; }),
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::SetClosingDate, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject,
               log_as(request.closed.last_day.empty() ? "remove_closing_date" : "set_closing_date",
@@ -106,6 +109,8 @@ GAVEL_REQUEST(ledger::SetClosingDate, ledger::OfficeDone, Group::ledger, needs(R
 
 GAVEL_REQUEST(ledger::AskDocuments, ledger::Documents, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("sale number after"), kNoRoute);
+GAVEL_REQUEST(ledger::AskSettledPeople, ledger::SettledPeople, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::AskChangedSales, ledger::ChangedSales, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::AskOwnDocuments, ledger::Documents, Group::ledger, needs(Role::guest, "using an account"),

@@ -43,6 +43,9 @@ GAVEL_REQUEST(people::LinkAccount, people::Saved, Group::people,
               needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
               log_as("link_account", person_name(request.id)), kAllSecret,
               post("/api/people/link", "Link a person to an account, or unlink them"));
+GAVEL_REQUEST(people::LinkAccounts, people::Saved, Group::people,
+              needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
+              log_rows("link_account", request, &people::LinkAccount::id), kAllSecret, kNoRoute);
 GAVEL_REQUEST(people::MergePeople, people::Saved, Group::people,
               needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
               log_as("merge_people", person_name(request.into)), kAllSecret,
@@ -91,6 +94,9 @@ GAVEL_REQUEST(mail::RenewMailLease, mail::MailDone, Group::people, needs(Role::o
               kNotLogged, secret_except("job attempt lease"), kNoRoute);
 GAVEL_REQUEST(people::FillBankAccount, people::Saved, Group::people, needs(Role::managers, "changing a bank account"),
               kNoSubject, log_as("change_bank_account", person_name(request.person)), kAllSecret, kNoRoute);
+GAVEL_REQUEST(people::FillBankAccounts, people::Saved, Group::people, needs(Role::managers, "changing a bank account"),
+              kNoSubject, log_rows("change_bank_account", request, &people::FillBankAccount::person), kAllSecret,
+              kNoRoute);
 GAVEL_REQUEST(people::SetBankAccount, people::Saved, Group::people, needs(Role::managers, "changing a bank account"),
               kNoSubject, log_as("change_bank_account", person_name(request.person)), kAllSecret,
               post("/api/people/bank-account", "Change a consignor's bank account, and notify them"));

@@ -6,6 +6,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/base/ids.hpp"
@@ -94,6 +95,8 @@ struct LogEntry {
   // The gateway puts their names into the entry.
   Uid node = {};
   GroupId group = {};
+  /// For a batch: the subject of each row. Each row that is applied gets its own entry.
+  std::vector<std::string> row_subjects = {};
 };
 
 /// A field is secret unless it is listed, so that a new field cannot leak into the sniffer's output or a recording.

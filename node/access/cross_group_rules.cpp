@@ -34,6 +34,11 @@ class CrossGroupRules {
                              .value_or(rules.accounts_required ? rules.limit : Money());
   }
 
+  void apply(sale::RegisterBidders& batch) {
+    if (batch.rows.size() > sale::kMaxPage) return;
+    for (sale::Register& row : batch.rows) apply(row);
+  }
+
   /// The account's limit may have changed since the bidder registered.
   void apply(sale::Bid& bid) {
     const auto limit = is_left_with_staff(bid) ? limit_of(bid.bidder) : std::nullopt;
@@ -164,8 +169,8 @@ class CrossGroupRules {
 bool has_cross_group_rule(std::uint64_t kind, BytesView body, const customers::SessionNow* log_in,
                           const directory::HouseRules& rules) {
   if (kind != sale::Bid::kKind)
-    return kind == sale::Register::kKind || kind == sale::Archive::kKind || kind == sale::SetCurrency::kKind ||
-           kind == ledger::AddExtra::kKind || kind == ledger::AddPledge::kKind ||
+    return kind == sale::Register::kKind || kind == sale::RegisterBidders::kKind || kind == sale::Archive::kKind ||
+           kind == sale::SetCurrency::kKind || kind == ledger::AddExtra::kKind || kind == ledger::AddPledge::kKind ||
            kind == ledger::RecordPayment::kKind || kind == ledger::OffsetBalances::kKind ||
            kind == ledger::MarkLots::kKind;
   const bool is_staff = log_in != nullptr ? is_admin(*log_in) || log_in->profile.clerk : rules.accounts_required;
@@ -193,6 +198,7 @@ Identification apply_cross_group_rules(Bytes& body, GroupId group, const OtherGr
   }
   const wire::Decoded<sale::Command> command(body);
   if (auto* registration = command.get_if<sale::Register>()) rules.apply(*registration);
+  if (auto* batch = command.get_if<sale::RegisterBidders>()) rules.apply(*batch);
   if (auto* bid = command.get_if<sale::Bid>()) rules.apply(*bid);
   if (auto* archive = command.get_if<sale::Archive>()) rules.apply(*archive);
   if (const auto* set = command.get_if<sale::SetCurrency>()) rules.apply(*set);

@@ -82,6 +82,15 @@ class PartyFinder {
       registration.without_account = true;
   }
 
+  /// An objection to one row refuses the whole batch. The sale refuses a batch that is too large.
+  void complete(sale::RegisterBidders& batch) {
+    if (batch.rows.size() > sale::kMaxPage) return;
+    for (sale::Register& row : batch.rows) {
+      complete(row);
+      if (!objection_.empty() && !pending_) return;
+    }
+  }
+
   /// Gives an extra line or an agreement the key of the party that it names now.
   template <class Entry>
   void complete_entry(Entry& entry, const SaleLookup& in_sale) {
@@ -163,9 +172,10 @@ class PartyFinder {
 }  // namespace
 
 bool names_party(std::uint64_t kind) {
-  return kind == sale::Register::kKind || kind == sale::Enrol::kKind || kind == sale::PutLot::kKind ||
-         kind == sale::Import::kKind || kind == sale::ConfirmParty::kKind || kind == ledger::ConfirmRecipient::kKind ||
-         kind == ledger::AddExtra::kKind || kind == ledger::AddPledge::kKind || kind == ledger::PutAgreement::kKind;
+  return kind == sale::Register::kKind || kind == sale::RegisterBidders::kKind || kind == sale::Enrol::kKind ||
+         kind == sale::PutLot::kKind || kind == sale::Import::kKind || kind == sale::ConfirmParty::kKind ||
+         kind == ledger::ConfirmRecipient::kKind || kind == ledger::AddExtra::kKind ||
+         kind == ledger::AddPledge::kKind || kind == ledger::PutAgreement::kKind;
 }
 
 Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup,
@@ -190,11 +200,13 @@ Identification identify_parties(Bytes& body, const customers::SessionNow* log_in
   if (auto* part = command.get_if<sale::Import>()) part->seller_accounts = finder.sellers(part->lots);
   if (auto* enrol = command.get_if<sale::Enrol>()) finder.complete(*enrol);
   if (auto* registration = command.get_if<sale::Register>()) finder.complete(*registration);
+  if (auto* batch = command.get_if<sale::RegisterBidders>()) finder.complete(*batch);
   if (auto* one = command.get_if<sale::ConfirmParty>()) one->identified = finder.chosen(one->person, one->account);
   Identification result = finder.result();
   if (result.pending || !result.objection.empty()) return result;
   Bytes identified = wire::encode_as<sale::Command>(*command);
-  if (identified.size() > wire::kMaxRequestBytes) return {false, "the request is too large; send fewer lots at once"};
+  if (identified.size() > wire::kMaxRequestBytes)
+    return {false, "the request is too large; send fewer lots or bidders at once"};
   body = std::move(identified);
   return {};
 }

@@ -6,6 +6,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "common/wire/services/batches.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "node/directory/directory_service.hpp"
 
@@ -17,6 +18,13 @@ bool is_success(const wire::Answer& response, std::uint64_t reply_kind) {
   if (reply_kind != sale::BidReply::kKind) return wire::refusal_code_in(response.body).empty();
   const wire::Decoded<sale::Reply> reply(response.body);
   return reply && reply.get_if<sale::BidReply>()->ordinal != 0;
+}
+
+template <class Reply, class Family>
+std::size_t rows_applied_by(BytesView body, std::size_t rows) {
+  const wire::Decoded<Family> decoded(body);
+  const auto* reply = decoded.template get_if<Reply>();
+  return reply != nullptr ? wire::rows_applied(*reply, rows) : 0;
 }
 
 bool is_staff_login(const customers::SessionNow* session) {
@@ -69,7 +77,7 @@ std::optional<StaffLog::Entry> StaffLog::describe(Now now, Actor actor, const re
     change.sale = of_sale->id;
   else if (const auto listed = logged.group ? host::listed_group(metadata, logged.group) : std::nullopt)
     change.subject = listed->title;
-  return Entry{std::move(actor), {0, std::move(change)}};
+  return Entry{std::move(actor), {0, std::move(change)}, 0, logged.row_subjects};
 }
 
 std::optional<StaffLog::Entry> StaffLog::entry_for(Now now, const Actor& actor, const wire::Call& call,
@@ -113,9 +121,24 @@ void StaffLog::record(Entry entry) {
   add(wire::encode_as<customers::Command>(entry.command));
 }
 
+void StaffLog::record_rows(Entry batch, BytesView reply) {
+  const std::vector<std::string> subjects = std::exchange(batch.row_subjects, {});
+  const std::size_t applied = rows_applied_by<sale::Done, sale::Reply>(reply, subjects.size()) +
+                              rows_applied_by<people::Saved, people::Reply>(reply, subjects.size()) +
+                              rows_applied_by<ledger::Finished, ledger::Reply>(reply, subjects.size());
+  for (std::size_t i = 0; i < applied; ++i) {
+    Entry row = batch;
+    row.command.change.subject = subjects[i];
+    row.command.request =
+        digest_of(std::to_string(batch.command.request) + '/' + std::to_string(i) + subjects[i]).value;
+    record(std::move(row));
+  }
+}
+
 void StaffLog::settle(order::SubmitId id, const wire::Answer& response) {
   if (auto entry = expected_.extract(id); entry && is_success(response, entry.mapped().reply_kind))
-    record(std::move(entry.mapped()));
+    entry.mapped().row_subjects.empty() ? record(std::move(entry.mapped()))
+                                        : record_rows(std::move(entry.mapped()), response.body);
   else if (response.status == wire::AnswerStatus::ok && wire::claimed_kind(response.body) != customers::Refused::kKind)
     unconfirmed_.erase(id);
 }

@@ -33,7 +33,8 @@ class StaffLog {
   struct Entry {
     Actor actor;
     customers::RecordChange command;
-    std::uint64_t reply_kind = 0;  ///< The reply to a call that succeeds.
+    std::uint64_t reply_kind = 0;                ///< The reply to a call that succeeds.
+    std::vector<std::string> row_subjects = {};  ///< As in requests::LogEntry.
   };
 
   StaffLog(const host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered,
@@ -71,6 +72,7 @@ class StaffLog {
   std::optional<Entry> describe(Now now, Actor actor, const requests::LogEntry& logged, host::NodeEffects& effects);
   void check_login(Now now, Actor& actor, host::NodeEffects& effects);
   void settle(order::SubmitId id, const wire::Answer& response);
+  void record_rows(Entry batch, BytesView reply);
   void add(Bytes command);
   std::optional<GroupId> accounts_group() const;
 

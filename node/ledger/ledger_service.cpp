@@ -9,6 +9,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/kind_ranges.hpp"
+#include "common/wire/people/messages.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "common/wire/visit.hpp"
 #include "node/ledger/buyer_sales.hpp"
@@ -39,6 +40,30 @@ Bytes encode_or_refuse(const Result<Message>& result) {
   auto refused = refusal_from<Refused>(result.error());
   refused.not_found = result.error().code == ErrorCode::not_found;
   return wire::encode_as<Reply>(refused);
+}
+
+Refused too_many_people_for_ledger() {
+  return with_code("batch_too_large"_code,
+                   Refused{"a request may name at most " + std::to_string(people::kPage) + " people"});
+}
+
+bool has_settlement(const DocumentTable& documents, std::uint64_t person) {
+  for (AskDocuments ask{.person = person};;) {
+    const std::vector<DocumentRow> page = documents.select(ask);
+    // A document with a position is a sale's invoice or credit note, so it need not be decoded.
+    for (const DocumentRow& row : page)
+      if (row.position == 0 && is_for_consignor(documents.statement(row).document.kind)) return true;
+    if (page.size() < DocumentTable::kPage) return false;
+    ask.after = page.back().id;
+  }
+}
+
+Answer settled_people(const DocumentTable& documents, const AskSettledPeople& ask) {
+  if (ask.people.size() > people::kPage) return too_many_people_for_ledger();
+  SettledPeople settled;
+  for (const std::uint64_t person : ask.people)
+    if (person != 0 && has_settlement(documents, person)) settled.people.push_back(person);
+  return settled;
 }
 
 }  // namespace
@@ -176,13 +201,14 @@ Reply LedgerService::pay_own_invoice(const Context& context, const PayOwnInvoice
 Reply LedgerService::execute(const Context& context, BytesView bytes) {
   const wire::Decoded<Command> command(bytes, context.level);
   if (!command) return with_code("request_unknown"_code, Refused{"invalid ledger command: " + command.error().message});
-  const bool clients_may_send =
-      command.get_if<RecordPayment>() || command.get_if<WriteOff>() || command.get_if<ConfirmRecipient>();
+  const bool clients_may_send = command.get_if<RecordPayment>() || command.get_if<WriteOff>() ||
+                                command.get_if<ConfirmRecipient>() || command.get_if<ImportStandingTerms>();
   if (context.session && !clients_may_send)
     return with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"});
   return wire::visit<Reply>(
       *command, [&](const RecordPayment& payment) { return record_payment(context, payment); },
       [&](const WriteOff& write) { return write_off(context, write); },
+      [&](const ImportStandingTerms& batch) { return import_standing_terms(context, batch); },
       [&](const ConfirmRecipient& confirm) {
         return confirm_recipient(store_, confirm, context.session != SessionId{});
       },
@@ -243,6 +269,20 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
   return Done{};
 }
 
+Reply LedgerService::import_standing_terms(const Context& context, const ImportStandingTerms& batch) {
+  if (batch.rows.size() > people::kPage) return too_many_people_for_ledger();
+  Finished finished{.remaining = static_cast<std::uint32_t>(batch.rows.size())};
+  for (const SetStandingTerms& row : batch.rows) {
+    const wire::Decoded<OfficeReply> reply(office_.apply(context, wire::encode_as<OfficeCommand>(row)));
+    if (const auto* refused = reply.get_if<OfficeRefused>()) {
+      if (&row == batch.rows.data()) return Refused{refused->message, refused->not_found, refused->code};
+      break;
+    }
+    --finished.remaining;
+  }
+  return finished;
+}
+
 std::string LedgerService::hold_on(const Context& context, const Document& settlement) const {
   if (settlement.sale.empty()) return proceeds_.hold_on_payout(settlement, context.level);
   auto books = store_.books_of(settlement.sale, context.level);
@@ -291,6 +331,7 @@ Bytes LedgerService::query(BytesView question) const {
       [&](const AskReassignedPaddles& ask) { return answer(reassigned_paddles(store_, ask)); },
       [&](const AskRecipients& ask) { return answer(recipients_of(store_, ask.sale)); },
       [&](const AskChangedSales& ask) { return answer(store_.documents().changed_since(ask.since)); },
+      [&](const AskSettledPeople& ask) { return answer(settled_people(store_.documents(), ask)); },
       [&](const AskOwnDocuments& ask) { return answer(own_documents(ask)); },
       [&](const AskDocuments& ask) { return answer(store_.page_of(store_.documents().select(ask))); });
 }

@@ -61,6 +61,7 @@ class LedgerService {
   Reply execute(const Context& context, BytesView bytes);
   Reply record_payment(const Context& context, const RecordPayment& payment);
   Reply write_off(const Context& context, const WriteOff& command);
+  Reply import_standing_terms(const Context& context, const ImportStandingTerms& batch);
   std::string hold_on(const Context& context, const Document& settlement) const;
   Documents own_documents(const AskOwnDocuments& ask) const;
 

@@ -7,6 +7,7 @@
 #include "common/text/person_merge.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/family.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "common/wire/shop/account.hpp"
 #include "node/people/mistakes.hpp"
@@ -201,6 +202,28 @@ Reply PeopleService::request_deletion(const Context& context, const Person& pers
   after.state = cancel ? State::active : State::deleting;
   if (cancel) after.waits_for.clear();
   return save_if_changed(context, person, after);
+}
+
+template <class Family, class Row>
+Reply PeopleService::apply_rows(const Context& context, const std::vector<Row>& rows) {
+  if (rows.size() > kPage) return too_many_people();
+  Saved all;
+  for (const Row& row : rows) {
+    const wire::Decoded<Reply> reply(dispatch(context, wire::encode_as<Family>(row)));
+    const auto* saved = reply.get_if<Saved>();
+    if (saved == nullptr) return all.ids.empty() ? *reply : all;
+    all.ids.push_back(saved->ids.front());
+    all.changed = all.changed || saved->changed;
+  }
+  return all;
+}
+
+Reply PeopleService::on(const Context& context, const LinkAccounts& batch) {
+  return apply_rows<Command>(context, batch.rows);
+}
+
+Reply PeopleService::on(const Context& context, const FillBankAccounts& batch) {
+  return apply_rows<BankCommand>(context, batch.rows);
 }
 
 // ---- the person -------------------------------------------------------------------------------------------------

@@ -37,6 +37,10 @@ class PeopleService {
   Reply on(const Context& context, const MergePeople& merge);
   Reply on(const Context& context, const ApprovePerson& approve);
   Reply on(const Context& context, const DeletePerson& request);
+  Reply on(const Context& context, const LinkAccounts& batch);
+  Reply on(const Context& context, const FillBankAccounts& batch);
+  template <class Family, class Row>
+  Reply apply_rows(const Context& context, const std::vector<Row>& rows);
   Reply on(const Context& context, const PutOwnDetails& put);
   Reply on(const Context& context, const DeleteOwnAccount& request);
   Reply on(const Context& context, const LookUpPeople& look_up);

@@ -3,7 +3,7 @@
 #include "node/sale/moves.hpp"
 
 #include <algorithm>
-#include <set>
+#include <map>
 #include <utility>
 
 #include "common/ledger/fingerprint.hpp"
@@ -55,21 +55,23 @@ class SaleService::Mover {
     for (std::size_t i = 0; i < std::min(command.lots.size(), command.lot_ids.size()); ++i)
       if (const auto same = check_identity(book_, command.lots[i], command.lot_ids[i]); !same)
         return to_staff(refused(same.error()));
-    std::set<LotIndex> lots;
-    for (const std::string& number : command.lots) {
+    std::map<LotIndex, handover::Destination> lots;
+    for (std::size_t i = 0; i < command.lots.size(); ++i) {
+      const std::string& number = command.lots[i];
+      handover::Destination to = command.to;
+      if (!command.numbers.empty()) to.number = command.numbers[i];
       const auto index = book_.find(number);
       if (!index) return to_staff(refused("there is no lot " + gavel::quoted(number), Verdict::unknown_lot));
       const Departure* earlier = departure_of(moves_.departures, number);
       const bool repeats =
-          earlier && earlier->move.to.sale == command.to.sale && earlier->move.state != MoveState::recalling &&
-          (command.to.number.empty() ||
-           compare_lot_numbers(command.to.number, earlier->move.to.number.empty() ? number : earlier->move.to.number) ==
-               0);
-      if (auto why = repeats ? "" : why_fixed(*index, !command.to.sale.empty()); !why.empty())
+          earlier && earlier->move.to.sale == to.sale && earlier->move.state != MoveState::recalling &&
+          (to.number.empty() ||
+           compare_lot_numbers(to.number, earlier->move.to.number.empty() ? number : earlier->move.to.number) == 0);
+      if (auto why = repeats ? "" : why_fixed(*index, !to.sale.empty()); !why.empty())
         return to_staff(refused("lot_not_movable"_code, std::move(why)));
-      lots.insert(*index);
+      lots.emplace(*index, std::move(to));
     }
-    for (const LotIndex index : lots) {
+    for (const auto& [index, to] : lots) {
       if (Departure* earlier = departure_of(moves_.departures, book_.lot(index).terms().number))
         deliver_again(*earlier);
       else
@@ -77,7 +79,7 @@ class SaleService::Mover {
                book_.terms().sale + '/' + moves_.epoch + '/' + std::to_string(context_.time.micros) + '/' +
                    std::to_string(moves_.departures.size()) +
                    (moves_.renumbered ? move_key_suffix(book_.lot(index)) : ""),
-               command.to, 0);
+               to, 0);
     }
     return to_staff({});
   }
@@ -206,6 +208,10 @@ class SaleService::Mover {
     if (!to.sale.empty() && !is_item_id(to.sale)) return gavel::quoted(to.sale) + " is not a valid sale ID";
     if (!to.number.empty() && (command.lots.size() > 1 || !is_lot_number(to.number)))
       return "a new number applies to one lot, and must be a lot number such as 12A";
+    if (!command.numbers.empty() &&
+        (command.numbers.size() != command.lots.size() || to.sale.empty() || !to.number.empty() ||
+         !std::ranges::all_of(command.numbers, [](const std::string& number) { return is_lot_number(number); })))
+      return "give each lot one number in the other sale, such as 12A";
     if (to.sale.empty() && (to.price <= 0 || to.price > kMaxAmount))
       return "the price must be above 0 and at most " + format({kMaxAmount, book_.terms().limit.currency});
     if (!is_user_text(to.lister, to.sale.empty() ? 1 : 0, shop::kMaxAccountBytes))

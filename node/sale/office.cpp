@@ -139,6 +139,19 @@ Reply SaleService::on(const Context& context, const Register& registration, Even
   return admitted;
 }
 
+Reply SaleService::on(const Context& context, const RegisterBidders& batch, Events& events) {
+  if (batch.rows.size() > kMaxPage)
+    return refused("batch_too_large"_code, "a request may register at most " + std::to_string(kMaxPage) + " bidders");
+  Done all;
+  all.remaining = static_cast<std::uint32_t>(batch.rows.size());
+  for (const Register& row : batch.rows) {
+    if (Reply reply = on(context, row, events); std::get<Done>(reply).verdict != Verdict::accepted)
+      return &row == batch.rows.data() ? reply : all;
+    --all.remaining;
+  }
+  return all;
+}
+
 Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*events*/) {
   if (enrolment.revision != book_->record().revision)
     return refused("terms_changed"_code, worded(released::kTermsOutdated,

@@ -111,6 +111,7 @@ class SaleService {
   Reply on(const Context& context, const Charged& charged, Events& events);
   Reply on(const Context& context, const Archive& archive, Events& events);
   Reply on(const Context& context, const Register& registration, Events& events);
+  Reply on(const Context& context, const RegisterBidders& batch, Events& events);
   Reply on(const Context& context, const Schedule& schedule, Events& events);
   Reply on(const Context& context, const Intervene& intervene, Events& events);
   Reply on(const Context& context, const VoidBid& voided, Events& events);

@@ -127,7 +127,10 @@ class Gala(mail_test.MailTest):
 
         write_list("example.net", "flo")
         self.assertIn("nothing was imported", self.warnings_of("office", "person import guests.csv", 3))
-        self.assertIn("flo@example.org keeps its access", self.warnings_of("office", "person import guests.csv --yes"))
+        self.assertIn("add --keep-linked", self.warnings_of("office", "person import guests.csv --yes", 3))
+        self.assertEqual(self.office("person show 6")["email"], "flo@example.org")
+        self.office("person import guests.csv --keep-linked --unlink-changed", USAGE)
+        self.assertIn("flo@example.org keeps its access", self.warnings_of("office", "person import guests.csv --keep-linked"))
         write_list("example.net", "cy", "di", "ed")
         preview = self.warnings_of("office", "person import guests.csv --dry-run")
         for line in (r"Cy Guest\), because staff stay", r"Di Guest\), because consignors stay", r"Ed Guest.*--unlink-changed"):

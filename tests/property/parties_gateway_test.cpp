@@ -20,11 +20,20 @@ TEST_CASE("gateways with and without a replica of the accounts choose the same p
     GuardedHouse::reply<sale::Done>(
         house.tell(staff, winter, sale::Register{.bidder = name, .identified = {PartyKey::of_person(9)}}));
   }
+  house.account("eve");
+  house.account("gus");
+  house.world.run(1s);
+  for (const auto& [node, names] : {std::pair(1U, std::array{"eve", "flo"}), {8U, {"gus", "hal"}}}) {
+    Visitor staff = house.visit(node, 'o');
+    sale::RegisterBidders batch;
+    for (const char* name : names) batch.rows.push_back({.bidder = name, .identified = {PartyKey::of_person(9)}});
+    CHECK(GuardedHouse::reply<sale::Done>(house.tell(staff, winter, batch)).remaining == 0);
+  }
   const auto page =
       GuardedHouse::reply<sale::Parties>(ask(winter, wire::encode_any(sale::Question(sale::AskParties{}))));
   std::string keys;
   for (const SaleParty& party : page.parties) keys += party.key.text() + ' ';
-  CHECK(keys == "account:ann name:cleo account:bob name:dora ");
+  CHECK(keys == "account:ann name:cleo account:bob name:dora account:eve name:flo account:gus name:hal ");
 }
 
 }  // namespace gavel::access

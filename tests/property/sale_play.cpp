@@ -115,6 +115,7 @@ class Play {
       case 0:
         return PutLot{lot(), reason()};
       case 1:
+        if (random_.chance(0.2)) return RegisterBidders{{Register{bidder()}, Register{bidder()}}};
         return Register{bidder(), random_.chance(0.5) ? 0 : random_.between(0, 2'000)};
       case 2: {
         const bool by_hand = random_.chance(0.5);

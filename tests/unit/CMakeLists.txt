@@ -43,7 +43,7 @@ gavel_add_test(unit_catalogue LABEL unit
 gavel_find_tests(sale_tests sale)
 gavel_add_test(unit_sale LABEL unit
                SOURCES ${sale_tests}
-               LIBRARIES gavel_host gavel_books gavel_print xlsxwriter)
+               LIBRARIES gavel_host gavel_books gavel_print gavel_remote xlsxwriter)
 gavel_add_test(unit_files LABEL unit LIBRARIES gavel_file_store gavel_store gavel_small_world
                SOURCES node/files/files_store_test.cpp ../property/archive_model.cpp ../property/files_gateway_test.cpp)
 gavel_add_test(unit_domains LABEL unit LIBRARIES gavel_small_world gavel_remote
@@ -58,7 +58,7 @@ gavel_add_test(unit_parties LABEL unit
                SOURCES node/ledger/parties_test.cpp ../property/parties_gateway_test.cpp client/office/parties_review_test.cpp
                        node/ledger/transfers_test.cpp node/ledger/received_money_test.cpp node/ledger/stored_facts_test.cpp
                        node/sale/participant_test.cpp ../property/merged_bidder_test.cpp node/ledger/open_lines_test.cpp
-                       ../property/payout_months_test.cpp
+                       ../property/payout_months_test.cpp node/ledger/people_batches_test.cpp
                LIBRARIES gavel_small_world gavel_people_office gavel_bank_statements)
 gavel_add_test(unit_mail LABEL unit SOURCES tools/mail/mail_message_test.cpp node/people/mail_queue_test.cpp
                LIBRARIES gavel_mail gavel_people gavel_sale_service)

@@ -99,7 +99,7 @@ void add_person(Context& context, const TypedWords& typed) {
 }
 
 void move_access_to_new_address(Context& context, const people::Person& before, const people::Put& put) {
-  need(staff::unlink_and_save(context.cluster(), before.account, put));
+  need(staff::unlink_and_save(context.cluster(), {{before.account, put}}));
   const people::Person person = need(find_person(context.cluster(), {put.id}));
   context.output().record(office::person_json(person),
                           "changed " + describe_person(person) + ", and unlinked the account of the old address");

@@ -85,6 +85,8 @@ bool plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
 }
 
 void import_people(Context& context, const TypedWords& typed) {
+  if (typed.has("--unlink-changed") && typed.has("--keep-linked"))
+    fail_with(Exit::usage, "specify either --unlink-changed or --keep-linked");
   office::CatalogueFile file = spreadsheet_of(typed, office::person_vocabulary());
   std::optional<OpenedSale> opened;
   std::optional<staff::Registrar> registrar;
@@ -99,11 +101,14 @@ void import_people(Context& context, const TypedWords& typed) {
   plan.drop_bad_lines();
   if (plan.count(Finding::same) == plan.lines.size() || typed.has("--dry-run"))
     return context.output().text(sum + "; nothing was imported");
-  if (keeps_access && !typed.has("--yes") && !somebody_is_there(context))
+  // Scripts pass --yes for every import, so it cannot decide who has access.
+  const bool asks = !typed.has("--yes") && somebody_is_there(context);
+  if (keeps_access && !asks && !typed.has("--keep-linked"))
     fail_with(Exit::rejected,
               "nothing was imported, because a guest's old address would keep its access. To end it, add "
-              "--unlink-changed. To keep it, add --yes");
-  if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, sum + "; import?"))
+              "--unlink-changed. To keep it, add --keep-linked");
+  if (asks &&
+      !agrees(context, sum + (keeps_access ? "; import, and let the old addresses keep their access?" : "; import?")))
     fail_with(Exit::rejected, "nothing was imported");
   {
     ProgressLine progress("importing");
@@ -127,7 +132,8 @@ void add_person_import(args::Command& person, Context& context) {
           .takes("--sale SALE", "Also register the people for this sale, with the paddles in the file")
           .flag("--yes", "Skip the questions and the confirmation")
           .flag("--replace", "Allow a row to turn a stored person into a different one")
-          .flag("--unlink-changed", "Unlink the accounts of guests whose verified address the file replaces (admin)"),
+          .flag("--unlink-changed", "Unlink the accounts of guests whose verified address the file replaces (admin)")
+          .flag("--keep-linked", "Keep those accounts linked, so that their logins keep their access"),
       office::person_vocabulary());
 }
 

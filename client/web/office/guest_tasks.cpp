@@ -42,7 +42,7 @@ CorrectedAddress correct_guest_address(TaskCall& call, const AddressCorrection& 
     must(call.cluster.call(people::PutPeople{{request.person}}));
     return outcome;
   }
-  must(staff::unlink_and_save(call.cluster, changed.front().person.account, request.person));
+  must(staff::unlink_and_save(call.cluster, {{changed.front().person.account, request.person}}));
   outcome.invited_to = must(staff::invite_to_latest_sale(call.cluster, request.person.id));
   return outcome;
 }

@@ -82,8 +82,12 @@ struct MoveLots {
   std::vector<std::string> lots = {};
   Destination to = {};
   std::vector<std::string> lot_ids = {};  ///< The command fails unless each lot has the ID in its position, if any.
-  GAVEL_FIELDS(lots, to, lot_ids);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 3 : 2; }
+  std::vector<std::string> numbers = {};  ///< If set, each lot's number in the other sale, in place of `to.number`.
+  GAVEL_FIELDS(lots, to, lot_ids, numbers);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::batched_people)) return 4;
+    return has(level, Feature::checked_edits) ? 3 : 2;
+  }
 };
 /// Asks the target to withdraw the lot. The lot is free again once the target has confirmed that.
 struct RecallLot {

@@ -15,6 +15,7 @@
 #include "common/wire/ledger/files.hpp"
 #include "common/wire/ledger/parties.hpp"
 #include "common/wire/ledger/records.hpp"
+#include "common/wire/ledger/standing_terms.hpp"
 #include "common/wire/shop/purchase.hpp"
 
 namespace gavel::ledger {
@@ -172,8 +173,9 @@ struct CheckUnpaid {
   std::string account = {};
   GAVEL_FIELDS(people, account);
 };
-using Command = std::variant<RecordPayment, OfferResults, PutResults, MoveInvoices, RunSaleRequest, ExportDocuments,
-                             RecordPurchases, CheckUnpaid, WriteOff, FollowLinks, ConfirmRecipient>;
+using Command =
+    std::variant<RecordPayment, OfferResults, PutResults, MoveInvoices, RunSaleRequest, ExportDocuments,
+                 RecordPurchases, CheckUnpaid, WriteOff, FollowLinks, ConfirmRecipient, ImportStandingTerms>;
 
 // Replies.
 
@@ -303,9 +305,23 @@ struct Unbalanced {
   std::vector<std::string> refusals = {};  ///< The first few. They name no party and no amount.
   GAVEL_FIELDS(refusals);
 };
+/// For admins: which of up to people::kPage people have had a settlement, in any sale or in the shop.
+struct AskSettledPeople {
+  static constexpr std::uint64_t kKind = 7187;
+  static constexpr Level kSince = level_of(Feature::batched_people);
+  std::vector<std::uint64_t> people = {};
+  GAVEL_FIELDS(people);
+};
+struct SettledPeople {
+  static constexpr std::uint64_t kKind = 7188;
+  static constexpr Level kSince = level_of(Feature::batched_people);
+  std::vector<std::uint64_t> people = {};  ///< With the IDs of the query, even if they were merged.
+  GAVEL_FIELDS(people);
+};
 using Question = std::variant<AskDocuments, AskOwnDocuments, AskSaleInvoices, AskLastBooked, AskUnbalanced,
-                              AskRecipients, AskReassignedPaddles, AskChangedSales>;
-using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced, Recipients, ReassignedPaddles, ChangedSales>;
+                              AskRecipients, AskReassignedPaddles, AskChangedSales, AskSettledPeople>;
+using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced, Recipients, ReassignedPaddles, ChangedSales,
+                            SettledPeople>;
 
 // The shop's queue of paid purchases that the ledger has not recorded. These go to shop/products, from nodes only.
 

@@ -1,5 +1,5 @@
 // Terms that outlast a sale: the house's defaults, and what it has agreed with a consignor. These messages belong to
-// the families of office.hpp.
+// the families of office.hpp, except for ImportStandingTerms.
 #pragma once
 
 #include <array>
@@ -62,6 +62,13 @@ struct SetStandingTerms {
   std::string seen = {};  ///< If set, the command fails unless this is still the TermsVersion.
   GAVEL_FIELDS(terms, seen);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 2 : 1; }
+};
+/// A batch of up to people::kPage rows (see services/batches.hpp). The reply is Finished or Refused.
+struct ImportStandingTerms {
+  static constexpr std::uint64_t kKind = 7189;
+  static constexpr Level kSince = level_of(Feature::batched_people);
+  std::vector<SetStandingTerms> rows = {};
+  GAVEL_FIELDS(rows);
 };
 struct AskStandingTerms {
   static constexpr std::uint64_t kKind = 7434;

@@ -10,6 +10,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/person.hpp"
 
 namespace gavel::people {
@@ -82,6 +83,21 @@ struct DeletePerson {
   GAVEL_FIELDS(person, cancel);
 };
 
+// Batches of up to kPage rows (see services/batches.hpp). The reply is Saved, with one ID for each applied row.
+
+struct LinkAccounts {
+  static constexpr std::uint64_t kKind = 6505;
+  static constexpr Level kSince = level_of(Feature::batched_people);
+  std::vector<LinkAccount> rows = {};
+  GAVEL_FIELDS(rows);
+};
+struct FillBankAccounts {
+  static constexpr std::uint64_t kKind = 6506;
+  static constexpr Level kSince = level_of(Feature::batched_people);
+  std::vector<FillBankAccount> rows = {};
+  GAVEL_FIELDS(rows);
+};
+
 // Commands of the person. If the account has no person yet, they create one.
 
 /// Replaces the details, except for the tax exemption. A new e-mail address is not verified. From level 4 on, a
@@ -149,7 +165,8 @@ struct Sweep {
   GAVEL_FIELDS();
 };
 using Command = std::variant<PutPeople, LinkAccount, MergePeople, ApprovePerson, DeletePerson, PutOwnDetails,
-                             DeleteOwnAccount, LookUpPeople, AccountUpdated, DeletionChecked, Sweep, RecheckAddresses>;
+                             DeleteOwnAccount, LookUpPeople, AccountUpdated, DeletionChecked, Sweep, RecheckAddresses,
+                             LinkAccounts, FillBankAccounts>;
 
 // Replies.
 

@@ -23,12 +23,13 @@ using SuccessReplies =
               customers::RegistrationRules, customers::Watchers, people::Saved, people::People, people::Invitees,
               sale::Deferred, sale::PeopleFollowed, mail::MailTaken, mail::MailPreferences, files::Working, files::Done,
               files::Stored, files::Permit, files::FilePiece, files::FileList, files::Prepared, files::FilesUsed,
-              files::FileOwners, files::FileUsers, ledger::Done, ledger::Missing, ledger::Stale, ledger::PartiesNeeded,
-              ledger::Unpaid, ledger::Documents, ledger::LinksFollowed, ledger::TransferBooked, ledger::OfficeDone,
-              ledger::BankLinesBooked, ledger::BankLinesKept, cards::CardNow, cards::CardsDone, filing::FileAttached,
-              filing::DocumentsSent, filing::LinkedInvoice, payouts::PayoutRun, payouts::HouseAccountNow,
-              payouts::RestoreStatus, payouts::DueSettlements, payouts::PayoutRuns, payouts::PayerAddressNow,
-              payouts::PayoutChecks, payouts::DisputedInvoices, handover::LotMoves>;
+              files::FileOwners, files::FileUsers, files::LostFiles, files::Permits, files::FilePieces, ledger::Done,
+              ledger::Missing, ledger::Stale, ledger::PartiesNeeded, ledger::Unpaid, ledger::Documents,
+              ledger::LinksFollowed, ledger::TransferBooked, ledger::OfficeDone, ledger::BankLinesBooked,
+              ledger::BankLinesKept, cards::CardNow, cards::CardsDone, filing::FileAttached, filing::DocumentsSent,
+              filing::LinkedInvoice, payouts::PayoutRun, payouts::HouseAccountNow, payouts::RestoreStatus,
+              payouts::DueSettlements, payouts::PayoutRuns, payouts::PayerAddressNow, payouts::PayoutChecks,
+              payouts::DisputedInvoices, payouts::ConsignorStatements, handover::LotMoves>;
 
 /// These always refuse.
 using RefusalReplies = ReplyList<directory::Refused, auction::Refused, chat::Refused, likes::Refused, products::Refused,

@@ -329,6 +329,22 @@ TEST_CASE("archiving waits for the consignors, and later payments show in the sa
   CHECK(house.winter.question<Invoices>(AskInvoices{}).invoices.at(0).payments.size() == 1);
 }
 
+TEST_CASE("one command gives each lot its own new number, and a repetition moves nothing twice", "[handover]") {
+  MovingHouse house;
+  for (const char* number : {"1", "2"}) house.leave_unsold(lot_from(number, number[0] == '1' ? 100 : 200));
+  using Numbers = std::vector<std::string>;
+  for (const Numbers& invalid : {Numbers{"7"}, Numbers{"7", ""}, Numbers{"7", "8", "9"}})
+    CHECK_THAT(house.tell(handover::MoveLots{{"2", "1"}, {"spring"}, {}, invalid}), Catch::Contains("each lot one"));
+  const handover::MoveLots command{{"2", "1"}, {"spring"}, {}, {"7", "8"}};
+  house.complete(command);
+  house.complete(command);
+  CHECK_THAT(house.tell(handover::MoveLots{{"2", "1"}, {"spring"}, {}, {"9", "10"}}), Catch::Contains("lot recall"));
+  const SaleBook& target = house.spring.sale.book();
+  REQUIRE(target.size() == 2);
+  CHECK(target.lot(target.find("7").value()).terms().start_price == euros(200));
+  CHECK(target.lot(target.find("8").value()).terms().start_price == euros(100));
+}
+
 TEST_CASE("a moved lot's typed seller stays apart from a namesake in the target", "[handover]") {
   MovingHouse house;
   house.spring.done(PutLot{lot_from("9", 100), {}});

@@ -1,0 +1,92 @@
+"""Importing and inviting hundreds of people, and assigning many lots, need few requests."""
+
+import collections
+import re
+import time
+import urllib.request
+from typing import Any
+
+import people_test
+from harness import no_faults
+from patient_cluster import PATIENCE
+from payout_runs_test import iban
+from people_test import REJECTED
+from processes import wait_until
+
+NOT_FOUND = 4
+PEOPLE, LOTS = 250, 150
+
+
+class CountedRequests(people_test.PeopleTest):
+    NODES = 1
+    RECORDS = False
+    OPTIONS = (*people_test.PeopleTest.OPTIONS, "--metrics", "127.0.0.1")
+
+    def requests_so_far(self) -> int:
+        time.sleep(0.15)  # A node reuses its metrics for 100 ms.
+        with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=PATIENCE) as response:
+            return int(float(re.findall(r"(?m)^gavel_calls_total (.*)", response.read().decode())[0]))
+
+    def in_few_requests(self, line: str, who: str = "office") -> Any:
+        before = self.requests_so_far()
+        result = self.data(who, line) if "import" not in line else self.gavel(who, line)
+        self.assertLess(self.requests_so_far() - before, 60, line)
+        return result
+
+
+@no_faults
+class ManyPeople(CountedRequests):
+    def write_people(self, columns: str, cells: Any) -> None:
+        rows = (f"C-{n},Guest {n},guest{n}@example.org,{cells(n)}\n" for n in range(1, PEOPLE + 1))
+        self.path("people.csv").write_text(f"Customer No,Name,Email,{columns}\n" + "".join(rows))
+
+    def test_guests(self) -> None:
+        """a clerk's import keeps chosen paddles and can be repeated, and a former consignor gets no invitation"""
+        self.gavel("office", "account add desk --role clerk")
+        self.gavel("desk", "login desk")
+        self.write_people("Paddle", lambda n: 1 if n == PEOPLE else "")
+        self.in_few_requests("person import people.csv --sale winter --yes", "desk")
+        paddles = {person: paddle for paddle, (person, _) in self.paddles().items()}
+        self.assertEqual(paddles, {n: n % PEOPLE + 1 for n in range(1, PEOPLE + 1)})
+        self.assertIn(f"{PEOPLE} unchanged", self.in_few_requests("person import people.csv --sale winter --yes"))
+
+        for line in ("ledger house --name Moor --address Quay", "sale add old Old", "sale register old --person 1",
+                     "lot add old/1 --title Vase --start 10 --seller person:240", "sale start old --duration 1h",
+                     "bid old/1 10 --bidder person:1", "sale end old --reason over --yes", "sale bill old", "ledger settle old",
+                     "sale paid old-0001 --by cash", "ledger payout old-S0001 --by cash", "sale archive old --yes"):
+            self.gavel("office", line)
+        for option in ("--dry-run", "--yes"):
+            guests = self.in_few_requests(f"sale invite winter {option}")
+            self.assertEqual([one["person"] for one in guests if one["status"] == "consignor"], [240])
+        self.assertEqual([one["status"] for one in guests].count("invited"), PEOPLE - 1)
+
+    def test_consignors(self) -> None:
+        """an import stores each bank account and commission, and the staff log has an entry for each"""
+        self.write_people("IBAN,Commission", lambda n: f"{iban(n)},{n % 20 + 1}")
+        self.in_few_requests("person import people.csv --sale winter --yes")
+        self.assertIn(f"{PEOPLE} unchanged", self.in_few_requests("person import people.csv --sale winter --yes"))
+        self.assertIn(iban(PEOPLE), self.gavel("office", f"person bank {PEOPLE}").replace(" ", ""))
+
+        expected = collections.Counter((action, f"person:{n}") for n in range(1, PEOPLE + 1)
+                                       for action in ("register_bidder", "change_bank_account", "change_standing_terms"))
+
+        def logged() -> collections.Counter[tuple[str, str]]:
+            rows = self.data("office", "account log --most 1000")
+            return collections.Counter((row["action"], row["subject"]) for row in rows if str(row["subject"]).startswith("person:"))
+        wait_until("the log has every row once", lambda: logged() == expected, PATIENCE, interval=0.3)
+
+    def test_assigning(self) -> None:
+        """assigned lots get their numbers in the typed order, and an unknown lot or a repetition moves nothing"""
+        self.path("lots.csv").write_text("Lot,Title,Start\n" + "".join(f"{n},Vase {n},10\n" for n in range(1, LOTS + 1)))
+        for line in ("sale add stock Stock --draft", "sale import stock lots.csv --yes", "lot add winter/5 --title Jug --start 10"):
+            self.gavel("office", line)
+        self.gavel("office", "lot assign stock 1 999 --to winter", NOT_FOUND)
+        numbers = range(LOTS, 0, -1)
+        assign = f"lot assign stock {' '.join(map(str, numbers))} 1 --to winter"
+        before = self.requests_so_far()
+        self.gavel("office", assign)
+        # A slow machine polls more often, but no lot needs its own requests.
+        self.assertLess(self.requests_so_far() - before, 2 * LOTS)
+        self.assertIn("has moved", self.gavel("office", assign, REJECTED))
+        self.assertEqual([(row["lot"], row["title"]) for row in self.data("office", "lot list winter")],
+                         [("5", "Jug"), *((str(6 + i), f"Vase {n}") for i, n in enumerate(numbers))])
