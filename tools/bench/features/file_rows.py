@@ -6,6 +6,7 @@ from collections.abc import Callable
 import sale_rows
 from awkward_bucket import REGION
 from house import OPERATOR, PATIENCE
+from inputs import Size
 from sale_rows import SALE
 from scenario import CLI, HTTP, Bench, Row, Scenario, expect
 
@@ -54,13 +55,14 @@ def verify(bench: Bench) -> None:
 
 
 def photographs_of(bench: Bench, sale: str) -> list[str]:
-    lots = (bench.house.admin.get(f"sales/{sale}/lots/{lot}")["lot"] for lot in range(1, bench.size.photographs + 1))
+    lots = (bench.house.admin.get(f"sales/{sale}/lots/{lot['lot']}")["lot"] for lot in bench.house.gavel(f"lot list {sale}"))
     return [photo["hash"] for lot in lots for photo in lot["photos"]]
 
 
 def add_photographs(sale: str) -> Callable[[Bench], None]:
+    """Scaling is slow, so only the first sale gets more than the usual number. The others add theirs to a store that has grown."""
     def action(bench: Bench) -> None:
-        files = bench.inputs.photographs(sale, bench.size.photographs)
+        files = bench.inputs.photographs(sale, bench.size.photographs if sale == SALE else min(bench.size.photographs, Size().photographs))
         sale_rows.add_sale(bench.house, sale)
         bench.house.run(f"sale import {sale} {bench.inputs.lots(len(files))} --yes")
         bench.house.run(f"sale publish {sale}")

@@ -10,7 +10,6 @@ import shlex
 import signal
 import subprocess
 import time
-from collections.abc import Iterator
 from typing import Any
 
 import usage
@@ -29,7 +28,7 @@ S3_KEYS = {"AWS_ACCESS_KEY_ID": "bench", "AWS_SECRET_ACCESS_KEY": "bench"}
 
 
 class Machine:
-    """Only its ports and its metrics differ from the defaults."""
+    """It has the default settings, except for its ports, its metrics, its number of auctions, and mail."""
 
     def __init__(self, folder: pathlib.Path, *options: str) -> None:
         self.folder, self.port = folder, own_ports(15)
@@ -37,7 +36,8 @@ class Machine:
         self.log = folder.with_suffix(".log")
         self.process = Process.start(
             [programs_directory() / "gavel", "serve", folder, "-o", "jsonl", "--name", folder.name, "--listen", self.site,
-             "--set", f"machine.port={self.port}", "--set", f"machine.options=--metrics {self.metrics}", *options],
+             "--set", f"machine.port={self.port}", "--set", f"machine.options=--metrics {self.metrics} --slots 1000",
+             "--set", "mail.options=--cluster unused", *options],
             self.log, tied=True, env=S3_KEYS)
 
     def announcement(self) -> Any:
@@ -82,8 +82,6 @@ class House:
         for machine in self.machines:
             self.run(f"serve {machine.folder} --back-up", OPERATOR)  # Otherwise the first backup would run during a row.
         self.log_in(ADMIN)
-        self.signal_mail(signal.SIGSTOP)
-        self.cleanup.callback(self.signal_mail, signal.SIGCONT)
 
     def add_machine(self, *options: str) -> Any:
         machine = Machine(self.folder / f"n{len(self.machines) + 1}", *options)
@@ -104,19 +102,11 @@ class House:
     def log_in(self, name: str) -> None:
         self.run(f"login {name}", name, PASSWORD + "\n")
 
-    def signal_mail(self, number: int) -> None:
-        for machine in self.machines:
-            for pid in machine.pids("gavel-mail"):
-                os.kill(pid, number)
-
-    @contextlib.contextmanager
-    def mail_running(self) -> Iterator[None]:
-        """At all other times gavel-mail is frozen, so that its work does not count for another feature."""
-        self.signal_mail(signal.SIGCONT)
-        try:
-            yield
-        finally:
-            self.signal_mail(signal.SIGSTOP)
+    def start_mail(self) -> Process:
+        """The house's own gavel-mail looks for another cluster, so that its work does not count for other features."""
+        first = self.machines[0]
+        return Process.start([programs_directory() / "gavel-mail", "--site", f"http://{first.site}", "--folder", self.folder / "mail"],
+                             self.folder / "mail.log", tied=True, env=self.environment(OPERATOR))
 
     def restart(self, program: str) -> None:
         """Returns when `gavel serve` has started the program again, and the site works."""

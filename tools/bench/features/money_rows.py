@@ -1,8 +1,10 @@
 """The office's work on the books, from invoices to the journal."""
 
+import contextlib
 from collections.abc import Callable
 from typing import Any
 
+from house import PATIENCE
 from processes import wait_until
 from sale_rows import SALE, download
 from scenario import BROWSER, CLI, HTTP, Bench, expect
@@ -147,17 +149,21 @@ def report(name: str) -> Callable[[Bench], None]:
 
 
 def send_mail(bench: Bench) -> None:
-    """Sends all that the earlier rows have queued."""
+    """Sends all that the earlier rows have queued. The client is gavel-mail."""
     def waiting() -> int:
         return int(bench.house.admin.get("people/mail")["waiting"])
-    with bench.measure(waiting()) as cost, bench.house.mail_running():
+    with contextlib.ExitStack() as cleanup, bench.measure(waiting()) as cost:
+        mail = bench.house.start_mail()
+        cleanup.callback(mail.end, PATIENCE)
+        bench.meter.clients = [mail.pid]
         wait_until("all mail is sent", lambda: waiting() == 0, bench.house.seconds_left(), 0.1)
-    cost.count = len(list((bench.house.machines[0].folder / "mail").glob("*.eml")))
+    cost.count = max(1, len(list((bench.house.folder / "mail").glob("*.eml"))))
     expect("failed messages", bench.house.admin.get("people/mail")["failed"], 0)
     expect("each buyer has a message", cost.count >= bench.size.buyers, True)
 
 
 def archive(bench: Bench) -> None:
+    """This also renders and stores the PDFs that are still missing."""
     with bench.measure(bench.size.lots):
         if bench.via == CLI:
             bench.house.run(f"sale archive {SALE} --unsettled --yes")

@@ -71,7 +71,7 @@ def office_rows(via: str) -> list[Row]:
         *read("restore", file_rows.restore, CLI),
         *read("files move to a folder", file_rows.move_to_folder, CLI),
         *read("files verify in a folder", file_rows.verify, CLI),
-        *read("archive a sale", money.archive),
+        *read("archive a sale" + " with PDFs" * (via == HTTP), money.archive),
     ]
 
 
