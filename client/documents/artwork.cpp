@@ -1,5 +1,9 @@
 #include "client/documents/artwork.hpp"
 
+#include <set>
+#include <tuple>
+#include <utility>
+
 #include "client/remote/remote_sale.hpp"
 #include "common/bus/clock.hpp"
 
@@ -43,18 +47,36 @@ void Artwork::list_photographs(const std::string& sale) {
   photographs_expire_ = bus::steady_now() + kKeepArtwork;
 }
 
+std::map<std::string, files::Hash> Artwork::photographs_of(const ledger::Document& document) {
+  std::map<std::string, files::Hash> shown;
+  if (document.sale.empty() || document.lines.size() > kMaxLinesWithPhotographs) return shown;
+  list_photographs(document.sale);
+  for (const ledger::Line& line : document.lines)
+    if (const auto found = photographs_.find(line.lot); found != photographs_.end()) shown.insert(*found);
+  return shown;
+}
+
+void Artwork::read_ahead(const std::vector<ledger::Statement>& statements) {
+  read_ahead_.clear();
+  std::map<GroupId, std::set<files::Hash>> by_sale;
+  for (const ledger::Statement& one : statements)
+    for (const auto& [lot, hash] : photographs_of(one.document)) by_sale[sale_group_].insert(hash);
+  if (by_sale.empty() || !cluster_.require_level(level_of(Feature::paged_bids))) return;
+  const auto keep = [this](const files::Hash& hash, Bytes contents) { read_ahead_[hash] = std::move(contents); };
+  // After a failure, options_for() asks for each remaining photograph, and leaves out those that it cannot read.
+  for (const auto& [group, hashes] : by_sale)
+    std::ignore = files_.get_all({group}, {hashes.begin(), hashes.end()}, keep);
+}
+
 cli::ClusterResult<office::PrintOptions> Artwork::options_for(const ledger::Document& document) {
   const auto house = brand();
   if (!house) return fail(house.error());
   office::PrintOptions options{*house};
-  if (document.sale.empty() || document.lines.size() > kMaxLinesWithPhotographs) return options;
-  list_photographs(document.sale);
-  for (const ledger::Line& line : document.lines) {
-    const auto found = photographs_.find(line.lot);
-    if (found == photographs_.end() || options.thumbnails.contains(line.lot)) continue;
-    const auto file = files_.get({sale_group_}, found->second);
+  for (const auto& [lot, hash] : photographs_of(document)) {
+    const auto known = read_ahead_.find(hash);
+    const auto file = known != read_ahead_.end() ? known->second : files_.get({sale_group_}, hash);
     if (!file && file.error().kind != cli::ErrorKind::not_found) break;
-    if (file) options.thumbnails[line.lot] = *file;
+    if (file) options.thumbnails[lot] = *file;
   }
   return options;
 }

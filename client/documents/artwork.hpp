@@ -3,6 +3,7 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "client/files/file_client.hpp"
 #include "client/office/invoice.hpp"
@@ -19,8 +20,13 @@ class Artwork {
   cli::ClusterResult<office::Brand> brand();
   /// A photograph that cannot be read is left out, because the document is complete without it.
   cli::ClusterResult<office::PrintOptions> options_for(const ledger::Document& document);
+  /// Reads the photographs of these documents in few requests, so that options_for() needs none. They stay in memory
+  /// until the next call. Below Feature::paged_bids it does nothing, because billing must work during an upgrade.
+  void read_ahead(const std::vector<ledger::Statement>& statements);
 
  private:
+  /// By lot number.
+  std::map<std::string, files::Hash> photographs_of(const ledger::Document& document);
   void list_photographs(const std::string& sale);
 
   cli::Cluster& cluster_;
@@ -31,6 +37,7 @@ class Artwork {
   GroupId sale_group_;
   std::map<std::string, files::Hash> photographs_;  ///< By lot number.
   TimePoint photographs_expire_ = kLongAgo;
+  std::map<files::Hash, Bytes> read_ahead_;
 };
 
 }  // namespace gavel::documents

@@ -31,6 +31,13 @@ std::string renderer_program() {
   return !error && ::access(beside.c_str(), X_OK) == 0 ? beside.string() : kRendererName;
 }
 
+bool send_document(int socket, const office::Document& document) {
+  bool is_sent = pdf::send_message(socket, wire::encode(document));
+  for (std::size_t part = 0; is_sent && part < document.more_rows.count; ++part)
+    is_sent = pdf::send_message(socket, wire::encode(pdf::MoreRows{document.more_rows.make(part)}));
+  return is_sent && pdf::send_message(socket, {});
+}
+
 }  // namespace
 
 Bytes with_warning(Pdf pdf) {
@@ -94,7 +101,7 @@ Result<Pdf> Renderer::render_checked(std::string title, const office::Parts<offi
     try {
       bool is_sent = pdf::send_message(socket_, request);
       for (std::size_t index = 0; is_sent && index < documents.count; ++index)
-        is_sent = pdf::send_message(socket_, wire::encode(documents.make(index)));
+        is_sent = send_document(socket_, documents.make(index));
       bus::Watchdog::pause();  // The wait for the file has its own, longer timeout.
       return is_sent;
     } catch (...) {

@@ -94,7 +94,8 @@ std::string cell_html(const TableCell& cell) {
   return picture.empty() ? text : element("div", picture + element("span", text));
 }
 
-std::string table_html(const std::string& tag, const PrintedTable& table) {
+std::string table_html(const std::string& tag, const PrintedTable& table,
+                       const Parts<std::vector<TableRow>>& more_rows = {}) {
   constexpr std::array kColumnClasses{
       ">", " class=key>", " class=title>", " class=detail>", " class=number>", " class=blank>"};
   constexpr std::array kRowTags{"tr", "tr class=extra", "tr class=total"};
@@ -105,12 +106,14 @@ std::string table_html(const std::string& tag, const PrintedTable& table) {
   for (std::size_t i = 0; i < table.columns.size(); ++i)
     html.append("<th").append(attributes(i)).append(html_escaped(table.columns[i].heading));
   html = element("thead", element("tr", html));
-  for (const TableRow& row : table.rows) {
+  const auto add_row = [&](const TableRow& row) {
     std::string cells;
     for (std::size_t i = 0; i < table.columns.size(); ++i)
       cells.append("<td").append(attributes(i)).append(cell_html(row.cells.at(i)));
     html += '\n' + element(kRowTags.at(static_cast<std::size_t>(row.style)), cells);
-  }
+  };
+  std::ranges::for_each(table.rows, add_row);
+  for (std::size_t part = 0; part < more_rows.count; ++part) std::ranges::for_each(more_rows.make(part), add_row);
   return element(tag, html);
 }
 
@@ -188,7 +191,8 @@ std::string html_page(std::string_view title, std::span<const Document> document
 
 std::string html_section(const Document& document) {
   return "<section>\n<div" + language_attribute(document.language) + head_html(document) + '\n' +
-         table_html("table class=lines", document.table) + '\n' + closing_html(document) + "</div>\n</section>\n";
+         table_html("table class=lines", document.table, document.more_rows) + '\n' + closing_html(document) +
+         "</div>\n</section>\n";
 }
 
 std::string_view html_page_style() { return kPrintStyle; }

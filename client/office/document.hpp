@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "client/office/parts.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/fields.hpp"
@@ -125,6 +126,8 @@ struct Document {
   std::vector<Fact> facts = {};
   std::string above = {};
   PrintedTable table = {};
+  /// The rows that follow those of a long `table`. They are made on demand, and are not part of the encoding.
+  Parts<std::vector<TableRow>> more_rows = {};
   PrintedTable summary = {};
   std::vector<std::string> notes = {};
   std::vector<Fact> totals = {};

@@ -1,10 +1,12 @@
 // gavel-pdf renders documents for the other programs. It is a process of its own so that they need not load Pango.
 #include <cairo-pdf.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <ctime>
 #include <iostream>
+#include <iterator>
 
 #include "client/pdf/pages.hpp"
 #include "client/pdf/protocol.hpp"
@@ -65,6 +67,19 @@ void set_metadata(cairo_surface_t* surface, const Request& request, WallTime cre
     cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_TITLE, request.title.c_str());
 }
 
+/// Reads a document with all its rows, even if one message is unreadable. Returns nothing if the parent has gone.
+std::optional<Result<office::Document>> receive_document() {
+  auto message = receive_message(STDIN_FILENO);
+  auto document = wire::decode<office::Document>(message.value_or(Bytes()));
+  while ((message = receive_message(STDIN_FILENO))) {
+    if (message->empty()) return document;
+    auto more = wire::decode<MoreRows>(*message);
+    if (!more) document = fail(more.error().message);
+    if (more && document) std::ranges::move(more->rows, std::back_inserter(document->table.rows));
+  }
+  return {};
+}
+
 Response render(const Request& request) {
   if (request.documents == 0) return {{}, "cannot write a PDF file without pages"};
   Response response;
@@ -77,11 +92,11 @@ Response render(const Request& request) {
   cairo_surface_t* surface = cairo_pdf_surface_create_for_stream(write, &response.file, 1, 1);
   cairo_status_t status = CAIRO_STATUS_SUCCESS;
   for (std::uint64_t index = 0; index < request.documents; ++index) {
-    const auto message = receive_message(STDIN_FILENO);
-    const auto document = wire::decode<office::Document>(message.value_or(Bytes()));
-    if (!document) response.error = kUnreadable;
-    if (!message) break;
+    const auto received = receive_document();
+    if (!received || !*received) response.error = kUnreadable;
+    if (!received) break;
     if (!response.error.empty()) continue;  // The parent reads the response only after it has sent everything.
+    const Result<office::Document>& document = *received;
     if (index == 0) set_metadata(surface, request, document->created);
     const Pages pages = set_pages(typesetter, *document);
     if (!first_incomplete && !typesetter.missing_characters().empty()) first_incomplete = document->title();

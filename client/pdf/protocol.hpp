@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "client/office/document.hpp"
 
@@ -24,6 +25,12 @@ struct Request {
   std::string title = {};
   std::uint64_t documents = 0;
   GAVEL_FIELDS(title, documents);
+};
+
+/// One part of Document::more_rows. The parts follow their document, and an empty message ends them.
+struct MoreRows {
+  std::vector<office::TableRow> rows = {};
+  GAVEL_FIELDS(rows);
 };
 
 /// Either `file` or `error` is set.

@@ -15,6 +15,33 @@ void append_page(std::vector<T>& all, std::vector<T>& page) {
   all.insert(all.end(), std::make_move_iterator(page.begin()), std::make_move_iterator(page.end()));
 }
 
+void append_bids(sale::Bids& all, sale::Bids& page) {
+  append_page(all.bids, page.bids);
+  append_page(all.voided, page.voided);
+  append_page(all.outbid, page.outbid);
+  all.at_prices = all.at_prices || page.at_prices;
+}
+
+template <class Ask>
+ClusterResult<void> visit_bid_pages(RemoteSale& sale, Ask ask, const RemoteSale::LotVisitor& visit) {
+  if (auto ready = sale.require(Feature::paged_bids); !ready) return ready;
+  sale.read_in_bulk();
+  std::optional<sale::LotOnPage> current;
+  for (bool more = true; more;) {
+    auto page = sale.call(ask);
+    if (!page) return fail(page.error());
+    for (sale::LotOnPage& lot : page->lots) {
+      if (current && current->number == lot.number)
+        append_bids(current->bids, lot.bids);
+      else if (auto complete = std::exchange(current, std::move(lot)))
+        visit(*std::move(complete));
+    }
+    more = turn_page(ask.from, page->next);
+  }
+  if (current) visit(*std::move(current));
+  return {};
+}
+
 }  // namespace
 
 RemoteSale RemoteSale::in_backup(const std::string& id, Answerer query) {
@@ -201,13 +228,22 @@ ClusterResult<sale::Bids> RemoteSale::bids(const std::string& lot, bool of_house
   while (all.next != 0) {
     auto page = of_house ? call(sale::AskBook{lot, all.next}) : call(sale::AskBids{lot, all.next});
     if (!page) return page;
-    append_page(all.bids, page->bids);
-    append_page(all.voided, page->voided);
-    append_page(all.outbid, page->outbid);
-    all.at_prices = all.at_prices || page->at_prices;
+    append_bids(all, *page);
     all.next = page->next;
   }
   return all;
+}
+
+ClusterResult<void> RemoteSale::for_each_lot(sale::AskAuditPage ask, const LotVisitor& visit) {
+  return visit_bid_pages(*this, std::move(ask), visit);
+}
+
+ClusterResult<void> RemoteSale::for_each_lot(sale::AskBookPage ask, const LotVisitor& visit) {
+  return visit_bid_pages(*this, std::move(ask), visit);
+}
+
+ClusterResult<void> RemoteSale::require(Feature feature) {
+  return cluster_ == nullptr ? ClusterResult<void>() : cluster_->require_level(level_of(feature));
 }
 
 ClusterResult<void> RemoteSale::more_bidders(std::vector<sale::BidderEntry>& known) {

@@ -62,6 +62,12 @@ class RemoteSale {
   ClusterResult<std::vector<sale::Invoice>> invoices(const std::string& bidder, std::uint32_t from = 1);
   /// `of_house`: also those that are not public yet.
   ClusterResult<sale::Bids> bids(const std::string& lot, bool of_house);
+  /// Visits the lots that the query selects, in the order of their numbers. Each has the bids of all its pages.
+  using LotVisitor = std::function<void(sale::LotOnPage lot)>;
+  ClusterResult<void> for_each_lot(sale::AskAuditPage ask, const LotVisitor& visit);
+  ClusterResult<void> for_each_lot(sale::AskBookPage ask, const LotVisitor& visit);
+  /// A sale in a file has every feature.
+  ClusterResult<void> require(Feature feature);
   // For the house.
   ClusterResult<std::vector<sale::LotEntry>> catalogue();
   ClusterResult<sale::Catalogue> catalogue_with_ids();

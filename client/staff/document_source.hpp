@@ -31,6 +31,10 @@ class DocumentSource {
   cli::ClusterResult<std::vector<ledger::AccountNumber>> account_numbers();
 
   cli::ClusterResult<office::Brand> brand();
+  /// Call it before you lay out many documents.
+  void read_ahead(const office::Statements& statements) {
+    if (artwork_) artwork_->read_ahead(statements);
+  }
   cli::ClusterResult<office::Document> lay_out(const ledger::Statement& statement);
   /// Gives lists the house's name, logo and paper size.
   cli::ClusterResult<office::Parts<office::Document>> on_house_paper(const office::Parts<office::Document>& lists);

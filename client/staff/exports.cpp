@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 
 #include "client/office/books/printed_books.hpp"
@@ -39,15 +40,16 @@ ClusterResult<void> print_list(DocumentSource& source, office::Document list, Ex
   return print_lists(source, office::parts_of(PrintedDocuments{std::move(list)}), made);
 }
 
-ClusterResult<void> make_journal(DocumentSource& source, const office::Statements& statements,
-                                 const office::Period& period, bool printed, Export& made) {
-  const auto numbers = source.account_numbers();
+/// `add_documents` gives the journal its documents.
+ClusterResult<void> make_journal(DocumentSource& source, const office::Period& period, bool printed, Export& made,
+                                 const std::function<ClusterResult<void>(office::JournalBook&)>& add_documents) {
+  auto numbers = source.account_numbers();
   if (!numbers) return fail(numbers.error());
-  office::Book book = office::journal_book(statements, period, *numbers);
-  if (printed)
-    if (auto done = print_list(source, office::printed_journal(book, bus::wall_now()), made); !done) return done;
-  made.book = office::in_one_part(std::move(book));
-  return {};
+  office::JournalBook journal(period, *std::move(numbers));
+  if (auto added = add_documents(journal); !added) return added;
+  made.book = journal.take_parts();
+  if (!printed) return {};
+  return print_list(source, office::printed_journal(made.book, bus::wall_now()), made);
 }
 
 /// A printed list has room for one name, and a user name tells its reader nothing.
@@ -55,6 +57,14 @@ void show_real_names(office::Book& book) {
   for (cli::Row& row : book.rows)
     for (const char* key : {"bidder", "buyer"})
       if (row.contains(key) && row.contains("real_name")) row[key] = row["real_name"];
+}
+
+/// After a match or a merge, the catalogue names the consignor differently than the settlement does.
+std::set<std::wstring> seller_keys_of(const ledger::Document& settlement) {
+  std::set<std::wstring> names{office::seller_key(settlement.party.account)};
+  if (const PartyKey& key = settlement.party.key; key.kind == PartyKind::person)
+    names.insert(office::seller_key(key.text()));
+  return names;
 }
 
 /// Fills in the book and the printed documents of one export.
@@ -168,13 +178,20 @@ class SaleExporter {
   ClusterResult<void> print_invoices() {
     const auto issued = source_.statements(sale_, true);
     if (!issued) return fail(issued.error());
+    std::map<std::string, const ledger::Statement*> by_number;
+    for (const ledger::Statement& one : *issued) by_number.emplace(one.document.number, &one);
+    office::Statements invoices;
+    for (const sale::Invoice& invoice : records_.invoices) {
+      const auto found = by_number.find(invoice.name);
+      invoices.push_back(found != by_number.end()
+                             ? *found->second
+                             : office::statement_of(records_.view, invoice, records_.cluster_zone));
+    }
+    source_.read_ahead(invoices);
     const Progress progress = in_step(request_.progress, "laying out the invoices");
     PrintedDocuments all;
-    for (const sale::Invoice& invoice : records_.invoices) {
-      const auto found = std::ranges::find_if(
-          *issued, [&invoice](const ledger::Statement& one) { return one.document.number == invoice.name; });
-      auto document = source_.lay_out(
-          found != issued->end() ? *found : office::statement_of(records_.view, invoice, records_.cluster_zone));
+    for (const ledger::Statement& invoice : invoices) {
+      auto document = source_.lay_out(invoice);
       if (!document) return fail(document.error());
       all.push_back(*std::move(document));
       progress(all.size(), records_.invoices.size());
@@ -185,17 +202,16 @@ class SaleExporter {
 
   /// Prints the issued settlements, and then a preview for each seller who has none.
   ClusterResult<void> print_settlements(office::Book unsettled) {
-    const auto issued = source_.statements(sale_, true);
+    auto issued = source_.statements(sale_, true);
     if (!issued) return fail(issued.error());
+    std::erase_if(*issued, [this](const ledger::Statement& one) {
+      return !is_for_consignor(one.document.kind) ||
+             (!records_.seller.empty() && !seller_keys_of(one.document).contains(office::seller_key(records_.seller)));
+    });
+    source_.read_ahead(*issued);
     PrintedDocuments all;
     for (const ledger::Statement& one : *issued) {
-      // After a match or a merge, the catalogue names the consignor differently than the settlement does.
-      std::set<std::wstring> names{office::seller_key(one.document.party.account)};
-      if (const PartyKey& key = one.document.party.key; key.kind == PartyKind::person)
-        names.insert(office::seller_key(key.text()));
-      if (!is_for_consignor(one.document.kind) ||
-          (!records_.seller.empty() && !names.contains(office::seller_key(records_.seller))))
-        continue;
+      const std::set<std::wstring> names = seller_keys_of(one.document);
       auto document = source_.lay_out(one);
       if (!document) return fail(document.error());
       all.push_back(*std::move(document));
@@ -253,9 +269,12 @@ class SaleExporter {
   }
 
   ClusterResult<void> make_ledger_book() {
+    if (request_.name == "journal")
+      return make_journal(source_, {}, request_.printed, made_, [this](office::JournalBook& journal) {
+        return selected_statements().map([&journal](const office::Statements& all) { journal.add(all); });
+      });
     const auto statements = selected_statements();
     if (!statements) return fail(statements.error());
-    if (request_.name == "journal") return make_journal(source_, *statements, {}, request_.printed, made_);
     ClusterResult<ledger::Disputes> disputes;
     if (source_.cluster() != nullptr) disputes = cli::read_disputes(*source_.cluster(), sale_.id());
     // Only admins can see disputes.
@@ -337,15 +356,12 @@ ClusterResult<Export> export_sale(DocumentSource& source, cli::RemoteSale& sale,
 
 ClusterResult<Export> export_journal(cli::Cluster& cluster, cli::FileClient& files, const office::Period& period,
                                      bool printed) {
-  // The journal is sorted by time, so the documents of the period stay in memory.
-  office::Statements statements;
-  const auto read = for_each_ledger_page_in(cluster, period, [&statements](office::Statements& page) {
-    for (ledger::Statement& one : page) statements.push_back(std::move(one));
-  });
-  if (!read) return fail(read.error());
   DocumentSource source(cluster, files);
   Export made{"Journal"};
-  if (const auto done = make_journal(source, statements, period, printed, made); !done) return fail(done.error());
+  const auto done = make_journal(source, period, printed, made, [&](office::JournalBook& journal) {
+    return for_each_ledger_page_in(cluster, period, [&journal](office::Statements& page) { journal.add(page); });
+  });
+  if (!done) return fail(done.error());
   return made;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
+#include <set>
 #include <utility>
 
 #include "client/remote/people_queries.hpp"
@@ -19,15 +21,12 @@ cli::ClusterResult<void> fetch_records(cli::RemoteSale& sale, unsigned needs, of
     records.lots = *std::move(lots);
   }
   if ((needs & office::kNeedsBids) != 0) {
-    sale.read_in_bulk();
-    const auto lots = sale.lots();
-    if (!lots) return cli::fail(lots.error());
-    for (const sale::LotEntry& lot : *lots) {
-      auto bids = sale.bids(lot.terms.number, true);
-      if (!bids) return cli::fail(bids.error());
-      records.bids.push_back({lot.terms.number, *std::move(bids)});
-      if (progress) progress(records.bids.size(), lots->size());
-    }
+    const std::size_t all = std::reduce(records.view.lots.begin(), records.view.lots.end());
+    auto read = sale.for_each_lot(sale::AskBookPage{}, [&](sale::LotOnPage lot) {
+      records.bids.push_back({std::move(lot.number), std::move(lot.bids)});
+      if (progress) progress(records.bids.size(), all);
+    });
+    if (!read) return read;
   }
   return (needs & office::kNeedsBidders) != 0 ? sale.more_bidders(records.bidders) : cli::ClusterResult<void>();
 }
@@ -44,22 +43,26 @@ cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* 
     if (!photo) return cli::fail(photo.error());
     records.pictures[cover->large.hash] = *std::move(photo);
   }
-  std::size_t done = 0;
+  std::set<files::Hash> photos;
   for (sale::LotEntry& lot : records.lots) {
     Bytes& hash = lot.terms.picture_hash;
-    if (!hash.empty()) {
+    if (!hash.empty() && !records.pictures.contains(hash)) {
       const auto picture = sale.call(sale::AskPicture{hash});
       if (!picture) return cli::fail(picture.error());
       records.pictures[hash] = sale::without_metadata(picture->bytes);
-    } else if (lot.terms.picture.empty() && !lot.photos.empty() && files != nullptr) {
+    } else if (hash.empty() && lot.terms.picture.empty() && !lot.photos.empty() && files != nullptr) {
       hash = (is_large ? lot.photos.front().medium : lot.photos.front().small).hash;
-      auto photo = files->get({sale.listed().group}, hash);
-      if (!photo) return cli::fail(photo.error());
-      records.pictures[hash] = *std::move(photo);
+      photos.insert(hash);
     }
-    if (progress) progress(++done, records.lots.size());
   }
-  return {};
+  if (photos.empty()) return {};
+  if (auto ready = sale.require(Feature::paged_bids); !ready) return ready;
+  std::size_t done = 0;
+  return files->get_all({sale.listed().group}, {photos.begin(), photos.end()},
+                        [&](const files::Hash& hash, Bytes photo) {
+                          records.pictures[hash] = std::move(photo);
+                          if (progress) progress(++done, photos.size());
+                        });
 }
 
 void name_people(cli::Cluster& cluster, office::Book& book, bool for_print) {

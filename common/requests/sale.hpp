@@ -20,6 +20,8 @@ GAVEL_REQUEST(sale::PutLot, sale::Done, Group::sale, needs(Role::house, "running
 GAVEL_REQUEST(sale::Register, sale::Done, Group::sale, needs(Role::clerk, "running a sale"),
               kSubject<&sale::Register::bidder>, log_as("register_bidder", person_name(request.person)), kAllSecret,
               post("/api/sales/{sale}/bidders", "Register a bidder by name, or change a limit"));
+GAVEL_REQUEST(sale::RegisterBidders, sale::Done, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
+              log_rows("register_bidder", request, &sale::Register::person), kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::BlockBidder, sale::Done, Group::sale, needs(Role::house, "blocking a bidder"), kNoSubject,
               log_as(request.blocked ? "block_paddle" : "unblock_paddle", std::to_string(request.paddle)), kAllSecret,
               post("/api/sales/{sale}/block", "Refuse a paddle's further bids, or allow them again"));
@@ -144,6 +146,10 @@ GAVEL_REQUEST(sale::AskCatalogue, sale::Catalogue, Group::sale, needs(Role::cler
 GAVEL_REQUEST(sale::AskBook, sale::Bids, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject, kNotLogged,
               secret_except("lot from"),
               get("/api/sales/{sale}/lots/{lot}/book", "List all bids, including maximum bids"));
+GAVEL_REQUEST(sale::AskBookPage, sale::BidPage, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
+              kNotLogged, secret_except("from skips_ended"), kNoRoute);
+GAVEL_REQUEST(sale::AskAuditPage, sale::BidPage, Group::sale, kPublic, kNoSubject, kNotLogged, secret_except("from"),
+              kNoRoute);
 GAVEL_REQUEST(sale::AskDesk, sale::DeskView, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject, kNotLogged,
               kAllSecret,
               get("/api/sales/{sale}/desk", "Get the live lot's high bid, and the step that undo reverses"));

@@ -44,6 +44,22 @@ const std::vector<Offer>& BidHistory::decoded() const {
   return decoded_;
 }
 
+std::vector<Offer> BidHistory::read(std::uint64_t first, std::uint64_t count) const {
+  std::vector<Offer> offers;
+  offers.reserve(count);
+  for (std::size_t chunk = first / kOffersPerChunk; offers.size() < count; ++chunk) {
+    const BytesView record = chunk < chunks_.size() ? *chunks_[chunk] : tail_;
+    wire::Cursor cursor(record.substr(kChunkHeader));
+    for (std::uint64_t position = chunk * kOffersPerChunk; cursor.left() > 0 && offers.size() < count; ++position) {
+      Offer offer;
+      const bool taken = wire::take(cursor, offer);
+      GAVEL_CHECK(taken, "a lot can decode the bids that it encoded");
+      if (position >= first) offers.push_back(offer);
+    }
+  }
+  return offers;
+}
+
 void BidHistory::forget_decoded() { decoded_ = std::vector<Offer>(); }
 
 void BidHistory::append_to(RopeBuilder& snapshot) const {

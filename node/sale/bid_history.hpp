@@ -16,6 +16,8 @@ class BidHistory {
   BytesView add(const Offer& offer);
   /// Decodes the bids that were added since the last call.
   const std::vector<Offer>& decoded() const;
+  /// Decodes `count` bids, which must exist, from the zero-based position `first`. It keeps none of them in memory.
+  std::vector<Offer> read(std::uint64_t first, std::uint64_t count) const;
   /// Frees the memory of decoded().
   void forget_decoded();
   std::uint64_t size() const { return size_; }

@@ -109,6 +109,10 @@ class Lot {
   State state() const { return record_.state; }
   /// Decodes the bids. To count them, use record().offers.
   const std::vector<Offer>& offers() const { return history_.decoded(); }
+  /// Decodes only `count` bids, which must exist, from the bid with the number `ordinal`.
+  std::vector<Offer> offers_from(std::uint64_t ordinal, std::uint64_t count) const {
+    return history_.read(ordinal - 1, count);
+  }
   /// The hash chain after this bid, which must exist.
   Bytes chain_at(std::uint64_t ordinal) const;
   BidEffect effect_of(std::uint64_t ordinal) const;

@@ -42,6 +42,8 @@ bool is_sealed_for(const Query& reader, const Lot& lot) {
   return lot.is_sealed() || (reader.clerk && takes_sealed_bids(lot) && !is_disclosed(lot));
 }
 
+bool sees_proof(const Query& reader, const Lot& lot) { return reader.house || is_disclosed(lot); }
+
 /// Only AskCatalogue returns the seller and the reserve, so that the house can hand its other lists to anyone.
 LotEntry entry_for(const SaleBook& book, const Query& reader, const Lot& lot) {
   LotEntry entry = public_entry(lot, book.now());
@@ -104,6 +106,12 @@ void add_ends(const SaleBook& book, SaleView& view) {
   }
 }
 
+void add_bid(Bids& page, const Lot& lot, const Offer& offer, bool is_sealed) {
+  page.bids.push_back(offer);
+  if (is_sealed) page.bids.back().amount = 0;
+  if (lot.is_voided(offer.ordinal)) page.voided.push_back(offer.ordinal);
+}
+
 Bids bids_from(const Lot& lot, std::uint64_t from, std::uint32_t most, bool (*shows)(const Lot&, const Offer&)) {
   Bids page;
   for (std::uint64_t ordinal = std::max<std::uint64_t>(from, 1); ordinal <= lot.offers().size(); ++ordinal) {
@@ -112,9 +120,7 @@ Bids bids_from(const Lot& lot, std::uint64_t from, std::uint32_t most, bool (*sh
       page.next = ordinal;
       break;
     }
-    page.bids.push_back(lot.offers()[ordinal - 1]);
-    if (lot.is_sealed()) page.bids.back().amount = 0;
-    if (lot.is_voided(ordinal)) page.voided.push_back(ordinal);
+    add_bid(page, lot, lot.offers()[ordinal - 1], lot.is_sealed());
   }
   return page;
 }
@@ -226,13 +232,12 @@ Answer answer(const SaleBook& book, const Query& reader, const AskPicture& ask) 
 
 Answer answer_of_lot(const SaleBook& /*book*/, const Query& reader, const Lot& lot, const AskBids& ask) {
   // The proof covers all fields of the lot. A client that cannot see some of them would report tampering.
-  const bool sees_proof = reader.house || is_disclosed(lot);
-  const bool has_later_fields = (sees_proof && lot.record().entered) ||
+  const bool has_later_fields = (sees_proof(reader, lot) && lot.record().entered) ||
                                 (reader.level < 3 && wire::fields_that_speak(lot.terms()) > LotTerms::fields_at(2));
   if (reader.released_audit && has_ended(lot.state()) && has_later_fields)
     return with_code("client_too_old"_code, Refused{"cannot audit lot " + lot.terms().number +
                                                     ": it has fields that this client does not know. Upgrade gavel"});
-  if (sees_proof) return bids_from(lot, ask.from, ask.limit, is_decided);
+  if (sees_proof(reader, lot)) return bids_from(lot, ask.from, ask.limit, is_decided);
   if (reader.released_audit && reader.level < 3 && has_ended(lot.state()))
     return with_code(
         "bids_private"_code,
@@ -249,11 +254,81 @@ Answer answer_of_lot(const SaleBook& /*book*/, const Query& reader, const Lot& l
   return page;
 }
 
-Answer answer_of_lot(const SaleBook& book, const Query& reader, const Lot& lot, const AskStory& /*ask*/) {
-  Story story = reader.house || is_disclosed(lot) ? lot.story() : public_story(lot);
+Story story_for(const SaleBook& book, const Query& reader, const Lot& lot) {
+  Story story = sees_proof(reader, lot) ? lot.story() : public_story(lot);
   story.lot = entry_for(book, reader, lot);
   if (const auto index = book.find(story.number)) story.lot.photos = book.galleries().of(*index);
   return story;
+}
+
+Answer answer_of_lot(const SaleBook& book, const Query& reader, const Lot& lot, const AskStory& /*ask*/) {
+  return story_for(book, reader, lot);
+}
+
+/// Fills one BidPage. A bid uses the page's room even if it is not shown, so the room also limits the node's work.
+class BidPager {
+ public:
+  /// Calls `add_lot(lot, ordinal)` for each lot from `from` on, until the page is full.
+  template <class AddLot>
+  BidPage fill(const SaleBook& book, const BidPosition& from, const AddLot& add_lot) {
+    const auto& lots = book.by_number();
+    const auto first = lots.find(from.lot);
+    for (auto at = lots.lower_bound(from.lot); at != lots.end() && !page_.next; ++at) {
+      const Lot& lot = book.lot(at->second);
+      const std::uint64_t ordinal = at == first ? std::max<std::uint64_t>(from.ordinal, 1) : 1;
+      if (used_ < kRoom)
+        add_lot(lot, ordinal);
+      else
+        page_.next = {lot.terms().number, ordinal};
+    }
+    return std::move(page_);
+  }
+
+  Bids& begin_lot(const Lot& lot, std::optional<Story> story) {
+    used_ += story ? std::max(kMinStoryBytes, wire::encode(*story).size()) : kLotBytes;
+    page_.lots.push_back({.number = lot.terms().number, .story = std::move(story)});
+    return page_.lots.back().bids;
+  }
+
+  /// Returns the bids from `ordinal` on that fit, and at least one if there is one. The next page gets the others.
+  std::vector<Offer> take_bids(const Lot& lot, std::uint64_t ordinal) {
+    if (ordinal > lot.record().offers) return {};
+    const std::uint64_t left = lot.record().offers - ordinal + 1;
+    const std::uint64_t count = std::clamp<std::uint64_t>((kRoom - std::min(used_, kRoom)) / kBidBytes, 1, left);
+    used_ += count * kBidBytes;
+    if (count < left) page_.next = {lot.terms().number, ordinal + count};
+    return lot.offers_from(ordinal, count);
+  }
+
+ private:
+  // A page has at most 8,192 bids, 1,024 lots or 256 stories.
+  static constexpr std::size_t kRoom = std::size_t{512} << 10U;
+  static constexpr std::size_t kBidBytes = 64;
+  static constexpr std::size_t kLotBytes = kRoom / kMaxList;
+  static constexpr std::size_t kMinStoryBytes = kRoom / kMaxPage;
+
+  BidPage page_;
+  std::size_t used_ = 0;
+};
+
+Answer answer(const SaleBook& book, const Query& reader, const AskAuditPage& ask) {
+  BidPager pager;
+  return pager.fill(book, ask.from, [&](const Lot& lot, std::uint64_t ordinal) {
+    Bids& bids = pager.begin_lot(lot, ordinal == 1 ? std::optional(story_for(book, reader, lot)) : std::nullopt);
+    bids.at_prices = !sees_proof(reader, lot);
+    if (bids.at_prices) return;
+    for (const Offer& offer : pager.take_bids(lot, ordinal))
+      if (is_decided(lot, offer)) add_bid(bids, lot, offer, lot.is_sealed());
+  });
+}
+
+Answer answer(const SaleBook& book, const Query& reader, const AskBookPage& ask) {
+  BidPager pager;
+  return pager.fill(book, ask.from, [&](const Lot& lot, std::uint64_t ordinal) {
+    if (lot.record().offers == 0 || (ask.skips_ended && has_ended(lot.state()))) return;
+    Bids& bids = pager.begin_lot(lot, {});
+    for (const Offer& offer : pager.take_bids(lot, ordinal)) add_bid(bids, lot, offer, is_sealed_for(reader, lot));
+  });
 }
 
 Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& lot, const AskReceipt& ask) {

@@ -1,4 +1,6 @@
 // sale audit: shows a lot's audit trail, and verifies its hash chain and its result on this machine.
+#include <numeric>
+
 #include "client/cli/sale/audit_file.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/receipts.hpp"
@@ -33,9 +35,8 @@ struct AuditedLot {
             std::string("bids_private"_code));
 }
 
-AuditedLot audit_lot(OpenedSale& opened, const std::string& number) {
-  const auto story = [&] { return need(opened.sale.call(sale::AskStory{number})); };
-  AuditedLot lot{story(), need(opened.sale.bids(number, false)), {}};
+AuditedLot audit_lot(OpenedSale& opened, sale::Story story, sale::Bids bids) {
+  AuditedLot lot{std::move(story), std::move(bids), {}};
   if (!lot.has_proof() || lot.is_withheld()) return lot;
   const sale::LotView& view = lot.story.lot.view;
   if (const auto held = sale::verify_lot(lot.story, lot.bids.bids, opened.view.terms.steps); !held)
@@ -46,7 +47,8 @@ AuditedLot audit_lot(OpenedSale& opened, const std::string& number) {
     lot.fault = "the displayed result differs from the verified one";
   else if (proven.state != sale::State::sold)
     lot.is_unsold_despite_bids = sale::has_winning_bid(proven, lot.bids.bids, opened.view.terms.steps);
-  if (!lot.fault.empty() && story().chain != lot.story.chain)
+  const std::string& number = lot.story.number;
+  if (!lot.fault.empty() && need(opened.sale.call(sale::AskStory{number})).chain != lot.story.chain)
     fail_with(Exit::rejected, "lot " + number + " changed during the audit. Try again");
   return lot;
 }
@@ -117,8 +119,6 @@ void tell_audit(Context& context, const OpenedSale& opened, Row all, const Secti
 
 void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& export_to) {
   Section section = sale_section("lots", "lot state price leader bids proof");
-  opened.sale.read_in_bulk();
-  const auto lots = need(opened.sale.lots());
   Bytes seal = opened.view.signer;
   std::size_t proven = 0;
   std::size_t entered = 0;
@@ -127,8 +127,10 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
   std::vector<LotRecordForAudit> exported;
   {
     ProgressLine progress("auditing");
-    for (const auto& entry : lots) {
-      const AuditedLot lot = audit_lot(opened, entry.terms.number);
+    const std::size_t expected = std::reduce(opened.view.lots.begin(), opened.view.lots.end());
+    need(opened.sale.for_each_lot(sale::AskAuditPage{}, [&](sale::LotOnPage read) {
+      if (!read.story) fail_with(Exit::internal, "the node sent no audit trail for lot " + harmless(read.number));
+      const AuditedLot lot = audit_lot(opened, *std::move(read.story), std::move(read.bids));
       if (lot.is_withheld()) refuse_private_audit(opened, lot);
       if (!export_to.empty()) exported.push_back({lot.story, lot.bids});
       section.rows.push_back(lot_row(opened.id(), lot.story.lot.view)
@@ -137,15 +139,15 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
                                  .flag("unsold_despite_bids", lot.is_unsold_despite_bids)
                                  .row);
       seal = sale::hash_of(seal.append(lot.story.chain));
-      if (!lot.fault.empty()) broken.push_back(entry.terms.number);
+      if (!lot.fault.empty()) broken.push_back(read.number);
       if (lot.fault.empty() && lot.has_proof()) ++proven;
       if (lot.is_entered()) ++entered;
-      if (lot.is_unsold_despite_bids) left_unsold.push_back(entry.terms.number);
-      progress.show(section.rows.size(), lots.size());
-    }
+      if (lot.is_unsold_despite_bids) left_unsold.push_back(read.number);
+      progress.show(section.rows.size(), expected);
+    }));
   }
-  if (proven != lots.size()) seal.clear();
-  std::string text = "verified " + std::to_string(proven) + " of " + plural(lots.size(), "lot");
+  if (proven != section.rows.size()) seal.clear();
+  std::string text = "verified " + std::to_string(proven) + " of " + plural(section.rows.size(), "lot");
   if (entered > 0)
     text += "\nstaff entered the result of " + plural(entered, "lot") + ", where only the hash chain can be verified";
   if (!left_unsold.empty())
@@ -181,7 +183,8 @@ void run_audit(Context& context, const TypedWords& typed) {
   auto from_audit_file = open_audit_file(typed["--file"], address.sale);
   auto opened = from_audit_file ? *std::move(from_audit_file) : open_sale(context, address.sale, typed["--file"]);
   if (address.lot.empty()) return audit_whole_sale(context, opened, typed["--export"]);
-  AuditedLot lot = audit_lot(opened, address.lot);
+  sale::Story story = need(opened.sale.call(sale::AskStory{address.lot}));
+  AuditedLot lot = audit_lot(opened, std::move(story), need(opened.sale.bids(address.lot, false)));
   if (lot.is_withheld() && !typed.has("--receipt")) refuse_private_audit(opened, lot);
   if (typed.has("--receipt") && lot.fault.empty())
     lot.fault = fault_with_receipt(opened, lot, read_receipt(typed["--receipt"]));

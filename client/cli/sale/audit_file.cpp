@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fstream>
 #include <memory>
+#include <span>
 #include <utility>
 
 #include "client/sheet/text_file.hpp"
@@ -28,28 +29,47 @@ bool begins_with_audit_magic(const std::string& file) {
   return head == kAuditMagic;
 }
 
+/// A response cannot hold all bids of a large lot. `from` counts the file's bids from 1.
+sale::Bids page_of_bids(const sale::Bids& all, std::uint64_t from) {
+  constexpr std::size_t kMostBids = 8'192;
+  const auto rest = std::span(all.bids).subspan(from - 1);
+  const auto bids = rest.first(std::min(rest.size(), kMostBids));
+  sale::Bids page{{bids.begin(), bids.end()}, {}, bids.size() < rest.size() ? from + bids.size() : 0, all.at_prices};
+  for (const sale::Offer& bid : bids) {
+    if (std::ranges::binary_search(all.voided, bid.ordinal)) page.voided.push_back(bid.ordinal);
+    if (std::ranges::binary_search(all.outbid, bid.ordinal)) page.outbid.push_back(bid.ordinal);
+  }
+  return page;
+}
+
 /// Answers the questions that an audit asks, as the sale did when the file was written.
 Bytes answer_from(const AuditFile& audit, BytesView encoded) {
   const wire::Decoded<sale::Question> question(encoded);
   const auto answer = wire::encode_as<sale::Answer>;
-  const auto number_of = [](const LotRecordForAudit& lot) { return std::string_view(lot.story.number); };
+  const auto first_from = [&audit](std::string_view number) {
+    return std::ranges::lower_bound(audit.lots, number, sale::LotNumberLess{},
+                                    [](const LotRecordForAudit& lot) { return std::string_view(lot.story.number); });
+  };
   if (question.get_if<sale::AskSale>() != nullptr) return answer(audit.sale);
-  if (const auto* list = question.get_if<sale::AskLots>()) {
-    sale::Lots page{audit.lots.size(), {}};
-    auto lot = list->after.empty() ? audit.lots.begin()
-                                   : std::ranges::upper_bound(audit.lots, std::string_view(list->after),
-                                                              sale::LotNumberLess{}, number_of);
-    for (; lot != audit.lots.end() && page.lots.size() < sale::kMaxList; ++lot) page.lots.push_back(lot->story.lot);
+  if (const auto* ask = question.get_if<sale::AskAuditPage>()) {
+    const auto lot = ask->from.lot.empty() ? audit.lots.begin() : first_from(ask->from.lot);
+    sale::BidPage page;
+    if (lot == audit.lots.end()) return answer(page);
+    page.lots.push_back({lot->story.number, lot->story, page_of_bids(lot->bids, ask->from.ordinal)});
+    if (const std::uint64_t next = std::exchange(page.lots.back().bids.next, 0); next != 0)
+      page.next = {lot->story.number, next};
+    else if (std::next(lot) != audit.lots.end())
+      page.next = {std::next(lot)->story.number, 1};
     return answer(page);
   }
   const auto* story = question.get_if<sale::AskStory>();
   const auto* bids = question.get_if<sale::AskBids>();
   if (!story && !bids) return answer(sale::Refused{"the audit file does not contain this information"});
   const std::string& number = story ? story->lot : bids->lot;
-  const auto lot = std::ranges::lower_bound(audit.lots, std::string_view(number), sale::LotNumberLess{}, number_of);
+  const auto lot = first_from(number);
   if (lot == audit.lots.end() || sale::compare_lot_numbers(lot->story.number, number) != 0)
     return answer(sale::Refused{"the audit file has no lot " + number});
-  return story ? answer(lot->story) : answer(lot->bids);
+  return story ? answer(lot->story) : answer(page_of_bids(lot->bids, bids->from));
 }
 
 /// Paging relies on the order of the lots, and must come to an end whatever the file holds.

@@ -6,6 +6,8 @@
 
 namespace gavel::office {
 
+std::size_t part_count(std::size_t rows) { return std::max<std::size_t>(1, (rows + kRowsInPart - 1) / kRowsInPart); }
+
 Parts<Book> in_one_part(Book book) {
   std::vector<Book> all;
   all.push_back(std::move(book));
@@ -15,7 +17,7 @@ Parts<Book> in_one_part(Book book) {
 Parts<Book> bids_in_parts(const SaleRecords& records) {
   std::size_t bids = 0;
   for (const LotBids& lot : records.bids) bids += lot.bids.bids.size();
-  return {std::max<std::size_t>(1, (bids + kRowsInPart - 1) / kRowsInPart),
+  return {part_count(bids),
           [&records](std::size_t index) { return some_bids(records, index * kRowsInPart, kRowsInPart); }};
 }
 

@@ -9,6 +9,8 @@ namespace gavel::office {
 
 /// Every part of a book except the last has exactly this many rows.
 inline constexpr std::size_t kRowsInPart = 2'000;
+/// A book without rows has one part too.
+std::size_t part_count(std::size_t rows);
 
 Parts<Book> in_one_part(Book book);
 /// There is at least one part. `records` must outlive the result.

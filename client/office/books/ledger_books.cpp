@@ -1,14 +1,17 @@
 #include "client/office/books/ledger_books.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
+#include "client/office/books/book_parts.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/office/books/printed_books.hpp"
 #include "client/office/invoice.hpp"
 #include "client/office/language.hpp"
 #include "client/office/recipient_name.hpp"
 #include "client/print/zones.hpp"
+#include "client/sheet/text_file.hpp"
 #include "common/ledger/account_numbers.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/totals.hpp"
@@ -23,6 +26,41 @@ SaleRow invoice_summary_row(const ledger::Document& invoice) {
       .number("paddle", invoice.paddle)
       .text("buyer", ledger::display_name(invoice.party));
   return row;
+}
+
+constexpr const char* kJournalColumns =
+    "date document entry account debit credit currency sale lot description party vat_id treatment tax_rate "
+    "transaction party_id account_number tax_code supply_code supply_date";
+
+struct JournalCells {
+  sale::Amount amount = 0;
+  Currency currency = {};
+  std::vector<std::string> texts = {};  ///< For kJournalColumns, without `debit` and `credit`.
+  GAVEL_FIELDS(amount, currency, texts);
+};
+
+JournalCells journal_cells(const ledger::JournalRow& row, const std::vector<ledger::AccountNumber>& numbers) {
+  const std::string tax_code = tax_code_of(row);
+  const std::string account(words_for(row.account));
+  return {.amount = row.amount,
+          .currency = row.currency,
+          .texts = {day_of(row.time, row.zone), row.document, row.entry, account, std::string(row.currency.code()),
+                    row.sale, row.lot, row.description, row.party, row.vat_id, row.treatment,
+                    tax_code.empty() ? "" : print_rate(row.tax_rate), row.transaction, row.party_id,
+                    std::string(ledger::account_number_for(numbers, account, tax_code, row.supply_code)), tax_code,
+                    row.supply_code, row.supplied == WallTime{} ? "" : day_of(row.supplied, row.zone)}};
+}
+
+cli::Row journal_book_row(const JournalCells& cells, const std::vector<std::string>& keys) {
+  SaleRow row(cells.currency);
+  auto text = cells.texts.begin();
+  for (const std::string& key : keys) {
+    if (key == "debit" || key == "credit")
+      row.money_if_any(key.c_str(), std::max<sale::Amount>(key == "debit" ? cells.amount : -cells.amount, 0));
+    else
+      row.text(key.c_str(), *text++);
+  }
+  return std::move(row.row);
 }
 
 }  // namespace
@@ -52,44 +90,34 @@ std::vector<ledger::JournalRow> journal_in(const Statements& statements, const P
   return rows;
 }
 
-Book journal_book(const Statements& statements, const Period& period,
-                  const std::vector<ledger::AccountNumber>& numbers) {
-  Book book{"journal",
-            "date document entry account debit credit currency sale lot description party vat_id treatment tax_rate "
-            "transaction party_id account_number tax_code supply_code supply_date",
-            "the journal has no entries"};
-  for (const ledger::JournalRow& row : journal_in(statements, period)) {
-    const std::string tax_code = tax_code_of(row);
-    book.rows.push_back(SaleRow(row.currency)
-                            .text("date", day_of(row.time, row.zone))
-                            .text("document", row.document)
-                            .text("entry", row.entry)
-                            .text("account", words_for(row.account))
-                            .money_if_any("debit", std::max<sale::Amount>(row.amount, 0))
-                            .money_if_any("credit", std::max<sale::Amount>(-row.amount, 0))
-                            .text("currency", row.currency.code())
-                            .text("sale", row.sale)
-                            .text("lot", row.lot)
-                            .text("description", row.description)
-                            .text("party", row.party)
-                            .text("vat_id", row.vat_id)
-                            .text("treatment", row.treatment)
-                            .text("tax_rate", tax_code.empty() ? "" : print_rate(row.tax_rate))
-                            .text("transaction", row.transaction)
-                            .text("party_id", row.party_id)
-                            .text("account_number", ledger::account_number_for(numbers, words_for(row.account),
-                                                                               tax_code, row.supply_code))
-                            .text("tax_code", tax_code)
-                            .text("supply_code", row.supply_code)
-                            .text("supply_date", row.supplied == WallTime{} ? "" : day_of(row.supplied, row.zone))
-                            .row);
-  }
-  return book;
+JournalBook& JournalBook::add(const Statements& statements) {
+  for (const ledger::Statement& statement : statements)
+    for (const ledger::JournalRow& row : journal_in({statement}, period_)) {
+      rows_.push_back({row.time, wire::encode(journal_cells(row, numbers_))});
+      rows_.back().cells.shrink_to_fit();
+    }
+  return *this;
 }
 
-Document printed_journal(Book journal, WallTime now) {
-  journal.columns = "date transaction entry account debit credit currency lot party tax_code supply_code";
-  return printed_list(journal, {}, "Journal", now);
+Parts<Book> JournalBook::take_parts() {
+  std::ranges::stable_sort(rows_, {}, &EncodedRow::time);
+  const auto rows = std::make_shared<const std::vector<EncodedRow>>(std::exchange(rows_, {}));
+  return {part_count(rows->size()), [rows](std::size_t index) {
+            Book book{"journal", kJournalColumns, "the journal has no entries"};
+            const std::vector<std::string> keys = sheet::split_at(book.columns, " ");
+            for (std::size_t i = index * kRowsInPart; i < rows->size() && book.rows.size() < kRowsInPart; ++i)
+              book.rows.push_back(journal_book_row(wire::decode<JournalCells>((*rows)[i].cells).value(), keys));
+            return book;
+          }};
+}
+
+Document printed_journal(const Parts<Book>& journal, WallTime now) {
+  const auto with_fewer_columns = [journal](std::size_t index) {
+    Book part = journal.make(index);
+    part.columns = "date transaction entry account debit credit currency lot party tax_code supply_code";
+    return part;
+  };
+  return printed_list(Parts<Book>{journal.count, with_fewer_columns}, {}, "Journal", now);
 }
 
 Book pickup_book(const std::vector<ledger::PickupRow>& rows, Currency currency) {

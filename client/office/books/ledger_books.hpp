@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "client/office/books/books.hpp"
@@ -25,10 +26,29 @@ std::string day_of(WallTime time, const std::string& zone);
 std::vector<ledger::JournalRow> journal_in(const Statements& statements, const Period& period);
 /// Such as "output-19". Empty for a row without tax.
 std::string tax_code_of(const ledger::JournalRow& row);
-/// The rows may be in different currencies.
-Book journal_book(const Statements& statements, const Period& period = {},
-                  const std::vector<ledger::AccountNumber>& numbers = {});
-Document printed_journal(Book journal, WallTime now);
+
+/// Collects the journal from documents that arrive in pages. All rows must be known before they can be sorted by time,
+/// so it keeps them encoded, in little more memory than their text needs. The rows may be in different currencies.
+class JournalBook {
+ public:
+  explicit JournalBook(Period period = {}, std::vector<ledger::AccountNumber> numbers = {})
+      : period_(std::move(period)), numbers_(std::move(numbers)) {}
+
+  JournalBook& add(const Statements& statements);
+  /// Moves the rows into the result, which has at least one part.
+  Parts<Book> take_parts();
+
+ private:
+  struct EncodedRow {
+    WallTime time;
+    Bytes cells;
+  };
+
+  Period period_;
+  std::vector<ledger::AccountNumber> numbers_;
+  std::vector<EncodedRow> rows_;
+};
+Document printed_journal(const Parts<Book>& journal, WallTime now);
 
 Book pickup_book(const std::vector<ledger::PickupRow>& rows, Currency currency);
 Document printed_pickup_list(const std::vector<ledger::PickupRow>& rows, const SaleRecords& records,

@@ -122,6 +122,37 @@ Document printed_list(const Book& book, Currency currency, std::string heading, 
   return document;
 }
 
+Document printed_list(const Parts<Book>& book, Currency currency, std::string heading, WallTime now) {
+  if (book.count == 1) return printed_list(book.make(0), currency, std::move(heading), now);
+  const auto make_part = [=](std::size_t index) {
+    return list_with_all_columns(book.make(index), currency, heading, now, Language());
+  };
+  // Which columns are printed, and how they are aligned, depends on all rows.
+  Document document = make_part(0);
+  std::vector<Column>& columns = document.table.columns;
+  std::vector<bool> is_used(columns.size());
+  for (std::size_t index = 0; index < book.count; ++index) {
+    const PrintedTable part =
+        index == 0 ? PrintedTable{columns, std::exchange(document.table.rows, {})} : make_part(index).table;
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+      if (part.columns[i].style == ColumnStyle::number) columns[i].style = ColumnStyle::number;
+      if (std::ranges::any_of(part.rows, [i](const TableRow& row) { return !row.cells[i].empty(); })) is_used[i] = true;
+    }
+  }
+  const auto drop_unused = [is_used](auto& by_column) {
+    for (std::size_t i = is_used.size(); i-- > 0;)
+      if (!is_used[i]) by_column.erase(by_column.begin() + static_cast<std::ptrdiff_t>(i));
+  };
+  drop_unused(columns);
+  finish(document);
+  document.more_rows = {book.count, [make_part, drop_unused](std::size_t index) {
+                          std::vector<TableRow> rows = make_part(index).table.rows;
+                          for (TableRow& row : rows) drop_unused(row.cells);
+                          return rows;
+                        }};
+  return document;
+}
+
 std::vector<Document> documents_of(const Book& book, const SaleRecords& records, WallTime now) {
   if (book.name == "settlements") return printed_settlements(records, book.rows, now);
   std::vector<Document> documents;

@@ -10,6 +10,8 @@ namespace gavel::office {
 
 /// Lays out a book with its own columns, as a list for staff.
 Document printed_list(const Book& book, Currency currency, std::string heading, WallTime now);
+/// The same document for a book in parts, with only one part in memory at a time.
+Document printed_list(const Parts<Book>& book, Currency currency, std::string heading, WallTime now);
 
 /// Returns one document for each invoice or seller, and one in all for any other book. Settlements are previews that
 /// are dated `now`.

@@ -101,7 +101,7 @@ std::vector<PictureClaim> CataloguePictures::claims_of(std::span<const sale::Lot
         line.finding == Finding::bad ? nullptr : std::exchange(unlisted[line.lot.number], {});
     claims.push_back(stored != nullptr && line.photos.empty()
                          ? remembered_claim(*stored, has_chosen_files)
-                         : PictureClaim{.lot = line.lot.number, .paths = line.photos});
+                         : PictureClaim{.lot = line.lot.number, .paths = line.photos, .row_of = stored});
   }
   for (const sale::LotEntry& lot : present)
     if (unlisted.at(lot.terms.number) != nullptr) claims.push_back(remembered_claim(lot, false));

@@ -35,16 +35,18 @@ std::string picture_key(const std::string& path) {
 }
 
 /// The remembered paths and the names of the lot's other photographs, each with its photograph's hash, if there is one.
+/// For a row, it has only the paths that name one of the lot's photographs.
 std::map<std::string, Bytes> pictures_in_use(const PictureClaim& claim) {
+  const bool is_remembered = claim.remembered_by != nullptr;
   std::multimap<std::string, std::string> by_key;
   std::map<std::string, Bytes> pictures;
   for (const std::string& path : claim.paths) {
     by_key.emplace(picture_key(path), path);
-    pictures[path] = {};
+    if (is_remembered) pictures[path] = {};
   }
-  for (const Photo& photo : claim.remembered_by->photos) {
+  for (const Photo& photo : (is_remembered ? claim.remembered_by : claim.row_of)->photos) {
     auto [at, end] = by_key.equal_range(picture_key(photo.name));
-    if (at == end) pictures[photo.name] = photo.hash;
+    if (at == end && is_remembered) pictures[photo.name] = photo.hash;
     for (; at != end; ++at) pictures[at->second] = photo.hash;
   }
   return pictures;
@@ -99,7 +101,7 @@ std::vector<PictureFiles::Fit> PictureFiles::best_fits(const std::string& path) 
   return fits;
 }
 
-PictureFiles::TextByFile PictureFiles::contested_files(const std::vector<PictureClaim>& claims) const {
+PictureFiles::TextByFile PictureFiles::contested_files(const std::vector<PictureClaim>& claims, bool remembered) const {
   struct Use {
     const PictureClaim* claim = nullptr;
     std::size_t folders = 0;
@@ -107,7 +109,7 @@ PictureFiles::TextByFile PictureFiles::contested_files(const std::vector<Picture
   };
   std::map<std::size_t, std::vector<Use>> uses;
   for (const PictureClaim& claim : claims)
-    if (claim.remembered_by != nullptr)
+    if ((remembered ? claim.remembered_by : claim.row_of) != nullptr)
       for (const auto& [path, photo] : pictures_in_use(claim))
         for (const Fit& fit : best_fits(path)) uses[fit.file].push_back({&claim, fit.folders, photo});
   TextByFile errors;
@@ -188,7 +190,8 @@ PictureMatch PictureFiles::match(const std::vector<PictureClaim>& claims) const 
   };
   const auto in_sheet = claimants_among(false);
   const auto remembered = claimants_among(true);
-  const TextByFile contested = remembered.empty() ? TextByFile() : contested_files(claims);
+  const TextByFile contested_by_rows = contested_files(claims, false);
+  const TextByFile contested_by_remembered = remembered.empty() ? TextByFile() : contested_files(claims, true);
   const auto is_in_sheet = [&](const Fit& fit) { return in_sheet.contains(fit.file); };
 
   PictureMatch match;
@@ -200,10 +203,11 @@ PictureMatch PictureFiles::match(const std::vector<PictureClaim>& claims) const 
     } else {
       for (const std::string& path : claim.paths)
         if (std::ranges::none_of(fits.at(path), is_in_sheet)) add_named(path, fits, remembered, lot);
-      for (const std::size_t file : lot.files)
-        if (contested.contains(file)) lot.ambiguous.push_back(contested.at(file));
-      std::erase_if(lot.files, [&](std::size_t file) { return contested.contains(file); });
     }
+    const TextByFile& contested = claim.remembered_by == nullptr ? contested_by_rows : contested_by_remembered;
+    for (const std::size_t file : lot.files)
+      if (contested.contains(file)) lot.ambiguous.push_back(contested.at(file));
+    std::erase_if(lot.files, [&](std::size_t file) { return contested.contains(file); });
     lot.named = lot.files.size();
   }
   add_by_name(claims, fits, match);

@@ -24,6 +24,8 @@ struct PictureClaim {
   bool receives = true;  ///< If false, the claim only keeps its files from other lots.
   /// Set if the paths are from an earlier import, so that the files may belong to another spreadsheet.
   const sale::LotEntry* remembered_by = nullptr;
+  /// Set if the paths are from a spreadsheet's row for a lot that exists.
+  const sale::LotEntry* row_of = nullptr;
 };
 
 /// The paths that the lot's row named in an earlier import. `lot` must outlive the claim.
@@ -48,6 +50,7 @@ std::vector<std::string> folded_path(const std::string& path);
 /// A path fits a file if their names agree, and so do the folders that both state. A path may lack the extension.
 /// Accents count only if they tell two files apart. A file never serves rows that name it in different folders.
 /// Remembered claims yield to those of a spreadsheet, and share a file only if their lots already share its photograph.
+/// Nor do rows share a file if their lots have different photographs of its name, as the rows of an export may.
 class PictureFiles {
  public:
   explicit PictureFiles(std::vector<PictureFile> files);
@@ -70,8 +73,8 @@ class PictureFiles {
   using TextByFile = std::map<std::size_t, std::string>;
 
   std::vector<Fit> best_fits(const std::string& path) const;
-  /// An error for each file that could belong to several of the lots with remembered claims.
-  TextByFile contested_files(const std::vector<PictureClaim>& claims) const;
+  /// An error for each file that could belong to several lots, either by their remembered claims or by their rows.
+  TextByFile contested_files(const std::vector<PictureClaim>& claims, bool remembered) const;
   void add_named(const std::string& path, const FitsByPath& fits,
                  const std::multimap<std::size_t, std::string>& claimants, LotPictures& lot) const;
   void add_by_name(const std::vector<PictureClaim>& claims, const FitsByPath& fits, PictureMatch& match) const;

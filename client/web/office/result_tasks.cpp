@@ -1,4 +1,6 @@
 // The sale day's lists, and the import of results.
+#include <set>
+
 #include "client/staff/buyers.hpp"
 #include "client/staff/result_import.hpp"
 #include "client/web/office/tasks.hpp"
@@ -36,16 +38,16 @@ struct AbsenteeBids {
 
 AbsenteeBids list_absentee_bids(TaskCall& call, const NoFields& /*none*/) {
   cli::RemoteSale sale = call.open_sale();
-  sale.read_in_bulk();
+  std::set<std::string> planned;
+  for (const sale::LotEntry& lot : must(sale.lots()))
+    if (lot.view.state == sale::State::planned) planned.insert(lot.terms.number);
   AbsenteeBids all;
-  for (const sale::LotEntry& lot : must(sale.catalogue())) {
-    if (!lot.has_bids || has_ended(lot.view.state)) continue;
-    const sale::Bids book = must(sale.bids(lot.terms.number, true));
-    for (const sale::Offer& bid : book.bids)
-      if ((bid.via == sale::Via::absentee || lot.view.state == sale::State::planned) &&
-          !std::ranges::binary_search(book.voided, bid.ordinal))
-        all.bids.push_back({lot.terms.number, bid});
-  }
+  must(sale.for_each_lot(sale::AskBookPage{.skips_ended = true}, [&](const sale::LotOnPage& lot) {
+    for (const sale::Offer& bid : lot.bids.bids)
+      if ((bid.via == sale::Via::absentee || planned.contains(lot.number)) &&
+          !std::ranges::binary_search(lot.bids.voided, bid.ordinal))
+        all.bids.push_back({lot.number, bid});
+  }));
   return all;
 }
 

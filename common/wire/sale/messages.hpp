@@ -123,6 +123,14 @@ struct Register {
     return level < 3 ? 4 : has(level, Feature::party_ids) ? 7 : 6;
   }
 };
+/// A batch of up to kMaxPage rows (see services/batches.hpp). The reply is Done, and `remaining` counts the rows that
+/// were not applied.
+struct RegisterBidders {
+  static constexpr std::uint64_t kKind = 6490;
+  static constexpr Level kSince = level_of(Feature::batched_people);
+  std::vector<Register> rows = {};
+  GAVEL_FIELDS(rows);
+};
 /// Schedules the planned lots. All open at `start`, or now if it is 0. They close in the order of their numbers, the
 /// first at `end` and the others at intervals of `every`. Without a closing time, the clerk sells them live.
 struct Schedule {
@@ -395,7 +403,7 @@ using Command =
                  Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
                  IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments, CancelSale, ConfirmParty,
                  FollowPeople, RecordParties, KnockDown, EnterResults, BlockBidder, EditLots, Reschedule,
-                 ScheduleAnnounced, SetCurrency, ReopenLots>;
+                 ScheduleAnnounced, SetCurrency, ReopenLots, RegisterBidders>;
 
 // Replies to commands.
 
@@ -598,6 +606,27 @@ struct AskPhoto {
   Bytes hash = {};
   GAVEL_FIELDS(hash);
 };
+/// Where a page of a sale's bids begins. Lots are sorted by number, and the default is the start of the sale.
+struct BidPosition {
+  std::string lot = {};
+  std::uint64_t ordinal = 1;
+  GAVEL_FIELDS(lot, ordinal);
+};
+/// AskStory and AskBids for every lot. A lot has no bids here unless the client may see their real amounts.
+struct AskAuditPage {
+  static constexpr std::uint64_t kKind = 6470;
+  static constexpr Level kSince = level_of(Feature::paged_bids);
+  BidPosition from = {};
+  GAVEL_FIELDS(from);
+};
+/// AskBook for every lot that has bids.
+struct AskBookPage {
+  static constexpr std::uint64_t kKind = 6471;
+  static constexpr Level kSince = level_of(Feature::paged_bids);
+  BidPosition from = {};
+  bool skips_ended = false;  ///< Leaves out the lots that have ended.
+  GAVEL_FIELDS(from, skips_ended);
+};
 /// Wraps a query with the client's permissions. Only a gateway creates one, for each query of a client. A sale treats
 /// an unwrapped query as a public one at level 2.
 struct Query {
@@ -616,7 +645,7 @@ struct Query {
 using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
                               AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots,
                               AskListedLots, AskPhoto, AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments,
-                              AskParties, AskReopenable, AskReopened, AskDesk>;
+                              AskParties, AskReopenable, AskReopened, AskDesk, AskAuditPage, AskBookPage>;
 
 // Responses to queries.
 
@@ -682,6 +711,20 @@ struct Bids {
   std::vector<std::uint64_t> outbid = {};  ///< With `at_prices`: the bids that an earlier maximum bid beat at once.
   GAVEL_FIELDS(bids, voided, next, at_prices, outbid);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 5; }
+};
+struct LotOnPage {
+  std::string number = {};
+  std::optional<Story> story = {};  ///< Only in an audit, on the lot's first page.
+  Bids bids = {};                   ///< Its `next` is 0.
+  GAVEL_FIELDS(number, story, bids);
+};
+/// The bids of the last lot may continue on the next page.
+struct BidPage {
+  static constexpr std::uint64_t kKind = 6472;
+  static constexpr Level kSince = level_of(Feature::paged_bids);
+  std::vector<LotOnPage> lots = {};
+  std::optional<BidPosition> next = {};
+  GAVEL_FIELDS(lots, next);
 };
 struct Mine {
   static constexpr std::uint64_t kKind = 559;
@@ -768,7 +811,7 @@ struct PhotoFound {
 };
 using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
                             Receipt, Chain, PhotoFound, Obligations, RequestOutcome, InLedger, ArchivedDocuments,
-                            Parties, Reopenable, Reopened, DeskView>;
+                            Parties, Reopenable, Reopened, DeskView, BidPage>;
 
 }  // namespace gavel::sale
 

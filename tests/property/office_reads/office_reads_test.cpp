@@ -172,7 +172,8 @@ struct OfficeRun : ServedHouse {
       const bool by_treatment = probes.chance(0.5);
       compare_report({.name = "tax", .period = period, .by_treatment = by_treatment},
                      office::tax_report(office::journal_in(all, period), by_treatment));
-      compare(got(staff::export_journal(cluster, files, period, false)), office::journal_book(all, period));
+      compare(got(staff::export_journal(cluster, files, period, false)),
+              office::JournalBook(period).add(all).take_parts().make(0));
       check_balances(all, {"", period.to});
     }
   }
@@ -369,7 +370,7 @@ TEST_CASE("office reads: a bank import reports that it cannot read the account h
   bank::LedgerView books{.documents = {unpaid}};
   bank::StatementFile file;
   file.lines.push_back({.amount = {-100, unpaid.document.currency}});
-  run.failing_kind = people::AskBankAccount::kKind;
+  run.failing_kind = people::AskBankAccounts::kKind;
   const auto failed = staff::add_account_holders(run.cluster, file, books);
   REQUIRE(!failed);
   CHECK_THAT(failed.error().message, Catch::Contains("import the file again"));

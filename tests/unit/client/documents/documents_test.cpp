@@ -385,7 +385,7 @@ TEST_CASE("the journal has a row for each entry of the period, in its own curren
   yen.document.currency = Currency::parse("JPY").value();
   yen.document.issued = kIssued + 2 * kDay;
   const auto csv = [&](const Period& period) {
-    return write_csv(as_table(journal_book({euros, yen}, period), {}), ',', '.');
+    return write_csv(as_table(JournalBook(period).add({euros, yen}).take_parts().make(0), {}), ',', '.');
   };
   CHECK_THAT(csv({}), Contains(R"(1000.00,,"EUR")") && Contains(R"(100000,,"JPY")") && Contains(R"("'=1+1")"));
   CHECK_THAT(csv({"2027-01-07", "2027-01-08"}), Contains("EUR") && !Contains("JPY"));

@@ -197,6 +197,19 @@ TEST_CASE("a later file that fits several lots is refused, unless they already s
   CHECK(dropped_on(lots, "a.jpg") == Names{"", refusal});
 }
 
+TEST_CASE("a file that comes with an export goes to neither of two lots that have different photographs of its name") {
+  const office::CatalogueFile file = sheet_with(sheet_naming({"a.jpg", "a.jpg", "b.jpg"}), {"a.jpg", "b.jpg"});
+  Lots lots = lots_after(plan_of(file));
+  lots[0].photos = lots[1].photos = photos_named({"a.jpg"});
+  lots[2].photos = photos_named({"b.jpg"});
+  CHECK(outcome_of(plan_of(file, lots)) == Names{"a.jpg", "a.jpg", "b.jpg"});
+  lots[1].photos[0].hash = hash_named("another");
+  const Names outcome = outcome_of(plan_of(file, lots));
+  for (const std::size_t lot : {0U, 1U}) CHECK_THAT(outcome.at(lot), Catch::Contains("could belong to lot 1 or lot 2"));
+  CHECK(outcome.at(2) == "b.jpg");
+  CHECK(outcome_of(plan_of(sheet_with(sheet_naming({"a.jpg"}), {"a.jpg"}), lots)) == Names{"a.jpg"});
+}
+
 TEST_CASE("files that come with a sheet go to its rows, whatever other lots remember") {
   const std::string earlier = GENERATE("a.jpg", "one/a.jpg");
   const std::string named = GENERATE("a.jpg", "two/a.jpg");

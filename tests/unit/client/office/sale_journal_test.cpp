@@ -1,6 +1,7 @@
 // The journal's transaction numbers, tax codes and account numbers.
 #include <catch2/catch.hpp>
 
+#include "client/office/books/book_parts.hpp"
 #include "client/office/books/ledger_books.hpp"
 #include "common/ledger/account_numbers.hpp"
 #include "common/ledger/journal.hpp"
@@ -12,7 +13,7 @@ using JournalLines = std::vector<std::string>;
 
 JournalLines journal_lines(const std::vector<Statement>& statements, const std::vector<AccountNumber>& numbers = {}) {
   JournalLines lines;
-  for (const auto& row : office::journal_book(statements, {}, numbers).rows) {
+  for (const auto& row : office::JournalBook({}, numbers).add(statements).take_parts().make(0).rows) {
     std::string& line = lines.emplace_back();
     for (const char* column : {"transaction", "account", "tax_code", "account_number"})
       if (const auto& cell = row.at(column); cell.is_string() && cell != "")
@@ -44,6 +45,35 @@ TEST_CASE("journal: a backdated payment renumbers nothing, and a write-off has i
                       {.time = {10}, .amount = 99}};
   CHECK(journal_lines({invoice}) ==
         JournalLines{"1 buyers", "1 shop", "1/2 bank", "1/2 buyers", "1/1 write-offs", "1/1 buyers"});
+}
+
+TEST_CASE("journal: a long journal comes in parts, is sorted across pages, and prints as one list") {
+  const auto invoice = [](std::string number, WallTime issued, std::size_t lines) {
+    Statement made{{.number = std::move(number), .zone = "UTC"}};
+    made.document.issued = issued;
+    made.document.lines.resize(lines, {.kind = LineKind::goods, .amount = 100});
+    return made;
+  };
+  // Only the last part has a lot.
+  Statement late = invoice("late", {30}, 1);
+  late.document.lines[0].lot = "7";
+  const office::Parts<office::Book> parts = office::JournalBook()
+                                                .add({late, invoice("long", {10}, office::kRowsInPart)})
+                                                .add({invoice("early", {5}, 1), invoice("tied", {10}, 1)})
+                                                .take_parts();
+  REQUIRE(parts.count == 2);
+  office::Book whole = parts.make(0);
+  CHECK(whole.rows.size() == office::kRowsInPart);
+  for (const cli::Row& row : parts.make(1).rows) whole.rows.push_back(row);
+  JournalLines documents;
+  for (const cli::Row& row : whole.rows) documents.push_back(row.at("document"));
+  CHECK(documents.size() == office::kRowsInPart + 7);
+  documents.erase(std::unique(documents.begin(), documents.end()), documents.end());
+  CHECK(documents == JournalLines{"early", "long", "tied", "late"});
+
+  const office::Document printed = office::printed_journal(parts, {});
+  CHECK(printed.table.rows.empty());
+  CHECK((html_section(printed) == html_section(office::printed_journal(office::in_one_part(whole), {}))));
 }
 
 TEST_CASE("journal: the summary does not net one consignor's debt against another's payout") {
