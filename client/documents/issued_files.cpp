@@ -4,11 +4,13 @@
 #include <cctype>
 #include <condition_variable>
 #include <mutex>
+#include <span>
 #include <thread>
 #include <utility>
 
 #include "client/documents/artwork.hpp"
 #include "client/documents/renderer.hpp"
+#include "client/remote/ledger_queries.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::documents {
@@ -136,6 +138,15 @@ class IssuedFiles::Impl {
     return file->hash == cli::hash_of_file(pdf->file) ? pdf : stored_pdf(read(*file));
   }
 
+  ClusterResult<std::map<std::string, ledger::Statement>> find_all(const std::set<std::string>& numbers) {
+    if (const auto connected = connect(); !connected) return fail(connected.error());
+    return cli::find_statements(*cluster_, numbers);
+  }
+
+  void read_ahead(const std::vector<ledger::Statement>& statements) {
+    if (connect()) artwork_->read_ahead(statements);
+  }
+
   void report(const wire::ReportMissingFont& report) {
     if (connect() && cluster_->require_level(wire::ReportMissingFont::kSince))
       cluster_->connection().report_missing_font(report);
@@ -232,6 +243,29 @@ ClusterResult<void> IssuedFiles::store(const std::string& number) {
   return {};
 }
 
+ClusterResult<std::vector<ledger::Statement>> IssuedFiles::find_all(const std::vector<std::string>& numbers) {
+  auto found = impl_->find_all({numbers.begin(), numbers.end()});
+  if (!found) return fail(found.error());
+  std::vector<ledger::Statement> all;
+  all.reserve(numbers.size());
+  for (const std::string& number : numbers) all.push_back(std::move(found->at(number)));
+  return all;
+}
+
+void IssuedFiles::read_ahead(const std::vector<ledger::Statement>& statements) { impl_->read_ahead(statements); }
+
+ClusterResult<std::vector<ledger::DocumentView>> IssuedFiles::with_lost_files(std::vector<ledger::DocumentView> views) {
+  std::vector<files::Hash> hashes;
+  for (const ledger::DocumentView& view : views)
+    if (view.file) hashes.push_back(view.file->hash);
+  const auto lost = impl_->files.lost_among(hashes);
+  if (!lost) return fail(lost.error());
+  std::erase_if(views, [&lost](const ledger::DocumentView& view) {
+    return !view.file || std::ranges::count(*lost, view.file->hash) == 0;
+  });
+  return views;
+}
+
 ClusterResult<bool> IssuedFiles::replace_if_lost(const ledger::DocumentView& view) {
   if (!view.file) return false;
   const auto stored = impl_->read(*view.file);
@@ -258,14 +292,21 @@ void IssuedFiles::report_missing_font(const std::string& text, Duration valid_fo
 FilingReport store_missing_files(const cli::Settings& settings, Access access, const FilingOptions& options) {
   IssuedFiles listing(settings, access);
   if (options.visitor) listing.act_for(options.visitor);
-  const auto numbers = listing.unfiled(options.sale);
+  auto numbers = listing.unfiled(options.sale);
   if (!numbers) return {0, 0, numbers.error()};
+  if (options.numbers)
+    std::erase_if(*numbers, [&options](const std::string& number) { return !options.numbers->contains(number); });
+  if (numbers->empty()) return {};
+  const auto statements = listing.find_all(*numbers);
+  if (!statements) return {0, numbers->size(), statements.error()};
 
   // Each thread waits for the cluster's disks about as long as it renders.
   constexpr std::size_t kDocumentsPerThread = 8;
   const std::size_t suitable = std::clamp(2 * std::thread::hardware_concurrency(), 2U, 8U);
   const std::size_t threads = std::min(suitable, (numbers->size() + kDocumentsPerThread - 1) / kDocumentsPerThread);
+  const std::size_t batch_size = std::min<std::size_t>(32, (numbers->size() + threads - 1) / threads);
   FilingReport report;
+  bool has_given_up = false;
   std::mutex mutex;
   std::condition_variable changed;
   std::size_t next = 0;
@@ -274,16 +315,22 @@ FilingReport store_missing_files(const cli::Settings& settings, Access access, c
     IssuedFiles files(settings, access);
     if (options.visitor) files.act_for(options.visitor);
     std::unique_lock lock(mutex);
-    while (next < numbers->size()) {
-      const std::string& number = (*numbers)[next++];
+    while (next < statements->size() && !has_given_up) {
+      const auto taken = std::span(*statements).subspan(next, std::min(batch_size, statements->size() - next));
+      next += taken.size();
       lock.unlock();
-      const auto stored = files.store(number);
+      files.read_ahead({taken.begin(), taken.end()});
       lock.lock();
-      if (stored) ++report.stored;
-      if (!stored && !report.error) report.error = stored.error();
-      // Any other failure would repeat for each document.
-      if (!stored && stored.error().kind != ErrorKind::rejected) next = numbers->size();
-      changed.notify_one();
+      for (auto one = taken.begin(); one != taken.end() && !has_given_up; ++one) {
+        lock.unlock();
+        const auto stored = files.complete_pdf_of({*one});
+        lock.lock();
+        if (stored) ++report.stored;
+        if (!stored && !report.error) report.error = stored.error();
+        // Any other failure would repeat for each document.
+        if (!stored && stored.error().kind != ErrorKind::rejected) has_given_up = true;
+        changed.notify_one();
+      }
     }
     --running;
     changed.notify_one();
@@ -293,7 +340,7 @@ FilingReport store_missing_files(const cli::Settings& settings, Access access, c
     for (std::size_t i = 0; i < threads; ++i) workers.emplace_back(work);
     std::unique_lock lock(mutex);
     changed.wait(lock, [&] {
-      if (options.progress && !numbers->empty()) options.progress(report.stored, numbers->size());
+      if (options.progress) options.progress(report.stored, numbers->size());
       return running == 0;
     });
   }

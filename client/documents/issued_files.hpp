@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -56,6 +57,12 @@ class IssuedFiles {
   cli::ClusterResult<std::vector<std::string>> unfiled(const std::optional<std::string>& sale = {});
   /// Stores the document's file if it has none.
   cli::ClusterResult<void> store(const std::string& number);
+  /// Reads many documents in few requests. For staff.
+  cli::ClusterResult<std::vector<ledger::Statement>> find_all(const std::vector<std::string>& numbers);
+  /// Reads the photographs of the documents that are rendered next, in few requests.
+  void read_ahead(const std::vector<ledger::Statement>& statements);
+  /// The documents whose file a node finds missing or corrupt. Confirm each with replace_if_lost(). For staff.
+  cli::ClusterResult<std::vector<ledger::DocumentView>> with_lost_files(std::vector<ledger::DocumentView> views);
   /// Reads the stored file. If it is missing or corrupt, renders and records a new one, and returns true. For staff.
   cli::ClusterResult<bool> replace_if_lost(const ledger::DocumentView& view);
   /// A page of all documents. For staff.
@@ -70,6 +77,7 @@ class IssuedFiles {
 
 struct FilingOptions {
   std::optional<std::string> sale = {};                                  ///< Only this sale's documents.
+  std::optional<std::set<std::string>> numbers = {};                     ///< Only these documents.
   std::function<void(std::size_t done, std::size_t all)> progress = {};  ///< Called on the caller's thread.
   std::optional<wire::Visitor> visitor = {};                             ///< For whom a web server stores the files.
 };

@@ -2,7 +2,9 @@
 
 #include <sodium.h>
 
+#include <algorithm>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "client/files/file_link.hpp"
@@ -45,29 +47,33 @@ class FileClient::Impl {
 
   FileLink link;
 
+  /// `finish` is the last request, without its `whole`.
   template <class PutPiece, class Finish>
-  FileReply upload(BytesView contents) {
+  FileReply upload(BytesView contents, const Finish& finish = {}) {
     if (contents.empty() || contents.size() > files::kMaxFileBytes)
       return {{},
               ClusterError{ErrorKind::misused, std::string("cannot store the file: it is ") +
                                                    (contents.empty() ? "empty" : "larger than 64 MiB")}};
     return link.at_any_node([&] {
-      FileReply reply = upload_once<PutPiece, Finish>(contents);
+      FileReply reply = upload_once<PutPiece>(contents, finish);
       for (int attempt = 1; attempt < kAttemptsPerFile && reply.is(files::Problem::start_again); ++attempt)
-        reply = upload_once<PutPiece, Finish>(contents);
+        reply = upload_once<PutPiece>(contents, finish);
       return reply;
     });
   }
 
-  ClusterResult<files::Permit> permit(const files::Owner& owner, const files::Hash& hash) {
-    const auto ask = [&] { return link.ask(files::AskPermit{owner, hash}); };
-    const FileReply reply = link.at_any_node([&] {
+  FileReply ask_owner(const files::Owner& owner, FileLink::Request request) {
+    const auto ask = [&] { return link.ask(request); };
+    return link.at_any_node([&] {
       FileReply first = ask();
       // The node may not have applied the command that added the file yet.
       Slot slot;
       return first.is(files::Problem::not_found) && !link.catch_up(owner.group, slot).error ? ask() : first;
     });
-    return reply.as<files::Permit>();
+  }
+
+  ClusterResult<files::Permit> permit(const files::Owner& owner, const files::Hash& hash) {
+    return ask_owner(owner, files::AskPermit{owner, hash}).as<files::Permit>();
   }
 
   /// A query to a group that is gone takes most of a second to fail. This takes one round trip.
@@ -106,7 +112,7 @@ class FileClient::Impl {
 
  private:
   template <class PutPiece, class Finish>
-  FileReply upload_once(BytesView contents) {
+  FileReply upload_once(BytesView contents, Finish finish) {
     const Bytes id = bus::random_bytes(files::kUploadIdBytes);
     RunningHash hash;
     for (std::uint64_t offset = 0; offset < contents.size();) {
@@ -121,7 +127,8 @@ class FileClient::Impl {
       }
       if (FileReply reply = link.ask_all(std::move(requests)); reply.error) return reply;
     }
-    return link.ask(Finish{{id, contents.size(), hash.finish()}});
+    finish.whole = {id, contents.size(), hash.finish()};
+    return link.ask(finish);
   }
 };
 
@@ -160,6 +167,25 @@ ClusterResult<void> FileClient::restore(BytesView contents) {
   return success_of(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(contents));
 }
 
+ClusterResult<void> FileClient::restore_batch(BytesView contents, std::vector<std::uint64_t> sizes) {
+  return success_of(impl_->upload<files::RestoreFilePiece>(contents, files::FinishRestoreBatch{{}, std::move(sizes)}));
+}
+
+ClusterResult<std::vector<files::Hash>> FileClient::lost_among(std::span<const files::Hash> hashes) {
+  std::vector<files::Hash> lost;
+  while (!hashes.empty()) {
+    const auto batch = hashes.first(std::min(hashes.size(), files::kMaxBatchFiles));
+    hashes = hashes.subspan(batch.size());
+    const FileReply reply = impl_->link.ask_any_node(files::AskLostFiles{{batch.begin(), batch.end()}});
+    // A cluster that was restored without its files has no store.
+    const auto found = reply.is(files::Problem::not_found) ? files::LostFiles{{batch.begin(), batch.end()}}
+                                                           : reply.as<files::LostFiles>();
+    if (!found) return fail(found.error());
+    lost.insert(lost.end(), found->hashes.begin(), found->hashes.end());
+  }
+  return lost;
+}
+
 ClusterResult<void> FileClient::get(const files::Owner& owner, const files::Hash& hash, const Sink& sink) {
   auto permit = impl_->permit(owner, hash);
   if (!permit) return fail(permit.error());
@@ -181,6 +207,33 @@ ClusterResult<Bytes> FileClient::get(const files::Owner& owner, const files::Has
   });
   if (!got) return fail(got.error());
   return contents;
+}
+
+ClusterResult<void> FileClient::get_all(const files::Owner& owner, const std::vector<files::Hash>& hashes,
+                                        const FileVisitor& visit) {
+  files::ReadFiles read;
+  for (auto rest = std::span(hashes); !rest.empty();) {
+    if (read.permits.empty()) {
+      const auto batch = rest.first(std::min(rest.size(), files::kMaxFilesInRead));
+      auto given = impl_->ask_owner(owner, files::AskPermits{owner, {batch.begin(), batch.end()}}).as<files::Permits>();
+      if (!given) return fail(given.error());
+      read.permits = std::move(given->permits);
+    }
+    auto page = impl_->link.ask_any_node(read).as<files::FilePieces>();
+    if (!page) return fail(page.error());
+    const std::size_t count = std::min({page->pieces.size(), read.permits.size(), rest.size()});
+    if (count == 0) return fail(ErrorKind::internal, "the node sent none of the requested files. Try again");
+    for (std::size_t i = 0; i < count; ++i) {
+      Bytes& piece = page->pieces[i].bytes;
+      // get() reads the rest of a large file, finds a file that has not moved yet, and reports a lost one.
+      auto contents = hash_of_file(piece) == rest[i] ? std::move(piece) : get(owner, rest[i]);
+      if (!contents) return fail(contents.error());
+      visit(rest[i], *std::move(contents));
+    }
+    rest = rest.subspan(count);
+    read.permits.erase(read.permits.begin(), read.permits.begin() + static_cast<std::ptrdiff_t>(count));
+  }
+  return {};
 }
 
 ClusterResult<void> FileClient::get_any(const files::Hash& hash, const Sink& sink, Store first) {

@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -41,6 +42,12 @@ class FileClient {
   /// Fails with `not_found` unless `owner` refers to the file and the caller may see it.
   ClusterResult<void> get(const files::Owner& owner, const files::Hash& hash, const Sink& sink);
   ClusterResult<Bytes> get(const files::Owner& owner, const files::Hash& hash);
+  /// The files that are missing or corrupt in the current store. A node reads them. Requires the role house.
+  ClusterResult<std::vector<files::Hash>> lost_among(std::span<const files::Hash> hashes);
+  /// The same for many small files, in few requests. The cluster must have Feature::paged_bids.
+  using FileVisitor = std::function<void(const files::Hash& hash, Bytes contents)>;
+  ClusterResult<void> get_all(const files::Owner& owner, const std::vector<files::Hash>& hashes,
+                              const FileVisitor& visit);
 
   // The rest is for operators.
 
@@ -49,6 +56,8 @@ class FileClient {
   /// As put(), and needs no login.
   ClusterResult<files::Receipt> put_as_operator(BytesView contents);
   ClusterResult<void> restore(BytesView contents);
+  /// Stores at most kMaxBatchFiles files, which follow each other in `contents`. The node syncs them together.
+  ClusterResult<void> restore_batch(BytesView contents, std::vector<std::uint64_t> sizes);
   /// Every stored file, ordered by hash. Empty if the cluster has no store yet.
   ClusterResult<std::vector<files::Entry>> list(Store store = Store::current);
   /// The files that a group refers to, ascending. It reflects every command that was acknowledged before the call.

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/remote/call.hpp"
 #include "client/remote/expected_answer.hpp"
 #include "common/bus/clock.hpp"
+#include "common/requests/row.hpp"
 #include "common/wire/services/refusals.hpp"
 
 namespace gavel::cli {
@@ -138,12 +140,19 @@ FileReply FileLink::ask_all(std::vector<Bytes> requests) {
     std::vector<Bytes> unfinished;
     for (std::size_t i = 0; i < requests.size(); ++i) {
       last = reply_from(outcomes[i]);
-      if (last.error) return last;
+      if (last.error) return refusal_if_too_old(requests[i]).value_or(last);
       if (wire::claimed_kind(last.body) == files::Working::kKind) unfinished.push_back(std::move(requests[i]));
     }
     requests = std::move(unfinished);
   }
   return last;
+}
+
+std::optional<FileReply> FileLink::refusal_if_too_old(BytesView request) const {
+  // File requests bypass the log, so they depend on the node's program and not on the cluster's feature level.
+  const Level since = requests::row_of(wire::claimed_kind(request).value_or(0)).since;
+  if (!connection_->client().welcomed() || connection_->client().level() >= since) return {};
+  return FileReply{{}, upgrade_required(since).error, Problem::unreachable};
 }
 
 FileReply FileLink::catch_up(GroupId group, Slot& slot) {

@@ -55,6 +55,7 @@ class FileLink {
 
  private:
   ClusterResult<std::vector<std::string>> find_nodes();
+  std::optional<FileReply> refusal_if_too_old(BytesView request) const;
   std::vector<client::Outcome> exchange(GroupId group, wire::CallKind kind, const std::vector<Bytes>& bodies);
 
   Settings settings_;

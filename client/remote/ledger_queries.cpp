@@ -168,6 +168,40 @@ ClusterResult<ledger::Statement> find_statement(Cluster& cluster, const std::str
   return std::move(found->front());
 }
 
+ClusterResult<std::map<std::string, ledger::Statement>> find_statements(Cluster& cluster,
+                                                                        const std::set<std::string>& numbers) {
+  // Fewer documents cost less than a page, and stay far below the rate limit.
+  constexpr std::size_t kWorthAPage = 50;
+  std::map<std::string, ledger::Statement> found;
+  for (const std::string& number : numbers) {
+    if (found.contains(number)) continue;
+    auto one = find_statement(cluster, number);
+    if (!one) return fail(one.error());
+    const ledger::Document& document = found.emplace(number, *std::move(one)).first->second.document;
+    if (numbers.size() - found.size() < kWorthAPage) continue;
+    auto following = cluster.call(ledger::AskDocuments{.sale = document.sale, .after = document.id});
+    if (!following) return fail(following.error());
+    for (ledger::DocumentView& view : following->documents)
+      if (const auto wanted = numbers.find(view.statement.document.number); wanted != numbers.end())
+        found.emplace(*wanted, std::move(view.statement));
+  }
+  return found;
+}
+
+ClusterResult<std::vector<ledger::Statement>> read_consignor_statements(Cluster& cluster,
+                                                                        const std::set<std::uint64_t>& people) {
+  std::vector<ledger::Statement> all;
+  for (auto next = people.begin(); next != people.end();) {
+    payouts::AskConsignorStatements ask;
+    while (next != people.end() && ask.people.size() < payouts::kMaxConsignors) ask.people.push_back(*next++);
+    auto read =
+        read_pages(cluster, ask, &payouts::AskConsignorStatements::after, &payouts::ConsignorStatements::statements);
+    if (!read) return read;
+    move_to_end(all, *read);
+  }
+  return all;
+}
+
 ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale, const std::string& invoice) {
   ledger::Disputes disputes;
   const auto found = cluster.call(payouts::AskDisputedInvoices{sale, invoice});

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,13 @@ ClusterResult<ledger::SaleEntries> read_entries(Cluster& cluster, const std::str
 ClusterResult<std::vector<ledger::Statement>> read_statements(Cluster& cluster, const ledger::AskDocuments& filter);
 /// Fails with ErrorKind::not_found if there is no such document.
 ClusterResult<ledger::Statement> find_statement(Cluster& cluster, const std::string& number);
+/// Has an entry for each number. It fails as find_statement() does. Documents that were issued together take
+/// few requests.
+ClusterResult<std::map<std::string, ledger::Statement>> find_statements(Cluster& cluster,
+                                                                        const std::set<std::string>& numbers);
+/// All settlements of these people, and their corrections.
+ClusterResult<std::vector<ledger::Statement>> read_consignor_statements(Cluster& cluster,
+                                                                        const std::set<std::uint64_t>& people);
 /// The open card disputes of a sale, or of one invoice.
 ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale,
                                               const std::string& invoice = {});

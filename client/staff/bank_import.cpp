@@ -7,6 +7,7 @@
 #include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/bank_accounts.hpp"
 #include "client/staff/bank_lines.hpp"
 #include "client/staff/closing.hpp"
 #include "common/bus/clock.hpp"
@@ -100,11 +101,9 @@ cli::ClusterResult<void> read_payees(cli::Cluster& cluster, const std::set<ledge
         (ledger::balance_of(one) > 0 || std::ranges::any_of(index.records_on({one.document.number}), is_debited)))
       ids->insert(ledger::recipient_of(one.document).person);
   ids->erase(0);
-  for (const people::PersonId person : *ids) {
-    const auto stored = cluster.call(people::AskBankAccount{person});
-    if (!stored && stored.error().kind != cli::ErrorKind::not_found) return cli::fail(stored.error());
-    books.holders[person] = stored ? stored->bank_account.holder : "";
-  }
+  const auto accounts = read_bank_accounts(cluster, *ids);
+  if (!accounts) return cli::fail(accounts.error());
+  for (const auto& [person, stored] : *accounts) books.holders[person] = stored.bank_account.holder;
   return {};
 }
 

@@ -37,28 +37,38 @@ cli::ClusterResult<std::vector<ledger::StatementLine>> read_dismissed_debits(cli
 cli::ClusterResult<DebitsBySettlement> compare_with_dismissed(cli::Cluster& cluster,
                                                               const std::vector<ledger::StatementLine>& debits,
                                                               const std::vector<payouts::DueSettlement>& due) {
-  std::set<std::pair<people::PersonId, std::optional<std::string>>> filters;
+  std::set<people::PersonId> consignors;
+  std::set<std::string> sales_with_typed_names;
   for (const payouts::DueSettlement& one : due)
-    filters.emplace(one.person, one.person == 0 ? std::optional(one.sale) : std::nullopt);
+    if (one.person != 0)
+      consignors.insert(one.person);
+    else
+      sales_with_typed_names.insert(one.sale);
   std::vector<ledger::Statement> documents;
   std::map<std::string, std::size_t> positions;
-  for (const auto& [person, sale] : filters) {
-    auto read = cli::read_statements(cluster, {.sale = sale, .person = person});
-    if (!read) return cli::fail(read.error());
-    for (ledger::Statement& one : *read)
+  const auto add = [&](std::vector<ledger::Statement> read) {
+    for (ledger::Statement& one : read)
       if (is_for_consignor(one.document.kind) && positions.emplace(one.document.number, documents.size()).second)
         documents.push_back(std::move(one));
-  }
+  };
+  for (const std::string& sale : sales_with_typed_names)
+    if (const auto read = cli::read_statements(cluster, {.sale = sale}).map(add); !read) return cli::fail(read.error());
+  if (const auto read = cli::read_consignor_statements(cluster, consignors).map(add); !read)
+    return cli::fail(read.error());
   DebitsBySettlement found;
   std::map<std::string, std::vector<const ledger::StatementLine*>> equal;
   for (const bank::EqualDebit& one : bank::equal_dismissed_debits(debits, documents))
     equal[one.settlement].push_back(one.debit);
+  std::map<std::string, WallTime> openings;
   for (const auto& [number, lines] : equal) {
     const ledger::Document& settlement = documents[positions.at(number)].document;
-    const auto opened = opening_of_sale(cluster, settlement);
-    if (!opened) return cli::fail(opened.error());
+    if (settlement.sale.empty() || !openings.contains(settlement.sale)) {
+      const auto opened = opening_of_sale(cluster, settlement);
+      if (!opened) return cli::fail(opened.error());
+      openings[settlement.sale] = *opened;
+    }
     for (const ledger::StatementLine* debit : lines)
-      if (bank::may_have_paid(*debit, settlement, *opened)) found[number].push_back(debit->id);
+      if (bank::may_have_paid(*debit, settlement, openings[settlement.sale])) found[number].push_back(debit->id);
   }
   return found;
 }

@@ -1,6 +1,7 @@
 #include "client/staff/open_runs.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
@@ -43,6 +44,9 @@ cli::ClusterResult<OpenRuns> open_runs_of(cli::Cluster& cluster, const std::vect
   const auto reserved = read_reserved_settlements(cluster);
   if (!reserved) return cli::fail(reserved.error());
   OpenRuns runs;
+  // An unpaid settlement, and a reserved one of the same consignor.
+  std::vector<std::pair<const ledger::Document*, std::string>> related;
+  std::set<std::string> numbers;
   for (const ledger::Statement& one : statements) {
     const ledger::Document& document = one.document;
     if (const auto own = reserved->runs.find(document.number); own != reserved->runs.end()) runs.insert(*own);
@@ -50,11 +54,14 @@ cli::ClusterResult<OpenRuns> open_runs_of(cli::Cluster& cluster, const std::vect
     const ledger::Party& party = document.party;
     const auto [first, last] = reserved->numbers.equal_range(party.key.is_set() ? party.key.person : party.person);
     for (auto entry = first; entry != last; ++entry) {
-      const auto other = cli::find_statement(cluster, entry->second);
-      if (!other) return cli::fail(other.error());
-      if (other->document.sale == document.sale) runs[document.number] = reserved->runs.at(entry->second);
+      related.emplace_back(&document, entry->second);
+      numbers.insert(entry->second);
     }
   }
+  const auto others = cli::find_statements(cluster, numbers);
+  if (!others) return cli::fail(others.error());
+  for (const auto& [document, other] : related)
+    if (others->at(other).document.sale == document->sale) runs[document->number] = reserved->runs.at(other);
   return runs;
 }
 

@@ -4,11 +4,11 @@
 
 #include "client/print/zones.hpp"
 #include "client/remote/ledger_queries.hpp"
+#include "client/staff/bank_accounts.hpp"
 #include "client/staff/open_debits.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/lot_funds.hpp"
 #include "common/ledger/totals.hpp"
-#include "common/requests/people.hpp"
 #include "common/text/bank_details.hpp"
 #include "common/text/sepa.hpp"
 
@@ -188,23 +188,26 @@ ClusterResult<RunFindings> check_payout_run(cli::Cluster& cluster, const payouts
   if (!own) return cli::fail(own.error());
   if (run.sepa && own->house.iban != run.house.iban)
     add_run_finding(*findings, "house_account_changed", true, 0, "your own bank account has since changed");
+  std::set<people::PersonId> payees;
+  for (const payouts::Payout& payout : run.transfers) payees.insert(payout.person);
+  for (const auto& [number, check] : *checks) payees.insert(check.settlement.person);
+  const auto accounts = read_bank_accounts(cluster, payees);
+  if (!accounts) return cli::fail(accounts.error());
   for (std::uint32_t number = 1; number <= run.transfers.size(); ++number) {
     const payouts::Payout& payout = run.transfers[number - 1];
-    // A merge, or a corrected recipient, can have given a settlement to another person.
-    std::set<people::PersonId> payees{payout.person};
+    const auto differs = [&](people::PersonId payee) {
+      return accounts->at(payee).bank_account != payout.bank_account;
+    };
+    bool has_changed = differs(payout.person);
     for (const payouts::PayoutPart& part : payout.parts) {
       const payouts::PayoutCheck& check = checks->at(part.settlement);
       compare_payout_part(*findings, number, {part.amount, run.total.currency}, check,
                           (*to_refund)[check.settlement.sale]);
-      if (check.settlement.person != 0) payees.insert(check.settlement.person);
+      // A merge, or a corrected recipient, can have given a settlement to another person.
+      has_changed = has_changed || (check.settlement.person != 0 && differs(check.settlement.person));
     }
-    for (const people::PersonId person : payees) {
-      const auto stored = cluster.call(people::AskBankAccount{person});
-      if (!stored && stored.error().kind != ErrorKind::not_found) return cli::fail(stored.error());
-      if (stored && stored->bank_account == payout.bank_account) continue;
+    if (has_changed)
       add_run_finding(*findings, "account_changed", true, number, "the consignor's bank account has since changed");
-      break;
-    }
   }
   return findings;
 }

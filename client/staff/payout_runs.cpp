@@ -1,18 +1,17 @@
 #include "client/staff/payout_runs.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "client/office/books/payout_files.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
+#include "client/staff/bank_accounts.hpp"
 #include "client/staff/bank_lines.hpp"
 #include "client/staff/open_debits.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/directory.hpp"
-#include "common/requests/people.hpp"
 #include "common/text/bank_details.hpp"
 #include "common/text/sepa.hpp"
 
@@ -134,19 +133,16 @@ ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const D
   if (!address) return cli::fail(address.error());
   const auto dismissed = dismissed_debits_by_settlement(cluster);
   if (!dismissed) return cli::fail(dismissed.error());
+  std::set<people::PersonId> payees;
+  for (const payouts::PayoutCheck& one : *checks) payees.insert(one.settlement.person);
+  const auto accounts = read_bank_accounts(cluster, payees);
+  if (!accounts) return cli::fail(accounts.error());
   std::vector<DuePayout> due;
-  std::map<people::PersonId, people::BankAccountNow> accounts{{0, {}}};
   for (const payouts::PayoutCheck& one : *checks) {
     if (one.settlement.balance.minor <= 0) continue;
-    const auto [account, is_new] = accounts.try_emplace(one.settlement.person);
-    if (is_new) {
-      const auto stored = cluster.call(people::AskBankAccount{one.settlement.person});
-      if (!stored && stored.error().kind != ErrorKind::not_found) return cli::fail(stored.error());
-      account->second = stored.value_or(people::BankAccountNow{});
-    }
+    const people::BankAccountNow& account = accounts->at(one.settlement.person);
     due.push_back(
-        due_payout_of(one, account->second,
-                      address->country.empty() && needs_payer_address(own->house, account->second.bank_account)));
+        due_payout_of(one, account, address->country.empty() && needs_payer_address(own->house, account.bank_account)));
     if (const auto debit = dismissed->find(one.settlement.number); debit != dismissed->end())
       due.back().dismissed_debits = debit->second;
     due.back().proposed = is_acceptable(due.back(), {});

@@ -51,13 +51,14 @@ cli::ClusterResult<office::Book> read_open_items(cli::Cluster& cluster, const of
   if (!read) return cli::fail(read.error());
   office::Journal balances;
   office::Statements open;
+  // A correction on a later page can reopen a document that was discarded.
+  std::set<std::string> discarded;
+  for (const auto& [number, item] : items)
+    if (item.documents.empty()) discarded.insert(number);
+  auto reopened = cli::find_statements(cluster, discarded);
+  if (!reopened) return cli::fail(reopened.error());
   for (auto& [number, item] : items) {
-    // A correction on a later page can reopen a document that was discarded.
-    if (item.documents.empty()) {
-      auto reopened = cli::read_statements(cluster, {.number = number});
-      if (!reopened) return cli::fail(reopened.error());
-      item.documents = *std::move(reopened);
-    }
+    if (item.documents.empty()) item.documents.push_back(std::move(reopened->at(number)));
     balances.push_back({.account = ledger::Account::buyers, .amount = item.balance, .original = number});
     for (ledger::Statement& one : item.documents) open.push_back(std::move(one));
   }

@@ -121,12 +121,10 @@ cli::ClusterResult<std::vector<ledger::Statement>> settle_shop(cli::Cluster& clu
     if (const auto settled = settle_batch(cluster, ids, numbers); !settled) return cli::fail(settled.error());
     if (progress) progress(next, due->size());
   }
+  auto found = cli::find_statements(cluster, numbers);
+  if (!found) return cli::fail(found.error());
   std::vector<ledger::Statement> issued;
-  for (const std::string& number : numbers) {
-    auto statement = cli::find_statement(cluster, number);
-    if (!statement) return cli::fail(statement.error());
-    issued.push_back(*std::move(statement));
-  }
+  for (auto& [number, statement] : *found) issued.push_back(std::move(statement));
   return issued;
 }
 

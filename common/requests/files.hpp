@@ -20,6 +20,10 @@ GAVEL_REQUEST(files::AskPermit, files::Permit, Group::directory, kPublic, kNoSub
               secret_except("owner"), kNoRoute);
 GAVEL_REQUEST(files::ReadFile, files::FilePiece, Group::directory, kPublic, kNoSubject, kNotLogged,
               secret_except("offset former"), kNoRoute);
+GAVEL_REQUEST(files::AskPermits, files::Permits, Group::directory, kPublic, kNoSubject, kNotLogged,
+              secret_except("owner"), kNoRoute);
+GAVEL_REQUEST(files::ReadFiles, files::FilePieces, Group::directory, kPublic, kNoSubject, kNotLogged, kAllSecret,
+              kNoRoute);
 GAVEL_REQUEST(files::ExportFile, files::FilePiece, Group::directory, needs(Role::operators, "managing the file store"),
               kNoSubject, kNotLogged, secret_except("offset former"), kNoRoute);
 GAVEL_REQUEST(files::ExportArchive, files::FilePiece, Group::directory, needs(Role::operators, "a backup"), kNoSubject,
@@ -45,5 +49,10 @@ GAVEL_REQUEST(files::AskFileUsers, files::FileUsers, Group::directory,
               kNoRoute);
 GAVEL_REQUEST(files::AskRemovable, files::Done, Group::directory, needs(Role::operators, "managing the file store"),
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+GAVEL_REQUEST(files::FinishRestoreBatch, files::Done, Group::directory,
+              needs(Role::operators, "managing the file store"), kNoSubject, kNotLogged, secret_except("whole"),
+              kNoRoute);
+GAVEL_REQUEST(files::AskLostFiles, files::LostFiles, Group::directory,
+              needs(Role::house, "storing or sending documents"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 
 }  // namespace gavel::requests

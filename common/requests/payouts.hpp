@@ -45,5 +45,9 @@ GAVEL_REQUEST(payouts::AskPayoutChecks, payouts::PayoutChecks, Group::ledger, ne
 GAVEL_REQUEST(payouts::AskDisputedInvoices, payouts::DisputedInvoices, Group::ledger,
               needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/disputed-invoices", "List the invoices whose money is disputed"));
+GAVEL_REQUEST(payouts::AskConsignorStatements, payouts::ConsignorStatements, Group::ledger,
+              needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
+GAVEL_REQUEST(people::AskBankAccounts, people::ListedBankAccounts, Group::people,
+              needs(Role::managers, "reading a bank account"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 
 }  // namespace gavel::requests

@@ -19,6 +19,9 @@ inline constexpr std::size_t kUploadPieceBytes = 60U << 10U;
 inline constexpr std::size_t kReadPieceBytes = 256U << 10U;
 inline constexpr std::size_t kUploadIdBytes = 16;
 inline constexpr std::size_t kListPage = 1000;
+inline constexpr std::size_t kMaxBatchFiles = 200;
+/// The most files in AskPermits or ReadFiles.
+inline constexpr std::size_t kMaxFilesInRead = 64;
 inline constexpr Duration kPermitLifetime = std::chrono::minutes(10);
 /// No file is removed sooner after its upload. The margin beyond a receipt's lifetime allows for clock differences.
 inline constexpr Duration kMinAgeToRemove = 2 * kReceiptLifetime;
@@ -97,6 +100,27 @@ struct ReadFile {
   std::uint64_t offset = 0;
   bool former = false;
   GAVEL_FIELDS(permit, offset, former);
+};
+/// AskPermit for several files. It fails if that would fail for one of them. Response: Permits.
+struct AskPermits {
+  static constexpr std::uint64_t kKind = 1480;
+  static constexpr Level kSince = level_of(Feature::paged_bids);
+  Owner owner;
+  std::vector<Hash> hashes;
+  GAVEL_FIELDS(owner, hashes);
+};
+struct Permits {
+  static constexpr std::uint64_t kKind = 1481;
+  static constexpr Level kSince = level_of(Feature::paged_bids);
+  std::vector<Permit> permits;
+  GAVEL_FIELDS(permits);
+};
+/// Reads the first piece of several files from the current store. Response: FilePieces.
+struct ReadFiles {
+  static constexpr std::uint64_t kKind = 1482;
+  static constexpr Level kSince = level_of(Feature::paged_bids);
+  std::vector<Permit> permits;
+  GAVEL_FIELDS(permits);
 };
 /// ReadFile for operators.
 struct ExportFile {
@@ -192,10 +216,26 @@ struct AskRemovable {
   WallTime written;
   GAVEL_FIELDS(hash, written);
 };
+/// As FinishRestore, for an upload that consists of at most kMaxBatchFiles files. Response: Done.
+struct FinishRestoreBatch {
+  static constexpr std::uint64_t kKind = 1463;
+  static constexpr Level kSince = level_of(Feature::paged_books);
+  Whole whole;
+  std::vector<std::uint64_t> sizes;  ///< Of the files, in their order.
+  GAVEL_FIELDS(whole, sizes);
+};
+/// Makes the node read at most kMaxBatchFiles files of the current store and check their hashes. Response: LostFiles.
+struct AskLostFiles {
+  static constexpr std::uint64_t kKind = 1464;
+  static constexpr Level kSince = level_of(Feature::paged_books);
+  std::vector<Hash> hashes;
+  GAVEL_FIELDS(hashes);
+};
 
-using Request = std::variant<PutPiece, FinishPut, RestoreFilePiece, FinishRestore, AskPermit, ReadFile, ExportFile,
-                             ListFiles, RemoveFile, PrepareStore, CloseFormerStore, CheckStore, AskFilesUsed,
-                             AskFileOwners, ExportArchive, AskFileUsers, AskRemovable>;
+using Request =
+    std::variant<PutPiece, FinishPut, RestoreFilePiece, FinishRestore, AskPermit, ReadFile, ExportFile, ListFiles,
+                 RemoveFile, PrepareStore, CloseFormerStore, CheckStore, AskFilesUsed, AskFileOwners, ExportArchive,
+                 AskFileUsers, AskRemovable, FinishRestoreBatch, AskLostFiles, AskPermits, ReadFiles>;
 
 enum class Problem : std::uint8_t {
   invalid = 0,      ///< The request is wrong, and no node would accept it.
@@ -238,6 +278,13 @@ struct FilePiece {
   Bytes bytes;
   GAVEL_FIELDS(size, bytes);
 };
+/// One piece for each of the first permits, and at least one. It is empty if the node could not read the file.
+struct FilePieces {
+  static constexpr std::uint64_t kKind = 1483;
+  static constexpr Level kSince = level_of(Feature::paged_bids);
+  std::vector<FilePiece> pieces;
+  GAVEL_FIELDS(pieces);
+};
 struct FileList {
   static constexpr std::uint64_t kKind = 1066;
   static constexpr Level kSince = kFilesSince;
@@ -271,9 +318,15 @@ struct FileUsers {
   std::vector<std::string> users;  ///< For each hash, a text such as "lot winter/7". Empty if the group knows none.
   GAVEL_FIELDS(users);
 };
+struct LostFiles {
+  static constexpr std::uint64_t kKind = 1465;
+  static constexpr Level kSince = level_of(Feature::paged_books);
+  std::vector<Hash> hashes;  ///< Those that are missing or corrupt.
+  GAVEL_FIELDS(hashes);
+};
 
 using Response = std::variant<FileRefused, Working, Done, Stored, Permit, FilePiece, FileList, Prepared, FilesUsed,
-                              FileOwners, FileUsers>;
+                              FileOwners, FileUsers, LostFiles, Permits, FilePieces>;
 
 }  // namespace gavel::files
 

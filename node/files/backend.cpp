@@ -62,4 +62,10 @@ Result<void> Contents::for_each_piece(const std::function<Result<void>(std::uint
   return {};
 }
 
+Result<void> Backend::write_all(std::span<const NewObject> objects) {
+  for (const NewObject& object : objects)
+    if (auto written = write(object.key, object.contents); !written) return written;
+  return {};
+}
+
 }  // namespace gavel::files

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,11 @@ struct Contents {
   Result<void> for_each_piece(const std::function<Result<void>(std::uint64_t offset, BytesView piece)>& take) const;
 };
 
+struct NewObject {
+  std::string key;
+  Contents contents;
+};
+
 struct Object {
   std::string key;
   std::uint64_t size = 0;
@@ -46,6 +52,8 @@ class Backend {
   virtual Result<void> create() = 0;
   /// Replaces the object atomically.
   virtual Result<void> write(const std::string& key, const Contents& contents) = 0;
+  /// Replaces each object atomically. After a failure, any of them may have been written.
+  virtual Result<void> write_all(std::span<const NewObject> objects);
   /// Fails with ErrorCode::not_found if there is no such object.
   virtual Result<FilePiece> read(const std::string& key, std::uint64_t offset, std::size_t length) = 0;
   virtual Result<Listing> list(const std::string& prefix, const std::string& after, std::size_t limit) = 0;

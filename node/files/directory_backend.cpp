@@ -1,11 +1,16 @@
 // A store in a directory. A key is a relative path. A write goes to a temporary file, which is synced and then renamed.
+#include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <filesystem>
+#include <set>
 #include <system_error>
 #include <utility>
 
@@ -34,11 +39,34 @@ WallTime modified(const struct stat& status) {
 
 std::string parent_of(const std::string& path) { return fs::path(path).parent_path().string(); }
 
-/// Also syncs the parent of a directory that exists, because another thread may have just created it.
 Result<void> make_directory(const std::string& path) {
   if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return path_failure("create", path);
-  return store::sync_directory(parent_of(path));
+  return {};
 }
+
+/// Syncs many files with one call. Open it before writing them, because it reports only later errors.
+class FileSystem {
+ public:
+  explicit FileSystem(const std::string& path) : fd_(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
+    // A network or FUSE file system may ignore syncfs().
+    constexpr std::array<std::uint32_t, 5> kLocal{EXT4_SUPER_MAGIC, XFS_SUPER_MAGIC, BTRFS_SUPER_MAGIC,
+                                                  OVERLAYFS_SUPER_MAGIC, TMPFS_MAGIC};
+    struct statfs disk {};
+    can_sync_ = ::fstatfs(fd_, &disk) == 0 && std::ranges::count(kLocal, static_cast<std::uint32_t>(disk.f_type)) > 0;
+  }
+  ~FileSystem() {
+    if (fd_ >= 0) ::close(fd_);
+  }
+  FileSystem(const FileSystem&) = delete;
+  FileSystem& operator=(const FileSystem&) = delete;
+
+  bool can_sync() const { return can_sync_; }
+  bool sync() const { return ::syncfs(fd_) == 0; }
+
+ private:
+  int fd_;
+  bool can_sync_ = false;
+};
 
 class DirectoryBackend final : public Backend {
  public:
@@ -47,21 +75,14 @@ class DirectoryBackend final : public Backend {
   Result<void> create() override { return create(root_); }
 
   Result<void> write(const std::string& key, const Contents& contents) override {
-    if (auto room = check_free_space(root_, contents.size); !room) return room;
-    for (auto slash = key.find('/'); slash != std::string::npos; slash = key.find('/', slash + 1))
-      if (auto made = make_directory(path_of(key.substr(0, slash))); !made) return made;
-    if (::mkdir(path_of("tmp").c_str(), 0700) != 0 && errno != EEXIST) return path_failure("create", path_of("tmp"));
-    remove_abandoned();
+    return write_all(std::array{NewObject{key, contents}});
+  }
 
-    const std::string temporary = path_of("tmp/" + to_hex(bus::random_bytes(kUploadIdBytes)));
-    const std::string path = path_of(key);
-    auto file = store::File::open(temporary, true, nullptr);
-    if (!file) return failed(file.error());
-    auto done = contents.for_each_piece([&](std::uint64_t at, BytesView piece) { return file->write(at, piece); });
-    if (done) done = file->sync();
-    if (done && ::rename(temporary.c_str(), path.c_str()) != 0) done = path_failure("write", path);
-    if (done) return store::sync_directory(parent_of(path));
-    ::unlink(temporary.c_str());
+  Result<void> write_all(std::span<const NewObject> objects) override {
+    std::vector<std::string> temporaries;
+    auto done = write_and_rename(objects, temporaries);
+    if (!done)
+      for (const std::string& path : temporaries) ::unlink(path.c_str());
     return done;
   }
 
@@ -98,7 +119,46 @@ class DirectoryBackend final : public Backend {
   static Result<void> create(const std::string& path) {
     if (::access(path.c_str(), F_OK) == 0) return {};
     if (auto parent = create(parent_of(path)); !parent) return parent;
-    return make_directory(path);
+    if (auto made = make_directory(path); !made) return made;
+    return store::sync_directory(parent_of(path));
+  }
+
+  /// All contents are durable before the first file gets its name, so a crash leaves no partial file under a key.
+  Result<void> write_and_rename(std::span<const NewObject> objects, std::vector<std::string>& temporaries) {
+    std::uint64_t bytes = 0;
+    std::set<std::string> folders;
+    for (const auto& [key, contents] : objects) {
+      bytes += contents.size;
+      for (auto slash = key.find('/'); slash != std::string::npos; slash = key.find('/', slash + 1))
+        folders.insert(path_of(key.substr(0, slash)));
+    }
+    if (auto room = check_free_space(root_, bytes); !room) return room;
+    for (const std::string& folder : folders)
+      if (auto made = make_directory(folder); !made) return made;
+    if (auto made = make_directory(path_of("tmp")); !made) return made;
+    remove_abandoned();
+
+    // Syncing the whole file system also waits for other programs' writes, so it does not pay for one file.
+    const FileSystem disk(path_of("tmp"));
+    const bool together = objects.size() > 1 && disk.can_sync();
+    for (const auto& [key, contents] : objects) {
+      temporaries.push_back(path_of("tmp/" + to_hex(bus::random_bytes(kUploadIdBytes))));
+      auto file = store::File::open(temporaries.back(), true, nullptr);
+      if (!file) return failed(file.error());
+      auto done = contents.for_each_piece([&](std::uint64_t at, BytesView piece) { return file->write(at, piece); });
+      if (done && !together) done = file->sync();
+      if (!done) return done;
+    }
+    if (together && !disk.sync()) return path_failure("sync", root_);
+    for (std::size_t i = 0; i < objects.size(); ++i)
+      if (const std::string path = path_of(objects[i].key); ::rename(temporaries[i].c_str(), path.c_str()) != 0)
+        return path_failure("write", path);
+    if (together) return disk.sync() ? Result<void>() : path_failure("sync", root_);
+    // This includes the parents of existing folders, because another thread may have just created one.
+    folders.insert(root_);
+    for (const std::string& folder : folders)
+      if (auto synced = store::sync_directory(folder); !synced) return synced;
+    return {};
   }
 
   /// Removes what a process left behind when it died during a write.

@@ -97,29 +97,36 @@ bool Store::is_new() {
   return label && !label->objects.empty() && label->now - label->objects.front().written < kNewStoreAge;
 }
 
-Result<bool> Store::put(const Contents& contents) {
-  const std::string key = key_of(contents.sha256);
-  if (auto written = backend_.write(key, contents); !written) {
-    // A store that this node does not find has its own finding, or is on another machine.
-    if (failed_write_ != nullptr && written.error().code != ErrorCode::not_found)
-      *failed_write_ = FailedWrite{location_, contents.sha256, contents.size, written.error().message};
-    return failed(written.error());
-  }
-
+Result<bool> Store::has_survived(const Contents& contents) {
   const auto markers = backend_.list(marker_prefix(contents.sha256), "", kListPage);
   if (!markers) return failed(markers.error());
   for (const Object& marker : markers->objects) {
     if (markers->now - marker.written < kMarkerLifetime) return false;
     if (auto removed = backend_.remove(marker.key); !removed) return failed(removed.error());
   }
-  const auto stored = backend_.list(key, "", 1);
+  const auto stored = backend_.list(key_of(contents.sha256), "", 1);
   if (!stored) return failed(stored.error());
+  return !stored->objects.empty() && stored->objects.front().size == contents.size;
+}
 
-  // A move closes the store before it lists the files. If the store is still open, that list will include this file.
+Result<bool> Store::put_all(std::span<const Contents> files) {
+  std::vector<NewObject> objects;
+  for (const Contents& contents : files) objects.push_back({key_of(contents.sha256), contents});
+  if (auto written = backend_.write_all(objects); !written) {
+    const Contents& largest = *std::ranges::max_element(files, {}, &Contents::size);
+    // A store that this node does not find has its own finding, or is on another machine.
+    if (failed_write_ != nullptr && written.error().code != ErrorCode::not_found)
+      *failed_write_ = FailedWrite{location_, largest.sha256, largest.size, written.error().message};
+    return failed(written.error());
+  }
+  for (const Contents& contents : files)
+    if (auto survived = has_survived(contents); !survived || !*survived) return survived;
+
+  // A move closes the store before it lists the files. If the store is still open, that list will include these files.
   const auto label = own_label();
   if (!label) return failed(label.error());
   if (!label->open) return fail(ErrorCode::not_found, "the files have moved away from " + location_.address);
-  return !stored->objects.empty() && stored->objects.front().size == contents.size;
+  return true;
 }
 
 bool Store::accepts(const FailedWrite& write) {
@@ -133,6 +140,21 @@ bool Store::accepts(const FailedWrite& write) {
 
 Result<FilePiece> Store::read(const Hash& hash, std::uint64_t offset) {
   return backend_.read(key_of(hash), offset, kReadPieceBytes);
+}
+
+Result<bool> Store::is_intact(const Hash& hash) {
+  auto piece = read(hash, 0);
+  if (!piece && piece.error().code == ErrorCode::not_found) return false;
+  if (!piece) return failed(piece.error());
+  if (piece->size > kMaxFileBytes) return false;
+  std::uint64_t start = 0;
+  const auto contents = Contents::of(piece->size, [&](std::uint64_t offset, std::size_t length) -> Result<Bytes> {
+    if (offset >= start + piece->bytes.size()) piece = read(hash, start = offset);
+    if (!piece) return failed(piece.error());
+    return piece->bytes.substr(offset - start, length);
+  });
+  if (!contents) return failed(contents.error());
+  return contents->sha256 == hash;
 }
 
 Result<FileList> Store::list(const Hash& after) {

@@ -13,6 +13,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 
 #include "node/files/backend.hpp"
@@ -48,7 +49,9 @@ class Store {
   bool is_new();
 
   /// True: the file is durable, and stays for at least kMinAgeToRemove. False: a removal interfered, so try again.
-  Result<bool> put(const Contents& contents);
+  Result<bool> put(const Contents& contents) { return put_all({&contents, 1}); }
+  /// The same for at least one file.
+  Result<bool> put_all(std::span<const Contents> files);
   /// Whether that write would now succeed. It writes and removes an object beside the file.
   bool accepts(const FailedWrite& write);
   Result<FilePiece> read(const Hash& hash, std::uint64_t offset);
@@ -60,6 +63,8 @@ class Store {
   Result<bool> is_inherited(const Hash& hash);
   /// Marks a file as inherited.
   Result<void> keep(const Hash& hash);
+  /// Reads the whole file. False: it is missing, or does not match its hash.
+  Result<bool> is_intact(const Hash& hash);
   /// Returns whether it removed the file.
   Result<bool> remove(const Hash& hash, WallTime written);
 
@@ -72,6 +77,8 @@ class Store {
   Result<Label> read_label();
   Result<Label> own_label();
   Result<void> write_label(const Label& label);
+  /// Whether no removal has interfered with a file that was just written.
+  Result<bool> has_survived(const Contents& contents);
 
   Backend& backend_;
   Location location_;

@@ -30,6 +30,11 @@ Bytes refusal_for(const Error& error) {
       FileRefused{error.code == ErrorCode::not_found ? Problem::unreachable : Problem::failed, error.message});
 }
 
+Bytes upload_refusal(const Error& error) {
+  return error.code == ErrorCode::corrupt ? encoded(FileRefused{Problem::start_again, error.message})
+                                          : refusal_for(error);
+}
+
 Bytes done_or_refusal(const Result<void>& result) { return result ? encoded(Done{true}) : refusal_for(result.error()); }
 
 /// A client sends the default region if the operator names none.
@@ -38,6 +43,19 @@ Location with_known_region(Location location, const std::string& credentials_fil
   if (const auto known = read_s3_credentials(credentials_file, location.address); known && !known->region.empty())
     location.region = known->region;
   return location;
+}
+
+/// Stops early, so that the response stays small and a slow store does not occupy the worker for long.
+FilePieces first_pieces(Store& store, const std::vector<Permit>& permits) {
+  constexpr std::size_t kEnoughBytes = std::size_t{1} << 20U;
+  const TimePoint stop = bus::steady_now() + 100ms;
+  FilePieces found;
+  std::size_t bytes = 0;
+  for (const Permit& permit : permits) {
+    bytes += found.pieces.emplace_back(store.read(permit.hash, 0).value_or(FilePiece{})).bytes.size();
+    if (bytes >= kEnoughBytes || bus::steady_now() > stop) break;
+  }
+  return found;
 }
 
 /// Scaled photographs have these formats. Documents and archives have others.
@@ -83,11 +101,10 @@ Bytes TaskRunner::run(const host::FileTask& task) {
       *request,
       [&](const wire::OneOf<PutPiece, RestoreFilePiece> auto& put) { return add_piece(task.store, put.piece); },
       [&](const FinishPut& put) { return finish(task, put.whole); },
-      [&](const FinishRestore& put) {
-        // A node that cannot read the former store cannot tell, and keeping a file is the safe choice.
-        if (task.former && store_at(*task.former).is_inherited(put.whole.hash).value_or(true))
-          if (const auto kept = store_at(task.store).keep(put.whole.hash); !kept) return refusal_for(kept.error());
-        return finish(task, put.whole);
+      [&](const FinishRestore& put) { return restore(task, put.whole, {put.whole.size}); },
+      [&](const FinishRestoreBatch& put) { return restore(task, put.whole, put.sizes); },
+      [&](const AskLostFiles& ask) {
+        return with_checked_store([&](Store& store) { return find_lost(store, ask.hashes); });
       },
       [&](const ExportArchive& get) {
         const auto piece = read_own_archive(paths_.data_directory, get);
@@ -96,6 +113,9 @@ Bytes TaskRunner::run(const host::FileTask& task) {
                                    piece.error().message});
       },
       [&](const ReadFile& get) { return read(task.store, get.permit.hash, get.offset); },
+      [&](const ReadFiles& get) {
+        return with_checked_store([&](Store& store) { return encoded(first_pieces(store, get.permits)); });
+      },
       [&](const ExportFile& get) { return read(task.store, get.hash, get.offset); },
       [&](const PrepareStore& prepare) {
         const auto prepared =
@@ -124,7 +144,7 @@ Bytes TaskRunner::run(const host::FileTask& task) {
           return claim_store(paths_.data_directory, task.store) ? done_or_refusal(store.close()) : encoded(Done{false});
         });
       },
-      [](const wire::OneOf<AskPermit, AskFilesUsed, AskFileOwners, AskFileUsers> auto&) {
+      [](const wire::OneOf<AskPermit, AskPermits, AskFilesUsed, AskFileOwners, AskFileUsers> auto&) {
         GAVEL_CHECK(false, "the gateway responds to these requests itself");
         return Bytes();
       });
@@ -165,9 +185,7 @@ bool TaskRunner::depends_on_this_machine(const host::FileTask& task) {
 
 Bytes TaskRunner::finish(const host::FileTask& task, const Whole& whole) {
   const auto contents = uploads_.finish(whole);
-  if (!contents && contents.error().code == ErrorCode::corrupt)
-    return encoded(FileRefused{Problem::start_again, contents.error().message});
-  if (!contents) return refusal_for(contents.error());
+  if (!contents) return upload_refusal(contents.error());
   Store store = store_at(task.store);
   // Copying a lot uploads its photographs again, which adds no file.
   if (!task.peers.empty() && is_photograph(*contents) && !store.read(whole.hash, 0) && depends_on_this_machine(task))
@@ -175,8 +193,44 @@ Bytes TaskRunner::finish(const host::FileTask& task, const Whole& whole) {
                                "cannot add photographs: the file store is a directory that only one of the cluster's "
                                "machines has, so they would be lost with its disk. Move the store to a bucket or a "
                                "shared folder: set files.store in house.toml, or run gavel files move LOCATION"});
+  return put_all(store, {&*contents, 1});
+}
+
+Bytes TaskRunner::restore(const host::FileTask& task, const Whole& whole, const std::vector<std::uint64_t>& sizes) {
+  const auto upload = uploads_.finish(whole);
+  if (!upload) return upload_refusal(upload.error());
+  std::vector<Contents> files;
+  std::uint64_t start = 0;
+  for (const std::uint64_t size : sizes) {
+    const auto read = [&upload, start](std::uint64_t at, std::size_t length) {
+      return upload->read(start + at, length);
+    };
+    auto file = Contents::of(size, read);
+    if (!file) return refusal_for(file.error());
+    // A node that cannot read the former store cannot tell, and keeping a file is the safe choice.
+    if (task.former && store_at(*task.former).is_inherited(file->sha256).value_or(true))
+      if (const auto kept = store_at(task.store).keep(file->sha256); !kept) return refusal_for(kept.error());
+    files.push_back(*std::move(file));
+    start += size;
+  }
+  Store store = store_at(task.store);
+  return put_all(store, files);
+}
+
+Bytes TaskRunner::find_lost(Store& store, const std::vector<Hash>& hashes) {
+  LostFiles lost;
+  for (const Hash& hash : hashes) {
+    if (stop_) return encoded(FileRefused{Problem::unreachable, "this node is stopping"});
+    const auto intact = store.is_intact(hash);
+    if (!intact) return refusal_for(intact.error());
+    if (!*intact) lost.hashes.push_back(hash);
+  }
+  return encoded(lost);
+}
+
+Bytes TaskRunner::put_all(Store& store, std::span<const Contents> files) {
   for (int attempt = 1; attempt <= kPutAttempts && !stop_; ++attempt) {
-    const auto stored = store.put(*contents);
+    const auto stored = store.put_all(files);
     if (!stored) return refusal_for(stored.error());
     if (*stored) return encoded(Done{true});
     std::this_thread::sleep_for(attempt * 50ms);

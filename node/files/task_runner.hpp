@@ -5,8 +5,10 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "node/files/sale_archives.hpp"
 #include "node/files/store.hpp"
@@ -39,6 +41,10 @@ class TaskRunner {
   Bytes remove(const host::FileTask& task, Store& store, const RemoveFile& file, bool dry_run);
   Bytes add_piece(const Location& location, const Piece& piece);
   Bytes finish(const host::FileTask& task, const Whole& whole);
+  /// The upload consists of files of these sizes.
+  Bytes restore(const host::FileTask& task, const Whole& whole, const std::vector<std::uint64_t>& sizes);
+  Bytes put_all(Store& store, std::span<const Contents> files);
+  Bytes find_lost(Store& store, const std::vector<Hash>& hashes);
   bool depends_on_this_machine(const host::FileTask& task);
   Bytes read(const Location& location, const Hash& hash, std::uint64_t offset);
   Bytes set_up_default(const host::FileTask& task) const;

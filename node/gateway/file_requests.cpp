@@ -1,6 +1,7 @@
 #include "node/gateway/file_requests.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 #include <utility>
 
@@ -54,11 +55,36 @@ class FileRequests::Decision {
     const WallTime expires = now_.wall + files::kReceiptLifetime;
     on_success = file_response(files::Stored{access::sealed_receipt(setting_.secret, finish.whole.hash, expires)});
   }
-  void operator()(const files::AskPermit& ask) { permit(ask.owner, ask.hash); }
+  void operator()(const files::FinishRestoreBatch& finish) {
+    const auto is_size = [](std::uint64_t size) { return size > 0 && size <= files::kMaxFileBytes; };
+    if (finish.sizes.size() > files::kMaxBatchFiles || !std::ranges::all_of(finish.sizes, is_size) ||
+        std::reduce(finish.sizes.begin(), finish.sizes.end()) != finish.whole.size)
+      return refuse(Problem::invalid, "a batch must have at most 200 files, whose sizes add up to that of the upload");
+    on_whole(finish.whole);
+  }
+  void operator()(const files::AskLostFiles& ask) {
+    if (ask.hashes.size() > files::kMaxBatchFiles)
+      return refuse(Problem::invalid, "a request may name at most 200 files");
+    if (std::ranges::all_of(ask.hashes, [this](const files::Hash& hash) { return is_hash(hash); })) use_store(false);
+  }
+  void operator()(const files::AskPermit& ask) {
+    if (may_read(ask.owner, ask.hash)) response = file_response(permit_for(ask.hash));
+  }
+  void operator()(const files::AskPermits& ask) {
+    if (!is_file_count(ask.hashes.size())) return;
+    files::Permits all;
+    for (const files::Hash& hash : ask.hashes) {
+      if (!may_read(ask.owner, hash)) return;
+      all.permits.push_back(permit_for(hash));
+    }
+    response = file_response(all);
+  }
   void operator()(const files::ReadFile& read) {
-    if (!access::has_valid_seal(setting_, read.permit) || read.permit.expires < now_.wall)
-      return refuse(Problem::start_again, "the permit to read the file is invalid or has expired; ask for a new one");
-    on_read(read.permit.hash, read.offset, read.former);
+    if (is_valid(read.permit)) on_read(read.permit.hash, read.offset, read.former);
+  }
+  void operator()(const files::ReadFiles& read) {
+    const auto is_usable = [this](const files::Permit& permit) { return is_valid(permit) && is_hash(permit.hash); };
+    if (is_file_count(read.permits.size()) && std::ranges::all_of(read.permits, is_usable)) use_store(false);
   }
   void operator()(const files::ExportFile& read) { on_read(read.hash, read.offset, read.former); }
   void operator()(const files::ExportArchive& read) {
@@ -128,6 +154,17 @@ class FileRequests::Decision {
   bool is_hash(const files::Hash& hash) {
     if (hash.size() != files::kHashBytes) refuse(Problem::invalid, "a file's hash must have 32 bytes");
     return hash.size() == files::kHashBytes;
+  }
+
+  bool is_file_count(std::size_t count) {
+    if (count == 0 || count > files::kMaxFilesInRead) refuse(Problem::invalid, "a request must name 1 to 64 files");
+    return response.empty();
+  }
+
+  bool is_valid(const files::Permit& permit) {
+    if (!access::has_valid_seal(setting_, permit) || permit.expires < now_.wall)
+      refuse(Problem::start_again, "the permit to read the file is invalid or has expired; ask for a new one");
+    return response.empty();
   }
 
   /// Keeps a file that is part of an archive. While an archived sale is not stored, any file may be its photograph.
@@ -230,20 +267,24 @@ class FileRequests::Decision {
     return nullptr;
   }
 
-  void permit(const files::Owner& owner, const files::Hash& hash) {
-    if (!is_hash(hash) || !has_store()) return;
+  bool may_read(const files::Owner& owner, const files::Hash& hash) {
+    if (!is_hash(hash) || !has_store()) return false;
     const Guard::Staff staff = requests_.guard_.is_staff(now_, client_, effects_);
     if (requests_.guard_.is_draft(owner.group) && !staff.yes) {
       wait = staff.doubt;
-      return refuse(Problem::not_found, kNoSuchFile);
+      refuse(Problem::not_found, kNoSuchFile);
+      return false;
     }
-    if (const Photo* cover = requests_.archives_.cover_of(owner.group); cover == nullptr || !cover->has_file(hash)) {
-      const auto* machine = state_or_archive_of(owner.group);
-      if (!machine) return;
-      if (!machine->shows_file(owner.key, hash, staff.yes)) return refuse(Problem::not_found, kNoSuchFile);
-    }
-    const WallTime expires = now_.wall + files::kPermitLifetime;
-    response = file_response(access::sealed_permit(setting_.secret, hash, expires));
+    if (const Photo* cover = requests_.archives_.cover_of(owner.group); cover && cover->has_file(hash)) return true;
+    const auto* machine = state_or_archive_of(owner.group);
+    if (!machine) return false;
+    if (machine->shows_file(owner.key, hash, staff.yes)) return true;
+    refuse(Problem::not_found, kNoSuchFile);
+    return false;
+  }
+
+  files::Permit permit_for(const files::Hash& hash) const {
+    return access::sealed_permit(setting_.secret, hash, now_.wall + files::kPermitLifetime);
   }
 
   FileRequests& requests_;

@@ -36,15 +36,18 @@ void compare_consignor_of(const DocumentRow& row, const DocumentTable& documents
 
 }  // namespace
 
-std::vector<StatementLine> unexplained_among(std::vector<StatementLine> open, const Store& store) {
+std::vector<StatementLine> UnexplainedDebits::among(std::vector<StatementLine> open) {
   std::erase_if(open, [](const StatementLine& line) { return !is_unmatched_debit(line); });
   if (open.empty()) return open;
-  const DocumentTable& documents = store.documents();
-  EqualAmounts amounts;
-  std::set<DocumentId> compared;
-  for (auto rows = documents.select({}); !rows.empty(); rows = documents.select({.after = rows.back().id}))
-    for (const DocumentRow& row : rows) compare_consignor_of(row, documents, compared, amounts);
-  std::erase_if(open, [&amounts](const StatementLine& line) { return !amounts.held_by(line).empty(); });
+  if (!amounts_) {
+    const DocumentTable& documents = store_.documents();
+    EqualAmounts all;
+    std::set<DocumentId> compared;
+    for (auto rows = documents.select({}); !rows.empty(); rows = documents.select({.after = rows.back().id}))
+      for (const DocumentRow& row : rows) compare_consignor_of(row, documents, compared, all);
+    amounts_ = std::move(all);
+  }
+  std::erase_if(open, [this](const StatementLine& line) { return !amounts_->held_by(line).empty(); });
   return open;
 }
 

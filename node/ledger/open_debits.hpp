@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 
 #include "common/ledger/equal_amounts.hpp"
@@ -11,8 +12,18 @@
 
 namespace gavel::ledger {
 
-/// The open debits that fit nothing, not even by their amount. This can read every settlement.
-std::vector<StatementLine> unexplained_among(std::vector<StatementLine> open, const Store& store);
+/// Finds the open debits that fit nothing, not even by their amount. It reads every settlement at most once, so discard
+/// it when the ledger changes.
+class UnexplainedDebits {
+ public:
+  explicit UnexplainedDebits(const Store& store) : store_(store) {}
+
+  std::vector<StatementLine> among(std::vector<StatementLine> open);
+
+ private:
+  const Store& store_;
+  std::optional<EqualAmounts> amounts_;
+};
 
 /// Reads the open debits once. Use it within one command or query.
 class OpenDebits {

@@ -102,7 +102,7 @@ class PayoutBook::Runs {
                   "a SEPA file needs the house's IBAN and account holder. Set them with gavel ledger house --iban IBAN "
                   "--account-holder NAME");
     if (has(context.level, Feature::explained_debits))
-      if (const auto debits = unexplained_among(store_.lines().open_debits(), store_); !debits.empty())
+      if (const auto debits = UnexplainedDebits(store_).among(store_.lines().open_debits()); !debits.empty())
         return fail("debits_unexplained"_code, "cannot create the run, because " + describe_unexplained(debits));
     const auto plan = plan_payout_run(store_, create, context.time);
     if (!plan) return tl::unexpected(plan.error());
@@ -220,6 +220,27 @@ class PayoutBook::Runs {
       if (const Amount amount = disputed_amount(store_, row.id, payment::DisputeState::open, kLevel); amount > 0)
         found.invoices.push_back({row.id, amount});
     return found;
+  }
+
+  Result<payouts::ConsignorStatements> on(const payouts::AskConsignorStatements& ask) const {
+    if (ask.people.size() > payouts::kMaxConsignors)
+      return fail("batch_too_large"_code, "one request can read the settlements of at most 200 people");
+    std::map<DocumentId, DocumentRow> found;
+    for (const people::PersonId person : ask.people)
+      if (person != 0)
+        for (DocumentRow& row : store_.documents().select({.person = person, .after = ask.after}))
+          found.emplace(row.id, std::move(row));
+    // Each person's rows are only a page, so their union is complete for only that many rows.
+    std::vector<DocumentRow> rows;
+    for (auto one = found.begin(); one != found.end() && rows.size() < DocumentTable::kPage; ++one)
+      rows.push_back(std::move(one->second));
+    const DocumentId next = rows.size() == DocumentTable::kPage ? rows.back().id : 0;
+    std::erase_if(rows, [](const DocumentRow& row) { return row.position != 0; });
+    Documents page = store_.page_of(rows);
+    payouts::ConsignorStatements listed{.next = page.next != 0 ? page.next : next};
+    for (DocumentView& view : page.documents)
+      if (is_for_consignor(view.statement.document.kind)) listed.statements.push_back(std::move(view.statement));
+    return listed;
   }
 
   Result<PayoutRun> on(const payouts::AskPayoutRun& ask) const { return find(ask.run); }

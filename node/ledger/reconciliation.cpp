@@ -61,13 +61,17 @@ std::optional<Bytes> Reconciliation::query(BytesView bytes) const {
 
 StatementLines Reconciliation::page(const AskStatementLines& ask) const {
   StatementLines found = store_.lines().page({.after = ask.after, .only_open = ask.only_open || ask.only_unexplained});
-  if (ask.only_unexplained) found.lines = unexplained_among(std::move(found.lines), store_);
+  if (ask.only_unexplained) {
+    if (!unexplained_) unexplained_.emplace(store_);
+    found.lines = unexplained_->among(std::move(found.lines));
+  }
   for (StatementLine& line : found.lines)
     for (std::uint64_t& person : line.people) person = store_.parties().resolve(PartyKey::of_person(person)).person;
   return found;
 }
 
 void Reconciliation::follow(const Context& context, BytesView command, std::uint64_t last_payment) {
+  unexplained_.reset();
   if (!has(context.level, Feature::open_bank_lines)) return;
   if (wire::claimed_kind(command) != BookBankLines::kKind) return linker().link_new_payments(last_payment);
   const wire::Decoded<BankCommand> message(command, context.level);

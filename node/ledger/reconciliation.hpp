@@ -4,6 +4,7 @@
 
 #include "node/ledger/bank_lines.hpp"
 #include "node/ledger/line_linker.hpp"
+#include "node/ledger/open_debits.hpp"
 #include "node/ledger/shop_credits.hpp"
 
 namespace gavel::ledger {
@@ -55,6 +56,7 @@ class Reconciliation {
   const PayoutBook& runs_;
   ProceedsBook& proceeds_;
   ShopCredits& credits_;
+  mutable std::optional<UnexplainedDebits> unexplained_;  ///< Serves all queries until the next command.
 };
 
 }  // namespace gavel::ledger

@@ -70,6 +70,15 @@ class BankAccounts final : public Part {
     return person ? wire::encode_any(BankAnswer(account_of(person->id))) : wire::encode_as<Answer>(unknown_person());
   }
 
+  Bytes answer(const AskBankAccounts& ask) const {
+    if (ask.people.size() > kMaxBankAccounts)
+      return wire::encode_as<Answer>(with_code(
+          "batch_too_large"_code, Refused{Refusal::malformed, "one request can read at most 500 bank accounts"}));
+    ListedBankAccounts found;
+    for (const PersonId id : ask.people) found.accounts.push_back(account_of(records_.find(id).value_or(Person{}).id));
+    return wire::encode_any(BankAnswer(std::move(found)));
+  }
+
   BankAccountNow account_of(PersonId person) const {
     const BankAccountRow row = rows_.find(person).value_or(BankAccountRow{});
     return {{row.holder, row.number, row.bank}, row.changed};

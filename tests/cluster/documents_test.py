@@ -187,6 +187,16 @@ class Documents(KeyedClusterTest):
         self.addCleanup(self.cluster.mail.kill)
         self.assertEqual(list(self.attachments("sue@", "Settlement correction winter-S0002")), ["winter-S0002.pdf"])
 
+    def test_only_own_files(self) -> None:
+        """a command stores the PDFs of the documents that it issues, and not the sale's other missing ones"""
+        self.sell_two_lots()
+        self.typed("sale bill winter", program=pathlib.Path(shutil.copy(self.cluster.programs / "gavel", self.directory)))
+        for line, stored in (("sale export winter invoices one.pdf --bidder ann", 0), ("ledger credit winter-0001 --reason Typo", 1),
+                             ("sale bill winter --bidder ann --reissue", 2), ("ledger settle winter", 3),
+                             ("lot cancel winter/2 --reason Fake --yes", 5), ("ledger pdf --store-missing", 7)):
+            self.typed(line)
+            self.assertEqual(len(self.stored_pdfs()), stored, line)
+
     def check_privacy(self, invoice: bytes) -> None:
         self.assertEqual(self.issued("winter-0001", "ann"), invoice)
         self.typed("ledger pdf winter-0001", NOT_FOUND, "bob")

@@ -4,7 +4,10 @@ import csv
 import datetime
 import re
 import shutil
+import time
+import urllib.request
 from decimal import Decimal
+from typing import Any
 from xml.etree import ElementTree
 
 from patient_cluster import PATIENCE
@@ -77,6 +80,54 @@ class MonthEnd(PayoutTest):
             iban(person): Decimal("0.9") * sum(price for seller, _, price in lots if seller == person) for person in range(1, 81)})
         self.typed("ledger payouts confirm 1")
         self.assertEqual(self.balances(), {})
+
+
+class ManyConsignors(PayoutTest):
+    OPTIONS = (*PayoutTest.OPTIONS, "--metrics", "127.0.0.1")
+    COUNT = 210
+
+    def requests(self) -> int:
+        time.sleep(0.15)  # A node reuses its metrics for 100 ms.
+        with urllib.request.urlopen(self.cluster.node(1).card()["metrics"], timeout=PATIENCE) as response:
+            return int(re.findall(r"^gavel_calls_total (\d+)", response.read().decode(), re.M)[0])
+
+    def in_few_requests(self, line: str) -> Any:
+        before = self.requests()
+        result = self.data(line)
+        used = self.requests() - before
+        self.say(f"{used} requests")
+        self.assertLess(used, self.COUNT, line)
+        return result
+
+    def test_requests(self) -> None:
+        """no command of the books asks once for each consignor, document or file"""
+        self.typed(HOUSE)
+        self.add_people(self.COUNT, 1)
+        self.hold_sale("may", [(seller, self.COUNT + 1, 100) for seller in range(1, self.COUNT + 1)])
+        self.typed("sale paid may-0001 --by bank")
+        today = datetime.datetime.now(datetime.timezone.utc).date()
+        statement = self.write("bank.csv", "Date,Amount,Name,Text", [f"{today},-90.00,,Cheque 1"])
+        self.in_few_requests(f"ledger bank import {statement} --yes")
+        self.typed("ledger bank dismiss 1 --yes")
+        self.assertEqual(len(self.in_few_requests("ledger payouts due")), self.COUNT)
+        numbers = [f"may-S{number:04}" for number in range(1, self.COUNT + 1)]
+        self.in_few_requests("ledger payouts create --new-accounts --only " + ",".join(numbers))
+        self.in_few_requests("ledger payouts export 1")
+        self.typed(f"person bank {self.COUNT} --holder Weiß --number {iban(999)} --yes")
+        self.assertRegex(self.typed("ledger payouts export 1 --to again.xml", REJECTED), f"transfer {self.COUNT}: .*account has since changed")
+        self.assertEqual([row["document"] for row in self.in_few_requests("ledger send " + " ".join(numbers))], numbers)
+
+        files = {file: file.read_bytes() for file in self.directory.glob("n1-files/*/files/*/*")}
+        self.assertEqual(len(files), self.COUNT + 1)
+        self.typed("cluster backup --to all.gavel")
+        missing, corrupt, *_ = files
+        missing.unlink()
+        corrupt.write_bytes(files[corrupt][:-1] + b"?")
+        self.assertEqual(self.in_few_requests("ledger pdf --store-missing"), {"stored": 2, "missing": 0})
+        for file in files:
+            file.unlink(missing_ok=True)
+        self.assertEqual(self.in_few_requests("cluster restore all.gavel --files"), {"files": len(files)})
+        self.assertEqual({file: file.read_bytes() for file in files}, files)
 
 
 class OpenBankLines(PayoutTest):

@@ -132,7 +132,14 @@ TEST_CASE("a draft's file is served to staff only, and never by its hash or thro
 
   const auto permit = std::get<Permit>(house.ask(staff, AskPermit{{draft}, hash}));
   CHECK(std::get<FilePiece>(house.ask(staff, ReadFile{permit})).bytes == "a photograph");
+  const auto both = std::get<Permits>(house.ask(staff, AskPermits{{draft}, {hash, hash}})).permits;
+  CHECK(both.size() == 2);
+  CHECK(std::get<FilePieces>(house.ask(staff, ReadFiles{both})).pieces.at(0).bytes == "a photograph");
+  CHECK(problem_in(house.ask(staff, AskPermits{{draft}, {hash, Hash(kHashBytes, 'h')}})) == Problem::not_found);
+  CHECK(problem_in(house.ask(staff, ReadFiles{std::vector(kMaxFilesInRead + 1, permit)})) == Problem::invalid);
   for (const Visitor& other : {seller, stranger}) {
+    CHECK(problem_in(house.ask(other, AskPermits{{draft}, {hash}})) == Problem::not_found);
+    CHECK(problem_in(house.ask(other, ReadFiles{{permit, Permit{hash, permit.expires, {}}}})) == Problem::start_again);
     for (const GroupId group : {draft, open, house.wares, house.lot, kDirectoryGroup, GroupId{999}})
       CHECK(std::get<FileRefused>(house.ask(other, AskPermit{{group, "1"}, hash})).message == "there is no such file");
     for (const Permit& wrong : {Permit{hash, permit.expires, {}}, Permit{hash, receipt.expires, receipt.seal},
@@ -190,6 +197,25 @@ TEST_CASE("sellers and staff may upload, and only operators may change or clean 
   CHECK(house.tell(clerk, kDirectoryGroup, directory::SetFileStore{}).status == wire::AnswerStatus::forbidden);
 }
 
+TEST_CASE("a batch stores each of its files, and only admins learn which files are lost") {
+  HouseWithFiles house;
+  house.require_accounts();
+  const auto hash_of = [](BytesView text) { return Contents::of(text).sha256; };
+  const Bytes id(kUploadIdBytes, 'u');
+  const FinishRestoreBatch finish{{id, 9, hash_of("onetwoone")}, {3, 3, 3}};
+  const AskLostFiles ask{{hash_of("one"), hash_of("onetwoone"), hash_of("two")}};
+  house.ask(house.ops, RestoreFilePiece{{id, 0, "onetwoonE"}});
+  CHECK(problem_in(house.ask(house.ops, finish)) == Problem::start_again);
+  house.ask(house.ops, RestoreFilePiece{{id, 0, "onetwoone"}});
+  CHECK(std::holds_alternative<Done>(house.ask(house.ops, finish)));
+
+  const auto admin = house.visit(2, 'a', house.account("office", AccountRole::house));
+  CHECK(std::get<LostFiles>(house.ask(admin, ask)).hashes == std::vector{hash_of("onetwoone")});
+  CHECK(house.call(admin, finish).status == wire::AnswerStatus::forbidden);
+  for (const Visitor& other : {house.visit(2, 'b', house.account("sam", AccountRole::seller)), house.visit(2, 'c')})
+    CHECK(house.call_until_decided(other, ask).status != wire::AnswerStatus::ok);
+}
+
 TEST_CASE("invalid file requests are refused before they reach the store") {
   HouseWithFiles house;
   house.hangs = true;
@@ -203,6 +229,13 @@ TEST_CASE("invalid file requests are refused before they reach the store") {
                                      FinishPut{{id, 1, "short"}},
                                      ExportFile{"../gavel-store"},
                                      ExportFile{hash, UINT64_MAX},
+                                     FinishRestoreBatch{{id, 3, hash}, {1, 1}},
+                                     FinishRestoreBatch{{id, 3, hash}, {3, 0}},
+                                     FinishRestoreBatch{{id, 3, hash}, {UINT64_MAX, 4}},
+                                     FinishRestoreBatch{{id, 0, hash}, {}},
+                                     FinishRestoreBatch{{id, 201, hash}, std::vector<std::uint64_t>(201, 1)},
+                                     AskLostFiles{{hash, "short"}},
+                                     AskLostFiles{std::vector(kMaxBatchFiles + 1, hash)},
                                      ListFiles{"short"},
                                      RemoveFile{"", {}},
                                      PrepareStore{{"relative"}},

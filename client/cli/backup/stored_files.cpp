@@ -18,6 +18,9 @@ namespace {
 
 static_assert(files::kMaxFileBytes <= wire::kLargestArchivedFile);
 
+/// A larger file is a batch of its own.
+constexpr std::size_t kRestoreBatchBytes = 16U << 20U;
+
 /// Adds the files that the groups need. Returns false if an archived sale may need others too.
 bool add_needed_files(FileSource& source, const std::vector<UnpackedGroup>& groups) {
   NeededFiles needed = needed_files(groups, [&source](const files::Hash& hash) { return source.reader.read(hash); });
@@ -218,16 +221,27 @@ std::size_t restore_files(const Settings& settings, const std::string& backup,
   FileProgress progress;
   std::size_t restored = 0;
   std::size_t damaged = 0;
+  Bytes batch;
+  std::vector<std::uint64_t> sizes;
+  const auto send_batch = [&] {
+    if (sizes.empty()) return;
+    need(client.restore_batch(batch, sizes));
+    progress.show(restored += sizes.size(), " restored");
+    batch.clear();
+    sizes.clear();
+  };
   read_archive(backup, {}, [&](BytesView hash, BytesView contents) -> Result<void> {
     if (wanted && !wanted->contains(Bytes(hash))) return {};
     if (hash_of_file(contents) != hash) {
       ++damaged;
       return {};
     }
-    need(client.restore(contents));
-    progress.show(++restored, " restored");
+    if (sizes.size() == files::kMaxBatchFiles || batch.size() + contents.size() > kRestoreBatchBytes) send_batch();
+    batch += contents;
+    sizes.push_back(contents.size());
     return {};
   });
+  send_batch();
   if (damaged > 0)
     fail_with(Exit::internal, "restored " + plural(restored, "file") + ", but " + backup + " has no intact copy of " +
                                   std::to_string(damaged) +

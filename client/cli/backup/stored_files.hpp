@@ -1,5 +1,5 @@
-// The files of the file store, such as photographs, on their way into and out of a backup. Only one file is in memory
-// at a time.
+// The files of the file store, such as photographs, on their way into and out of a backup. Only one file, or one batch
+// of small files, is in memory at a time.
 #pragma once
 
 #include <functional>

@@ -13,18 +13,21 @@ void cancel_lot_sale(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   const sale::CancelSale cancel{address.lot, typed["--reason"], typed_paddle(typed, "--paddle")};
   auto opened = open_sale(context, address.sale);
-  const std::size_t known = need(read_statements(context.cluster(), {.sale = opened.id()})).size();
-  if (need(opened.sale.call(cancel, Remedy::see_invoices)).invoice != 0) store_issued_files(context, opened.id());
+  const ledger::DocumentId known = need(context.cluster().call(ledger::AskChangedSales{})).now.document;
+  need(opened.sale.call(cancel, Remedy::see_invoices));
 
   const sale::LotView lot = need(opened.sale.call(sale::AskStory{address.lot})).lot.view;
   Row row = lot_row(opened.id(), lot).row;
   row["documents"] = Row::array();
   std::string text = "cancelled the sale of " + opened.id() + "/" + lot.number;
-  const auto statements = need(read_statements(context.cluster(), {.sale = opened.id()}));
-  for (std::size_t i = known; i < statements.size(); ++i) {
-    const ledger::Document& document = statements[i].document;
-    if (document.corrects == 0 || document.reason != cancel.reason) continue;
-    row["documents"].push_back(office::document_row(statements[i]));
+  auto issued = need(read_statements(context.cluster(), {.sale = opened.id(), .after = known}));
+  std::erase_if(issued, [&cancel](const ledger::Statement& one) {
+    return one.document.corrects == 0 || one.document.reason != cancel.reason;
+  });
+  store_issued_files(context, issued);
+  for (const ledger::Statement& one : issued) {
+    const ledger::Document& document = one.document;
+    row["documents"].push_back(office::document_row(one));
     text += "\n" + std::string(words_for(document.kind)) + " " + document.number + " takes " +
             opened.money(-ledger::total_of(document)) + " off " + document.corrects_number;
     const ledger::Statement original = need(find_statement(context.cluster(), document.corrects_number));

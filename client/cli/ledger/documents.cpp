@@ -82,8 +82,9 @@ void credit_document(Context& context, const TypedWords& typed) {
   if (typed.has("--amount") && correct.amount == 0) fail_with(Exit::usage, "--amount: the amount must be above 0");
   check_for_repeat(context, typed, wire::encode_as<ledger::OfficeCommand>(correct), correct.amount == 0);
   const std::string number = need(context.cluster().call(correct, {Remedy::see_document, original.number})).document;
-  store_issued_files(context, original.sale);
-  print_statement(context, need(find_statement(context.cluster(), number)));
+  const ledger::Statement issued = need(find_statement(context.cluster(), number));
+  store_issued_files(context, {issued});
+  print_statement(context, issued);
   if (original.sale.empty() && is_for_consignor(original.kind))
     std::cerr << "gavel: the next gavel ledger settle --shop issues the cancelled lines again\n";
   else if (original.sale.empty() && ledger::balance_of(need(find_statement(context.cluster(), original.number))) < 0)

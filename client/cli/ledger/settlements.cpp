@@ -32,7 +32,7 @@ std::vector<ledger::Statement> settle_in_shop(Context& context, const TypedWords
     issued =
         need(staff::settle_shop(context.cluster(), filter, [&](auto done, auto all) { progress.show(done, all); }));
   }
-  if (!issued.empty()) store_issued_files(context, "");
+  store_issued_files(context, issued);
   return issued;
 }
 
@@ -111,10 +111,7 @@ void settle_sale(Context& context, const TypedWords& typed) {
   confirm_unconfirmed_vat(context, opened, request);
   const auto [statements, netted, warnings, left_out] =
       need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
-  // The shop's settlements belong to no sale.
-  for (const std::string& id : {opened.id(), std::string()})
-    if (!request.preview && std::ranges::any_of(statements, [&id](const auto& one) { return one.document.sale == id; }))
-      store_issued_files(context, id);
+  if (!request.preview) store_issued_files(context, statements);
   for (const auto& [invoice, amount] : netted)
     std::cerr << "gavel: netted " << opened.money(amount) << " against invoice " << harmless(invoice) << '\n';
   for (const ledger::LotWarning& one : warnings)

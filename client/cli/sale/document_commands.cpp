@@ -20,11 +20,18 @@ namespace {
 /// Running a command for a whole sale again, for example after a failure, does not send the same message twice.
 constexpr Duration kResendAfter = std::chrono::hours(20);
 
-documents::FilingReport store_with_progress(Context& context, const std::optional<std::string>& sale) {
+documents::FilingReport store_with_progress(Context& context, documents::FilingOptions options) {
   ProgressLine progress("storing the PDF files");
-  return documents::store_missing_files(
-      context.settings, documents::Access::staff,
-      {.sale = sale, .progress = [&](std::size_t done, std::size_t all) { progress.show(done, all); }});
+  options.progress = [&progress](std::size_t done, std::size_t all) { progress.show(done, all); };
+  return documents::store_missing_files(context.settings, documents::Access::staff, options);
+}
+
+void store_or_warn(Context& context, documents::FilingOptions options) {
+  const documents::FilingReport report = store_with_progress(context, std::move(options));
+  // A buyer who exports their own invoices may not store files.
+  if (!report.error || report.error->kind == ErrorKind::not_allowed) return;
+  std::cerr << "gavel: warning: the documents are issued, but not all of their PDF files are stored: "
+            << harmless(report.error->message) << "\nTo try again, run: gavel ledger pdf --store-missing\n";
 }
 
 void replace_lost_files(Context& context, documents::FilingReport& report) {
@@ -33,9 +40,16 @@ void replace_lost_files(Context& context, documents::FilingReport& report) {
   std::size_t checked = 0;
   ledger::DocumentId after = 0;
   do {
-    const ledger::Documents page = need(files.documents_after(after));
+    ledger::Documents page = need(files.documents_after(after));
     const std::size_t known = checked + page.documents.size();
-    for (const ledger::DocumentView& view : page.documents) {
+    const auto lost = files.with_lost_files(std::move(page.documents));
+    if (!lost) {
+      report.error = lost.error();
+      return;
+    }
+    checked = known - lost->size();
+    progress.show(checked, known);
+    for (const ledger::DocumentView& view : *lost) {
       progress.show(++checked, known);
       const auto replaced = files.replace_if_lost(view);
       if (replaced) {
@@ -84,9 +98,9 @@ std::vector<std::string> numbers_to_send(Context& context, const TypedWords& typ
     fail_with(Exit::usage, "name one or more documents, such as winter-0001, or use --sale");
   std::vector<std::string> numbers;
   if (typed.has("NUMBERS")) {
-    documents::IssuedFiles files(context.settings, documents::Access::staff);
-    for (const std::string& number : sheet::split_at(typed["NUMBERS"], "\n"))
-      numbers.push_back(need(files.find(number)).statement.document.number);
+    const auto given = sheet::split_at(typed["NUMBERS"], "\n");
+    const auto found = need(find_statements(context.cluster(), {given.begin(), given.end()}));
+    for (const std::string& number : given) numbers.push_back(found.at(number).document.number);
     return numbers;
   }
   const office::Statements all = need(read_statements(context.cluster(), {.sale = typed["--sale"]}));
@@ -164,12 +178,12 @@ void export_journal(Context& context, const TypedWords& typed) {
 
 }  // namespace
 
-void store_issued_files(Context& context, const std::optional<std::string>& sale) {
-  const documents::FilingReport report = store_with_progress(context, sale);
-  // A buyer who exports their own invoices may not store files.
-  if (!report.error || report.error->kind == ErrorKind::not_allowed) return;
-  std::cerr << "gavel: warning: the documents are issued, but not all of their PDF files are stored: "
-            << harmless(report.error->message) << "\nTo try again, run: gavel ledger pdf --store-missing\n";
+void store_issued_files(Context& context, const std::string& sale) { store_or_warn(context, {.sale = sale}); }
+
+void store_issued_files(Context& context, const std::vector<ledger::Statement>& issued) {
+  std::set<std::string> numbers;
+  for (const ledger::Statement& one : issued) numbers.insert(one.document.number);
+  if (!numbers.empty()) store_or_warn(context, {.numbers = std::move(numbers)});
 }
 
 void add_document_commands(args::Command& ledger, Context& context) {

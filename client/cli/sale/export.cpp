@@ -27,7 +27,7 @@ void export_book(Context& context, const TypedWords& typed) {
                                                       .own_name = [&context] { return own_bidder(context); },
                                                       .progress = step_line()}));
   file.write(context, made);
-  if (file.is_pdf() && !typed.has("--file") && sheet::is_among(what, "invoices settlements"))
+  if (file.is_pdf() && !typed.has("--file") && !typed.has("--bidder") && sheet::is_among(what, "invoices settlements"))
     store_issued_files(context, opened.id());
 }
 

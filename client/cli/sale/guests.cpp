@@ -94,8 +94,9 @@ void cancel_guest_pledge(Context& context, const OpenedSale& opened, const Typed
   confirm(context, "cancel pledge " + std::to_string(cancel.id) + ", and credit it if it is invoiced?");
   const std::string note = need(context.cluster().call(cancel)).document;
   if (note.empty()) return;
-  store_issued_files(context, opened.id());
-  const ledger::Document credit = need(find_statement(context.cluster(), note)).document;
+  const ledger::Statement issued = need(find_statement(context.cluster(), note));
+  store_issued_files(context, {issued});
+  const ledger::Document& credit = issued.document;
   std::cerr << "gavel: issued the credit note " << note << " for " << credit.corrects_number << '\n';
   if (const auto open = ledger::balance_of(need(find_statement(context.cluster(), credit.corrects_number))); open < 0)
     std::cerr << "gavel: the guest has paid, so a refund of " << opened.money(-open) << " is due\n";

@@ -223,8 +223,20 @@ struct AskDisputedInvoices {
   GAVEL_FIELDS(sale, invoice);
 };
 
+inline constexpr std::size_t kMaxConsignors = 200;
+
+/// Asks for all settlements of at most kMaxConsignors people, and their corrections. The response is
+/// ConsignorStatements.
+struct AskConsignorStatements {
+  static constexpr std::uint64_t kKind = 7179;
+  static constexpr Level kSince = level_of(Feature::paged_books);
+  std::vector<people::PersonId> people = {};
+  ledger::DocumentId after = 0;
+  GAVEL_FIELDS(people, after);
+};
+
 using Question = std::variant<AskHouseAccount, AskDueSettlements, AskPayoutRuns, AskPayoutRun, AskPayerAddress,
-                              AskPayoutChecks, AskDisputedInvoices>;
+                              AskPayoutChecks, AskDisputedInvoices, AskConsignorStatements>;
 
 // Responses.
 
@@ -305,9 +317,17 @@ struct DisputedInvoices {
   GAVEL_FIELDS(invoices);
 };
 
+struct ConsignorStatements {
+  static constexpr std::uint64_t kKind = 7193;
+  static constexpr Level kSince = level_of(Feature::paged_books);
+  std::vector<ledger::Statement> statements = {};  ///< In the order of issue. A page can be empty.
+  ledger::DocumentId next = 0;                     ///< The `after` of the next page, or 0 if this is the last one.
+  GAVEL_FIELDS(statements, next);
+};
+
 /// For commands and queries. A refusal is ledger::Refused.
 using Reply = std::variant<PayoutRun, HouseAccountNow, RestoreStatus, DueSettlements, PayoutRuns, PayerAddressNow,
-                           PayoutChecks, DisputedInvoices>;
+                           PayoutChecks, DisputedInvoices, ConsignorStatements>;
 
 }  // namespace gavel::payouts
 

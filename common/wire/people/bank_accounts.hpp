@@ -3,6 +3,7 @@
 
 #include <string>
 #include <variant>
+#include <vector>
 
 #include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
@@ -51,8 +52,24 @@ struct BankAccountNow {
   GAVEL_FIELDS(bank_account, changed);
 };
 
+inline constexpr std::size_t kMaxBankAccounts = 500;
+
+/// Asks for the accounts of at most kMaxBankAccounts people.
+struct AskBankAccounts {
+  static constexpr std::uint64_t kKind = 6833;
+  static constexpr Level kSince = level_of(Feature::paged_books);
+  std::vector<PersonId> people = {};
+  GAVEL_FIELDS(people);
+};
+struct ListedBankAccounts {
+  static constexpr std::uint64_t kKind = 6834;
+  static constexpr Level kSince = level_of(Feature::paged_books);
+  std::vector<BankAccountNow> accounts = {};  ///< In the order of the query. An unknown person has an empty account.
+  GAVEL_FIELDS(accounts);
+};
+
 using BankCommand = std::variant<SetBankAccount, FillBankAccount>;
-using BankQuestion = std::variant<AskBankAccount>;
-using BankAnswer = std::variant<BankAccountNow>;
+using BankQuestion = std::variant<AskBankAccount, AskBankAccounts>;
+using BankAnswer = std::variant<BankAccountNow, ListedBankAccounts>;
 
 }  // namespace gavel::people

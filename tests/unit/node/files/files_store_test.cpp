@@ -233,6 +233,37 @@ TEST_CASE("a write that fails leaves nothing behind in the directory") {
   CHECK(backend->list("", "", 9)->objects.empty());
 }
 
+TEST_CASE("no file of a batch gets its name before all of them are written") {
+  const TemporaryFolder folder;
+  const auto backend = directory_backend(folder.data());
+  const Contents first = Contents::of("an invoice");
+  Contents last = Contents::of("a photograph");
+  last.read = [&](std::uint64_t /*offset*/, std::size_t /*length*/) -> Result<Bytes> {
+    CHECK(backend->list("files/", "", 9)->objects.empty());
+    return fail("disk error");
+  };
+  CHECK_FALSE(
+      backend->write_all(std::array{NewObject{key_of(first.sha256), first}, NewObject{key_of(last.sha256), last}}));
+  CHECK(backend->list("", "", 9)->objects.empty());
+}
+
+TEST_CASE_METHOD(StoreWithOldFile, "a batch is not acknowledged while one of its files is being removed") {
+  const std::array batch{Contents::of("an invoice"), file};
+  CHECK(store.put_all(batch).value());
+  REQUIRE(backend.write("removing/" + to_hex(file.sha256) + "-1", Contents::of("removing")));
+  CHECK_FALSE(store.put_all(batch).value());
+}
+
+TEST_CASE_METHOD(StoreWithOldFile, "a store finds a file that is missing, cut short or changed in any piece") {
+  const Bytes whole(2 * kReadPieceBytes + 7, 'a');
+  const Hash hash = Contents::of(whole).sha256;
+  CHECK_FALSE(store.is_intact(hash).value());
+  for (const Bytes& stored : {Bytes(), whole.substr(1), 'b' + whole.substr(1), whole.substr(1) + 'b', whole}) {
+    REQUIRE(backend.write(key_of(hash), Contents::of(stored)));
+    CHECK(store.is_intact(hash).value() == (stored == whole));
+  }
+}
+
 TEST_CASE("a write that would fill the disk is refused, so that the log keeps its space") {
   const TemporaryFolder folder;
   CHECK_THAT(check_free_space(folder.path, std::filesystem::space(folder.path).capacity).error().message,

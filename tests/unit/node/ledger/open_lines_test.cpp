@@ -1,4 +1,6 @@
 // Open bank lines, from a CSV file through the real matcher to the ledger.
+#include <sqlite3.h>
+
 #include "tests/unit/node/ledger/bank_room.hpp"
 
 namespace gavel::sale::open_lines_test {
@@ -114,6 +116,67 @@ TEST_CASE("a debit holds by a consignor's sum, also after a later sale, and not 
   CHECK(room.held() == Texts{"winter-S0001", "winter-S0003"});
   REQUIRE(room.unexplained().size() == 1);
   CHECK(room.unexplained()[0].id == 2);
+}
+
+TEST_CASE("the pages of unexplained debits read the settlements once, and again after a command") {
+  int reads = 0;
+  BankRoom room;
+  room.import_rows({"-100.00,,Cheque 12", "-75.00,,Cheque 13"});
+  const auto count_read = [](unsigned /*event*/, void* counter, void* /*statement*/, void* sql) {
+    if (std::string_view(static_cast<const char*>(sql)).find("document_contents") != std::string_view::npos)
+      ++*static_cast<int*>(counter);
+    return 0;
+  };
+  sqlite3_trace_v2(room.database->getHandle(), SQLITE_TRACE_STMT, count_read, &reads);
+  for (const std::uint64_t after : {0U, 1U})
+    CHECK(room.fetch<ledger::StatementLines>(ledger::AskStatementLines{.after = after, .only_unexplained = true})
+              .lines.size() == 1);
+  CHECK(reads == 2);
+  room.type("winter-S0001", 25);
+  CHECK(room.unexplained().empty());
+}
+
+TEST_CASE("the pages of several consignors' settlements contain each one once, and no invoice") {
+  BankRoom room;
+  for (int lot = 3; lot <= 110; ++lot) {
+    room.trade(std::to_string(lot), lot % 3 == 0 ? "person:1" : "person:2", "person:3");
+    room.done(IssueInvoices{});
+    room.done(IssueSettlements{});
+  }
+  for (const std::vector<people::PersonId>& people : {std::vector<people::PersonId>{0, 1, 99}, {3, 2, 1, 1}}) {
+    Texts expected;
+    for (const ledger::Statement& one : room.statements())
+      if (is_for_consignor(one.document.kind) && std::ranges::count(people, one.document.party.key.person) > 0)
+        expected.push_back(one.document.number);
+    CHECK(expected.size() == (people.size() == 3 ? 37U : 110U));
+    Texts listed;
+    payouts::AskConsignorStatements ask{.people = people};
+    do {
+      const auto page = room.fetch<payouts::ConsignorStatements, payouts::Reply, payouts::Question>(ask);
+      for (const ledger::Statement& one : page.statements) listed.push_back(one.document.number);
+      ask.after = page.next;
+    } while (ask.after != 0);
+    CHECK(listed == expected);
+  }
+  const payouts::AskConsignorStatements too_many{std::vector<people::PersonId>(payouts::kMaxConsignors + 1, 1)};
+  CHECK(wire::refusal_code_in(room.ledger->query(wire::encode_as<payouts::Question>(too_many))) == "batch_too_large");
+}
+
+TEST_CASE("a list of bank accounts follows merges, and has an empty one for an unknown person") {
+  BankRoom room;
+  const people::PersonId duplicate = room.add_person("Jan Roe");
+  room.to_people(wire::encode_any(people::BankCommand(people::SetBankAccount{duplicate, {"Jan Roe", "1234"}})));
+  room.change(people::MergePeople{duplicate, 1});
+  const auto ask = [&room](std::vector<people::PersonId> ids) {
+    return room.records.query(wire::encode_any(people::BankQuestion(people::AskBankAccounts{std::move(ids)})));
+  };
+  const auto found = wire::decode_any<people::BankAnswer>(ask({99, duplicate, 2, 0, 1})).value();
+  Texts numbers;
+  for (const auto& one : std::get<people::ListedBankAccounts>(found).accounts)
+    numbers.push_back(one.bank_account.number);
+  CHECK(numbers == Texts{"", "1234", "", "", "1234"});
+  CHECK(wire::refusal_code_in(ask(std::vector<people::PersonId>(people::kMaxBankAccounts + 1, 1))) ==
+        "batch_too_large");
 }
 
 TEST_CASE("a later fee, reissue or partial payout ends no hold by amount, and no doubt about a dismissed debit") {
