@@ -20,7 +20,8 @@ namespace gavel::photo {
 namespace {
 
 constexpr int kCannotStart = 127;
-constexpr std::size_t kMostOutput = 16'384;
+/// vipsheader lists a picture's EXIF fields before its profile.
+constexpr std::size_t kMostOutput = std::size_t{1} << 20U;
 
 std::vector<char*> pointers_to(std::vector<std::string>& texts) {
   std::vector<char*> pointers;

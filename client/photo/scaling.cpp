@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "client/photo/colour_spaces.hpp"
+#include "client/photo/jpeg_header.hpp"
 #include "client/photo/limited_process.hpp"
 
 namespace gavel::photo {
@@ -66,28 +67,14 @@ std::string heif_obstacle(BytesView head, const std::string& output) {
   return {};
 }
 
-struct Dimensions {
-  std::uint32_t width = 0;
-  std::uint32_t height = 0;
-};
-
-struct OriginalHeader {
-  Dimensions size = {};
-  bool is_cmyk = false;
-};
-
-/// Reads the header of a PNG or JPEG file that vips has written. The width is 0 for any other file.
-Dimensions dimensions_of_copy(BytesView file) {
-  const auto number_at = [file](std::size_t at) {
-    if (at + 2 > file.size()) return 0U;
+/// Reads the size of a PNG or JPEG file that vips has written. The width is 0 for any other file.
+PictureHeader header_of_copy(const Bytes& file) {
+  const auto number_at = [&file](std::size_t at) {
     return static_cast<unsigned char>(file[at]) * 256U + static_cast<unsigned char>(file[at + 1]);
   };
-  if (file.starts_with("\x89PNG")) return {number_at(18), number_at(22)};
-  constexpr unsigned kBaselineFrame = 0xffc0;
-  constexpr unsigned kProgressiveFrame = 0xffc2;
-  for (std::size_t at = 2; number_at(at) >= kBaselineFrame; at += 2 + number_at(at + 2))
-    if (number_at(at) <= kProgressiveFrame) return {number_at(at + 7), number_at(at + 5)};
-  return {};
+  if (file.starts_with("\x89PNG") && file.size() >= 24) return {number_at(18), number_at(22)};
+  std::istringstream jpeg(file);
+  return read_jpeg_header(jpeg);
 }
 
 /// Runs libvips on one original, in a temporary directory that it removes afterwards.
@@ -106,9 +93,13 @@ class Scaler {
     head_.resize(kHeadBytes);
     std::ifstream(file, std::ios::binary).read(head_.data(), std::ssize(head_));
     needs_modules_ = head_.substr(4, 4) == "ftyp";
-    const auto original = measure_original();
+    const auto original = head_.starts_with("\xff\xd8") ? measure_jpeg(file) : measure_with_vips();
     if (!original) return tl::unexpected(original.error());
-    const auto [width, height] = original->size;
+    const std::uint32_t width = original->width;
+    const std::uint32_t height = original->height;
+    if (width == 0 || height == 0)
+      return problem(ErrorCode::corrupt,
+                     "the picture is corrupt or incomplete (it has no size); export or copy it again");
     if (std::uint64_t{width} * height > kMaxPixels)
       return problem(ErrorCode::too_large, "the picture has " + std::to_string(width) + " x " + std::to_string(height) +
                                                " pixels, but the limit is 100 megapixels; scale it down");
@@ -177,26 +168,31 @@ class Scaler {
                    "the picture is corrupt or incomplete" + reason_in(result->output) + "; export or copy it again");
   }
 
-  /// vipsheader prints a line such as "original: 6000x4000 uchar, 3 bands, srgb, jpegload".
-  Result<OriginalHeader> measure_original() const {
-    const auto output = run("vipsheader", {kOriginal});
+  /// Starting a program of libvips costs more than scaling a small picture, and most photographs are JPEG files.
+  static Result<PictureHeader> measure_jpeg(const fs::path& file) {
+    std::ifstream in(file, std::ios::binary);
+    return read_jpeg_header(in);
+  }
+
+  /// vipsheader prints a line such as "original: 6000x4000 uchar, 3 bands, srgb, tiffload", and then each field.
+  Result<PictureHeader> measure_with_vips() const {
+    const auto output = run("vipsheader", {"--all", kOriginal});
     if (!output) return tl::unexpected(output.error());
     const std::string lines = "\n" + *output;
     const std::string label = std::string("\n") + kOriginal + ": ";
     const auto at = lines.find(label);
-    std::istringstream line(at == std::string::npos ? "" : lines.substr(at + label.size()));
-    Dimensions size;
+    if (at == std::string::npos) return PictureHeader();
+    const std::string summary = lines.substr(at + label.size(), lines.find('\n', at + 1) - at - label.size());
+    PictureHeader header{.is_cmyk = summary.find(" bands, cmyk") != std::string::npos,
+                         .has_profile = lines.find("\nicc-profile-data: ", at) != std::string::npos};
     char times = 0;
-    if (!(line >> size.width >> times >> size.height) || size.width == 0 || size.height == 0)
-      return problem(ErrorCode::corrupt, "cannot read the picture's size; export it again");
-    return OriginalHeader{size, lines.find(" bands, cmyk", at) != std::string::npos};
+    std::istringstream(summary) >> header.width >> times >> header.height;
+    return header;
   }
 
   /// Makes the large copy, in sRGB. Only a picture with a profile may get --export-profile: libvips 8.14 shifts the
   /// colours of any other.
-  Result<std::string> shrink_original(const OriginalHeader& header, const std::string& to) const {
-    const auto embedded = run("vipsheader", {"-f", "icc-profile-data", kOriginal});
-    if (!embedded && embedded.error().code != ErrorCode::corrupt) return tl::unexpected(embedded.error());
+  Result<std::string> shrink_original(const PictureHeader& header, const std::string& to) const {
     const auto named = profile_named_in(head_);
     Result<std::string> made;
     if (header.is_cmyk) {
@@ -207,7 +203,7 @@ class Scaler {
         if (!made || made->find("does not support") == std::string::npos) break;
       }
       if (made) made = shrink("srgb.tif", to, kLargeEdge);
-    } else if (embedded) {
+    } else if (header.has_profile) {
       made = shrink(kOriginal, to, kLargeEdge, {"--export-profile", "srgb"});
     } else if (named) {
       if (!(std::ofstream(directory_ / "named.icc", std::ios::binary) << *named << std::flush))
@@ -237,7 +233,7 @@ class Scaler {
     for (std::size_t i = 0; i < copies.size(); ++i) {
       std::ostringstream bytes;
       bytes << std::ifstream(directory_ / files[i], std::ios::binary).rdbuf();
-      const Dimensions size = dimensions_of_copy(bytes.view());
+      const PictureHeader size = header_of_copy(bytes.str());
       if (!bytes || size.width == 0)
         return problem(ErrorCode::io, "cannot read the scaled picture in " + directory_.string());
       *copies.at(i) = {std::move(bytes).str(), size.width, size.height};

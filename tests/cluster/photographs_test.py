@@ -119,6 +119,23 @@ class Photographs(PhotographTest):
         self.assertEqual([width for _, width in self.photos("winter/1")], [26, 23])
 
     @no_faults
+    def test_programs_started(self) -> None:
+        """a JPEG file starts one program of libvips for each distinct copy, and another format starts one more"""
+        self.typed("sale add winter Winter")
+        self.typed("lot add winter/1 --title Vase --start 10")
+        log, folder = self.directory / "started", self.directory / "bin"
+        folder.mkdir()
+        for program in ("vips", "vipsheader"):
+            (folder / program).write_text(f'#!/bin/sh\necho {program} >> {shlex.quote(str(log))}\n'
+                                          f'exec {shlex.quote(str(shutil.which(program)))} "$@"\n')
+            (folder / program).chmod(0o755)
+        for name, started in (("a.jpg", ["vips", "vips"]), ("a.png", ["vipsheader", "vips", "vips"])):
+            log.write_text("")
+            self.picture(name, 800)
+            self.run_with(f"lot photos winter/1 {name}", PATH=f"{folder}:{plain_environment()['PATH']}")
+            self.assertEqual(log.read_text().split(), started)
+
+    @no_faults
     def test_changes_during_import(self) -> None:
         """an import keeps a colleague's upload, and gives nothing to a lot that took over another's number"""
         for width, name in enumerate(("1.jpg", "theirs.jpg", "photos/1.jpg", "photos/2.jpg", "photos/4.jpg"), 21):

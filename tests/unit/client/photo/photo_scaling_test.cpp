@@ -263,6 +263,28 @@ TEST_CASE("a missing, foreign, truncated or oversized file gets an error that na
   CHECK(studio.error("whole.jpg").code == ErrorCode::too_large);
 }
 
+TEST_CASE("a JPEG file's size and profile are found behind padding, stray bytes and an embedded thumbnail") {
+  using namespace std::string_literals;
+  const Studio studio;
+  studio.paint(kWide, 32, "a.ppm", kCobalt);
+  studio.paint(8, 8);
+  studio.output_of(
+      "export VIPSHOME=. && vips icc_transform a.ppm p3.jpg p3 --input-profile srgb && "
+      "vips copy red.ppm 'thumbnail.jpg[strip]'");
+  Bytes comment = "\xff\xfe\xff\xff" + studio.read("thumbnail.jpg");
+  comment.resize(2 + 0xffff, ' ');
+  const Bytes padding = comment + comment + comment + "stray\xff\0\xff\xff\xff\x01"s;
+  studio.write("padded.jpg", studio.read("p3.jpg").insert(2, padding));
+  studio.check_colour("padded.jpg", kCobalt);
+
+  Bytes huge = studio.read("p3.jpg");
+  huge.replace(huge.rfind("\xff\xc0") + 5, 4, "\x27\x11\x27\x10");
+  studio.write("huge.jpg", huge.insert(2, padding));
+  CHECK_THAT(studio.error("huge.jpg").message, Contains("10000 x 10001 pixels"));
+  studio.write("cut.jpg", huge.substr(0, 1000));
+  CHECK_THAT(studio.error("cut.jpg").message, Contains("corrupt or incomplete"));
+}
+
 TEST_CASE("a picture that needs more memory than the limit gets an error") {
   const Studio studio;
   studio.output_of("vips black 'large.png[interlace,compression=1]' 5000 5000 --bands 3");
