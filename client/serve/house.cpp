@@ -43,7 +43,7 @@ House started_house(const std::string& folder) {
   if (!fs::exists(file))
     fail_with(Exit::not_found,
               "no house has been started in " + folder + "; name the folder that you gave to gavel serve");
-  house.config = Config(read_file(file), file);
+  house.config = Config(read_small_file(file), file);
   return house;
 }
 

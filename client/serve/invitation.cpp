@@ -12,7 +12,7 @@ Invitation invite_to(const House& house, bool store_is_shared) {
               "other machines cannot reach this house, because its node listens on loopback. Set machine.address in " +
                   house.settings_file().string() + " to this machine's IP address, and restart gavel serve");
   // The node's user can edit the running copy of the settings, and must not choose another machine's users.
-  const Config trusted(read_file(house.settings_file()), house.settings_file());
+  const Config trusted(read_small_file(house.settings_file()), house.settings_file());
   Invitation invitation{
       keys::text_of(house.cluster_key()), {}, trusted.for_another_machine(), trusted.machine_settings()};
   cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
@@ -38,7 +38,9 @@ void write_invitation(const fs::path& file, const Invitation& invitation) {
 Invitation read_invitation(const fs::path& file) {
   const std::string advice = file.string() + " is not a complete invitation; write one with: gavel cluster invite";
   try {
-    const cli::Row json = cli::Row::parse(read_file(file));
+    // Copies of deeply nested JSON would overflow the stack.
+    const auto is_shallow = [](int depth, cli::Row::parse_event_t /*event*/, cli::Row& /*value*/) { return depth < 3; };
+    const cli::Row json = cli::Row::parse(read_small_file(file), is_shallow);
     Invitation invitation{json.at("cluster_key").get<std::string>(), json.at("nodes").get<Words>(),
                           Config(json.at("settings").get<std::string>(), file)};
     if (json.at("gavel_invitation") != 1 || invitation.nodes.empty() || !keys::parse_key(invitation.cluster_key))

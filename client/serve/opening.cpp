@@ -78,7 +78,7 @@ std::string setting_for_root(const Config& config) {
 }
 
 Config settings_in_backup(const House& house, const fs::path& file) {
-  const Config config(read_file(file), file);
+  const Config config(read_small_file(file), file);
   if (const std::string name = setting_for_root(config); !name.empty())
     fail_with(Exit::rejected, "cannot restore: " + file.string() + " runs a program as root (" + name +
                                   "). If you intend that, copy the file to " + house.root.string() + " first");
@@ -156,7 +156,7 @@ void configure(House& house, const Opening& opening) {
 
 void save_settings(const House& house) {
   const fs::path file = house.settings_file();
-  if (!fs::exists(file) || unicode::decode_text(read_file(file)) != house.config.text())
+  if (!fs::exists(file) || unicode::decode_text(read_small_file(file)) != house.config.text())
     write_file(file, house.config.text());
   fs::permissions(file, fs::perms::owner_read | fs::perms::owner_write);
 }
@@ -165,7 +165,7 @@ void join_house(House& house, const Opening& opening) {
   const Invitation invitation = read_invitation(opening.invitation);
   const fs::path key = house.keys() / "cluster.key";
   if (fs::exists(house.node_data())) {
-    if (fs::exists(key) && read_file(key) == invitation.cluster_key) return configure(house, opening);
+    if (fs::exists(key) && read_small_file(key) == invitation.cluster_key) return configure(house, opening);
     fail_with(Exit::rejected, house.root.string() + " contains another house; join with a new folder");
   }
   if (!fs::exists(house.settings_file())) {
@@ -193,7 +193,7 @@ void plan_bootstrap(const House& house, const fs::path& backup) {
   write_file(house.bootstrap_file(), backup.string());
   const auto provide = [&](const char* name, const std::string& fresh) {
     if (!backup.empty() && fs::exists(backup / name) && !house.has_secret(name))
-      write_file(house.keys() / name, read_file(backup / name));
+      write_file(house.keys() / name, read_small_file(backup / name));
     if (!fresh.empty() && !house.has_secret(name)) write_file(house.keys() / name, fresh);
   };
   provide("setup-token", backup.empty() ? in_hex(bus::random_bytes(16)) : "");
@@ -275,7 +275,7 @@ void create_or_continue(House& house, const Opening& opening) {
   configure(house, opening);
   if (has_data(house) || fs::exists(house.peers_file())) return;
   if (fs::exists(house.bootstrap_file())) {
-    const fs::path backup = read_file(house.bootstrap_file());
+    const fs::path backup = read_small_file(house.bootstrap_file());
     if (!backup.empty()) report_chosen_backup(backup);
     return plan_bootstrap(house, backup);
   }
@@ -310,7 +310,8 @@ OpenHouse open_house(const Opening& opening) {
   Descriptor lock = try_lock(house.root);
   if (!lock && (!opening.check || opening.restore || !opening.invitation.empty()))
     fail_with(Exit::rejected, "another gavel serve is running in " + house.root.string() + "; stop it first");
-  if (fs::exists(house.settings_file())) house.config = Config(read_file(house.settings_file()), house.settings_file());
+  if (fs::exists(house.settings_file()))
+    house.config = Config(read_small_file(house.settings_file()), house.settings_file());
   if (lock && house.node_has_started()) fs::remove(house.bootstrap_file());
   try {
     if (opening.restore)

@@ -99,7 +99,7 @@ void write_run_folder(const House& house, const keys::Key& key) {
   };
   give("node", "cluster.key", keys::text_of(key));
   for (const char* name : {"former.key", "setup-token"})
-    if (house.has_secret(name)) give("node", name, read_file(house.keys() / name));
+    if (house.has_secret(name)) give("node", name, read_small_file(house.keys() / name));
   give("node", "house.toml", config.text());
   give("node", "operator.key", share(keys::Holder::operators));
   give("node", "payment.key", share(keys::Holder::payments));

@@ -58,7 +58,7 @@ void report_kept_settings(const House& house, const fs::path& backup, const Word
   if (!fs::exists(file)) return;
   Words names = Config::names();
   const std::string trouble = failure_of([&] {
-    const Config saved(read_file(file), file);
+    const Config saved(read_small_file(file), file);
     std::erase_if(names, [&](const std::string& name) {
       // Every new folder has another node name.
       return name == "machine.name" || std::ranges::count(chosen, name) > 0 ||
@@ -77,7 +77,9 @@ void report_kept_key(const House& house, const fs::path& backup) {
   const fs::path own = house.keys() / "cluster.key";
   const fs::path saved = backup / "cluster.key";
   if (!fs::exists(own) || !fs::exists(saved)) return;
-  const auto key_in = [](const fs::path& file) { return keys::text_of(or_fail(keys::parse_key(read_file(file)))); };
+  const auto key_in = [](const fs::path& file) {
+    return keys::text_of(or_fail(keys::parse_key(read_small_file(file))));
+  };
   bool is_same = false;
   failure_of([&] { is_same = key_in(own) == key_in(saved); });
   if (is_same) return;

@@ -19,6 +19,7 @@
 
 #include "client/print/times.hpp"
 #include "client/remote/private_file.hpp"
+#include "common/base/bounded_file.hpp"
 #include "common/store/file.hpp"
 
 namespace gavel::serve {
@@ -117,6 +118,13 @@ Bytes read_file(const fs::path& file) {
   Bytes contents(fs::file_size(file), '\0');
   if (!in.read(contents.data(), std::ssize(contents))) fail_with_errno("cannot read " + file.string());
   return contents;
+}
+
+Bytes read_small_file(const fs::path& file) {
+  auto bytes = read_bounded_file(file);
+  if (!bytes)
+    fail_with(bytes.error().code == ErrorCode::too_large ? Exit::usage : Exit::internal, bytes.error().message);
+  return *std::move(bytes);
 }
 
 void write_file(const fs::path& file, BytesView contents) {

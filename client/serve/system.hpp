@@ -68,6 +68,8 @@ void create_parents(const fs::path& path);
 /// Whether the path is the folder or is below it. It does not follow links.
 bool is_within(const fs::path& path, const fs::path& folder);
 Bytes read_file(const fs::path& file);
+/// For settings, secrets and invitations, which a user provides. Fails with Exit::usage if the file is too large.
+Bytes read_small_file(const fs::path& file);
 /// Replaces the file atomically and durably. Only its owner can read it.
 void write_file(const fs::path& file, BytesView contents);
 void rename_durably(const fs::path& from, const fs::path& to);

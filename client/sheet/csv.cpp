@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "client/sheet/cancellation.hpp"
 #include "client/sheet/sheet_builder.hpp"
 
 namespace gavel::sheet {
@@ -73,6 +74,7 @@ Sheet read_csv(const std::string& text, char separator, bool only_top) {
     SheetRow& line = lenient.row;
     line.number = number + 1;
     for (; !lenient.ended && !rest.empty(); ++number) {
+      stop_if_cancelled();
       const auto next = rest.substr(0, std::min(rest.find('\n'), rest.size()) + 1);
       rest.remove_prefix(next.size());
       lenient.feed(next);

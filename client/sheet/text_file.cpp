@@ -1,15 +1,12 @@
 #include "client/sheet/text_file.hpp"
 
 #include <algorithm>
-#include <array>
-#include <cerrno>
-#include <cstdio>
-#include <cstring>
-#include <memory>
 #include <sstream>
 #include <utility>
 
+#include "client/sheet/cancellation.hpp"
 #include "common/base/ascii.hpp"
+#include "common/base/bounded_file.hpp"
 #include "common/base/money.hpp"
 
 namespace gavel::sheet {
@@ -22,18 +19,8 @@ bool is_printable_ascii(std::string_view text) {
 }  // namespace
 
 Result<Bytes> read_file(const std::string& file, std::size_t most) {
-  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> in(std::fopen(file.c_str(), "rbe"), std::fclose);
-  Bytes bytes;
-  std::array<char, 65'536> piece{};
-  while (in && bytes.size() <= most && std::feof(in.get()) == 0 && std::ferror(in.get()) == 0)
-    bytes.append(piece.data(), std::fread(piece.data(), 1, piece.size(), in.get()));
-  if (!in || std::ferror(in.get()) != 0) {
-    const int error = errno;
-    return fail(error == ENOENT ? ErrorCode::not_found : ErrorCode::io,
-                "cannot read " + file + ": " + std::strerror(error));
-  }
-  if (bytes.size() > most)
-    return fail(ErrorCode::too_large, file + " is too large; the limit is " + std::to_string(most >> 20U) + " MiB");
+  auto bytes = read_bounded_file(file, most);
+  stop_if_cancelled();  // A signal ends the wait for a pipe with an error.
   return bytes;
 }
 

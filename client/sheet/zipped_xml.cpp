@@ -3,12 +3,14 @@
 #include <expat.h>
 #include <zip.h>
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
 
+#include "client/sheet/cancellation.hpp"
 #include "client/sheet/sheet.hpp"
 
 namespace gavel::sheet {
@@ -96,11 +98,16 @@ Result<void> ZippedXml::read(const std::string& path, XmlHandler& handler) {
   const std::unique_ptr<zip_file_t, int (*)(zip_file_t*)> in(
       archive_ ? zip_fopen(archive_.get(), path.c_str(), ZIP_FL_NOCASE) : nullptr, zip_fclose);
   if (!in) return workbook_corrupt();
+  // The declared size allows a quick refusal. It may be wrong, so the loop counts too.
+  if (zip_stat_t declared{}; zip_stat(archive_.get(), path.c_str(), ZIP_FL_NOCASE, &declared) == 0 &&
+                             declared.size > kMostUnpackedBytes - std::min(unpacked_, kMostUnpackedBytes))
+    return workbook_too_large();
   const auto parser = bounded_xml_parser(nullptr);
   XmlProgress progress{handler, parser.get()};
   forward_xml_events(progress);
   std::array<char, 65'536> piece{};
   for (zip_int64_t count = 1; count > 0 && !handler.is_done();) {
+    stop_if_cancelled();
     count = zip_fread(in.get(), piece.data(), piece.size());
     if (count < 0) return workbook_corrupt();
     unpacked_ += static_cast<std::size_t>(count);
@@ -118,6 +125,7 @@ Result<std::map<std::string, Bytes>> ZippedXml::unpack(std::size_t most) {
   std::map<std::string, Bytes> files;
   std::array<char, 65'536> piece{};
   for (zip_uint64_t index = 0; const char* path = zip_get_name(archive_.get(), index, 0); ++index) {
+    stop_if_cancelled();
     const std::unique_ptr<zip_file_t, int (*)(zip_file_t*)> in(zip_fopen_index(archive_.get(), index, 0), zip_fclose);
     if (!in) return corrupt;
     Bytes& content = files[path];
@@ -138,6 +146,7 @@ Result<void> read_xml(std::string_view text, XmlHandler& handler) {
   XmlProgress progress{handler, parser.get()};
   forward_xml_events(progress);
   do {
+    stop_if_cancelled();
     const std::string_view piece = text.substr(0, 65'536);
     text.remove_prefix(piece.size());
     if (XML_Parse(parser.get(), piece.data(), static_cast<int>(piece.size()), text.empty() ? 1 : 0) != XML_STATUS_OK)

@@ -88,6 +88,10 @@ void serve_operator(const std::stop_token& stop, group::Host& host) {
       const auto reply = execute(host, BytesView(typed).substr(0, end));
       std::cout << (reply ? *reply : "FAILED " + reply.error().message) << std::endl;
     }
+    if (typed.size() > 65'536) {
+      std::cout << "FAILED the line is longer than 64 KiB, so no more commands are read" << std::endl;
+      return;
+    }
   }
 }
 

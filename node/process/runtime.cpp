@@ -3,10 +3,11 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <fstream>
 #include <iterator>
+#include <sstream>
 #include <utility>
 
+#include "common/base/bounded_file.hpp"
 #include "common/base/check.hpp"
 #include "common/base/print.hpp"
 #include "common/base/quick_build.hpp"
@@ -142,10 +143,10 @@ Result<void> Runtime::start(const Whereabouts& place) {
     node_setup.restore = *std::move(backup);
   } else if (!settings_.setup_token_file.empty()) {
     std::string token;
-    std::ifstream(settings_.setup_token_file) >> token;
+    std::istringstream(read_bounded_file(settings_.setup_token_file).value_or(Bytes())) >> token;
     if (token.size() < kSetupTokenDigits || token.find_first_not_of("0123456789abcdef") != std::string::npos)
       return fail("--setup-token: " + settings_.setup_token_file + " must be a readable file with at least " +
-                  std::to_string(kSetupTokenDigits) + " lowercase hexadecimal digits");
+                  std::to_string(kSetupTokenDigits) + " lowercase hexadecimal digits, and at most 1 MiB");
     node_setup.setup_token = people::token_hash(token);
   } else if (settings_.bootstrap) {
     for (const char byte : bus::random_bytes(kSetupTokenDigits))

@@ -188,7 +188,7 @@ class Configuration(unittest.TestCase):
         for options, words in ((["--join", "foo"], "'foo' should be HOST:PORT"), (["--join", "foo:0"], "HOST:PORT"),
                                (["--join", "foo:x"], "HOST:PORT"), (["--metrics", "here"], "not a valid IP address"),
                                (["--payment", "10.0.0.9"], "HOST:PORT"), (["--payment", "0.0.0.0:7430"], "not an address that a node can connect to"),
-                               (["--config", "missing.toml"], "missing.toml: cannot be read"), (["--config", "."], "cannot be read"),
+                               (["--config", "missing.toml"], "cannot read missing.toml"), (["--config", "."], "cannot read ."),
                                (["--cpus", "two"], "such as 0 or 0,2-3"), (["--cpus", "1023"], "not allowed to run on CPU 1023"),
                                (["--listen", "[::1:7400"], "not a valid IPv6 address"), (["--join", "[::1]"], "HOST:PORT"),
                                (["--join", "10.0.0.5:7400,seed"], "'seed' should be HOST:PORT"),

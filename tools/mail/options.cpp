@@ -11,6 +11,7 @@
 
 #include "client/print/options.hpp"
 #include "client/print/output.hpp"
+#include "common/base/bounded_file.hpp"
 #include "common/base/version.hpp"
 
 namespace gavel::mail {
@@ -26,7 +27,7 @@ constexpr const char* kAbout =
     "  gavel-mail templates /etc/gavel/mail\n\n"
     "It needs the operator key. If the cluster has no key, run it on a node's machine.\n"
     "Exit codes: 0 ok, 1 cannot use a file or folder, 2 usage, 3 the server rejected the test message,\n"
-    "5 the test message could not be sent, 7 not authorized.";
+    "5 the test message could not be sent or no name in --node resolves, 7 not authorized.";
 
 bool is_url(const std::string& text, const std::string& scheme) {
   const auto is_unsafe = [](char c) {
@@ -141,8 +142,11 @@ std::string complete(Options& options, const std::string& password_file) {
   if (smtp.without_tls && !smtp.user.empty())
     return "--no-tls would send the password unencrypted; remove one of the two";
   if (!smtp.ca_file.empty() && !std::ifstream(smtp.ca_file)) return "cannot read " + smtp.ca_file;
+  if (const auto fits = check_file_size(smtp.ca_file); !fits) return fits.error().message;
   if (password_file.empty()) return {};
-  std::ifstream file(password_file);
+  const auto bytes = read_bounded_file(password_file);
+  if (!bytes) return "--smtp-password-file: " + bytes.error().message;
+  std::istringstream file(*bytes);
   if (!std::getline(file, smtp.password)) return "cannot read a password from " + password_file;
   if (smtp.password.ends_with('\r')) smtp.password.pop_back();
   return {};

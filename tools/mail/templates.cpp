@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <fstream>
-#include <iterator>
 #include <utility>
 
 #include "common/base/ascii.hpp"
@@ -18,6 +17,7 @@ constexpr const char* kLayout = "layout.html";
 std::map<std::string, std::string> built_in_templates() {
   return {
 #include "built_in_templates.inc"
+#include "common/base/bounded_file.hpp"
   };
 }
 
@@ -61,9 +61,10 @@ Result<Templates> Templates::load(const std::filesystem::path& directory, std::s
   for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
     const fs::path& path = entry->path();
     if (path.extension() != ".txt" && path.extension() != ".html") continue;
-    std::ifstream file(path, std::ios::binary);
-    if (!file || !fs::is_regular_file(path)) return fail("cannot read the template " + path.string());
-    auto text = unicode::decode_text(Bytes(std::istreambuf_iterator<char>(file), {}));
+    if (!fs::is_regular_file(path)) return fail("cannot read the template " + path.string());
+    const auto bytes = read_bounded_file(path);
+    if (!bytes) return tl::unexpected(bytes.error());
+    auto text = unicode::decode_text(*bytes);
     if (!text) return fail("invalid template " + path.string() + ": " + text.error().message);
     std::string source = *std::move(text);
     if (!source.ends_with('\n')) source += '\n';

@@ -91,7 +91,7 @@ void back_up_house(const Context& context, const serve::House& house, const Serv
   house.config.validate("backups");
   bool is_edited = false;
   serve::failure_of(
-      [&] { is_edited = unicode::decode_text(serve::read_file(house.settings_file())) != house.config.text(); });
+      [&] { is_edited = unicode::decode_text(serve::read_small_file(house.settings_file())) != house.config.text(); });
   if (is_edited) serve::log_warning("backup", "house.toml has changed; restart gavel serve to apply it to backups");
   // The backup must belong to the user who later removes it.
   become_node_user(house);

@@ -5,6 +5,8 @@
 
 #include "client/cli/program/grammar.hpp"
 #include "client/cli/sale/lots.hpp"
+#include "client/remote/interrupts.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -89,6 +91,9 @@ class KindAdvice {
 }  // namespace
 
 void run_action(const args::Command& app, Context& context) {
+  const sheet::CancellationScope cancellation([] {
+    if (interrupted()) fail_with(Exit::interrupted, "interrupted");
+  });
   try {
     context.action();
   } catch (Failure& failure) {

@@ -6,7 +6,6 @@
 #include <sstream>
 
 #include "client/cli/room/chat_commands.hpp"
-#include "client/cli/terminal/piped_line.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
@@ -98,34 +97,25 @@ bool Conversation::turn(bool for_input) {
 }
 
 bool Conversation::run_pipe() {
-  std::string read;
-  for (bool end = false; room() != nullptr && !left_;) {
+  PipedLines lines;
+  while (room() != nullptr && !left_) {
     if (interrupted()) return false;
-    const auto newline = read.find('\n');
     const bool takes_more = room()->waiting() < kMostWaiting;
-    if (newline != std::string::npos && takes_more) {
-      if (!take_piped(read.substr(0, newline))) return true;
-      read.erase(0, newline + 1);
-    } else if (end && newline == std::string::npos) {
-      if (!read.empty()) take_piped(read);
-      return true;
-    } else if (turn(!end && takes_more && newline == std::string::npos)) {
-      char buffer[4096];
-      const auto count = ::read(STDIN_FILENO, buffer, sizeof buffer);
-      if (count > 0)
-        read.append(buffer, static_cast<std::size_t>(count));
-      else
-        end = true;
+    if (takes_more && !lines.needs_input()) {
+      if (!take_piped(lines)) return true;
+    } else if (turn(takes_more)) {
+      lines.read_from(STDIN_FILENO);
     }
   }
   return left_;
 }
 
-/// False: it is no text, and nothing after it is read; what came before is said.
-bool Conversation::take_piped(const std::string& line) {
+/// Returns false at the end of the input, and for a line that is binary or too long. Earlier lines are still sent.
+bool Conversation::take_piped(PipedLines& lines) {
   try {
-    on_typed(piped_line(line));
-    return true;
+    const auto line = lines.take();
+    if (line) on_typed(*line);
+    return line.has_value();
   } catch (const Failure& failure) {
     worst_ = failure.code;
     warn(failure.message);
@@ -171,7 +161,8 @@ void Conversation::on_answered(const Outbox::Answered& answered) {
   const std::string text = said != nullptr ? " (" + harmless(shortened(said->text)) + ")" : "";
   if (!answered.reply) {
     const bool unknown = answered.outcome.kind == client::OutcomeKind::unknown;
-    worst_ = unknown ? Exit::unknown : Exit::no_quorum;
+    const bool too_large = answered.outcome.kind == client::OutcomeKind::too_large;
+    worst_ = unknown ? Exit::unknown : too_large ? Exit::usage : Exit::no_quorum;
     return warn((unknown ? "outcome unknown" : "request failed") + text + ": " + harmless(answered.outcome.message) +
                 (unknown ? "; check the room's history" : ""));
   }

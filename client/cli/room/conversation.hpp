@@ -9,6 +9,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/cli/terminal/line_editor.hpp"
+#include "client/cli/terminal/piped_line.hpp"
 #include "client/remote/joined_rooms.hpp"
 
 namespace gavel::cli {
@@ -37,7 +38,7 @@ class Conversation {
   bool wait_for_key();
   bool turn(bool for_input);
   void on_typed(const std::string& line);
-  bool take_piped(const std::string& line);
+  bool take_piped(PipedLines& lines);
   void on_command(const std::string& line);
   void on_answered(const Outbox::Answered& answered);
   void show_who();

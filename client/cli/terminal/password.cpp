@@ -35,6 +35,7 @@ class Unseen {
 
 /// Reads unbuffered, because the following lines may be another program's input.
 std::string line_of_input(Context& context) {
+  constexpr std::size_t kLongestInput = 4096;  // A terminal's line is no longer.
   std::string line;
   for (;;) {
     if (interrupted()) fail_with(Exit::interrupted, "");
@@ -42,6 +43,9 @@ std::string line_of_input(Context& context) {
     char byte = 0;
     if (::read(STDIN_FILENO, &byte, 1) <= 0 || byte == '\n') return line;
     line += byte;
+    if (line.size() > kLongestInput)
+      fail_with(Exit::usage, "the line on standard input is too long: a password has at most " +
+                                 std::to_string(desk::kMostPassword) + " bytes");
   }
 }
 

@@ -1,6 +1,8 @@
-// A line that came from a file or a pipe, as an editor or another system may have saved it.
+// Lines that come from a file or a pipe, as an editor or another system may have saved them.
 #pragma once
 
+#include <cstddef>
+#include <optional>
 #include <string>
 
 #include "client/print/failure.hpp"
@@ -16,5 +18,23 @@ inline std::string piped_line(std::string line) {
   if (line.ends_with('\r')) line.pop_back();
   return line;
 }
+
+/// Splits the input into lines. It never buffers much more than one line of the longest allowed length.
+class PipedLines {
+ public:
+  static constexpr std::size_t kMaxLineBytes = std::size_t{1} << 20U;
+
+  /// Reads once from `fd`, so it blocks unless that is readable. Call it only if needs_input().
+  void read_from(int fd);
+  bool needs_input() const { return !at_end_ && newline_ == std::string::npos && buffer_.size() <= kMaxLineBytes; }
+  /// The next piped_line(), or nothing at the end of the input. Call it only unless needs_input(). Throws
+  /// Failure{usage} if the line is too long.
+  std::optional<std::string> take();
+
+ private:
+  std::string buffer_;
+  std::size_t newline_ = std::string::npos;
+  bool at_end_ = false;
+};
 
 }  // namespace gavel::cli

@@ -8,7 +8,6 @@
 #include "client/cli/program/first_contact.hpp"
 #include "client/cli/program/wrong_kind.hpp"
 #include "client/cli/sale/lots.hpp"
-#include "client/cli/terminal/piped_line.hpp"
 #include "client/print/failure_report.hpp"
 #include "client/remote/account_queries.hpp"
 #include "client/remote/auction_ids.hpp"
@@ -127,22 +126,11 @@ Exit Shell::run_pipe() {
 }
 
 std::optional<std::string> Shell::read_piped() {
-  for (;;) {
-    if (const auto newline = piped_.find('\n'); newline != std::string::npos) {
-      std::string line = piped_line(piped_.substr(0, newline));
-      piped_.erase(0, newline + 1);
-      return line;
-    }
+  while (piped_.needs_input()) {
     if (!wait_for_input()) return std::nullopt;
-    char buffer[4096];
-    const auto count = ::read(STDIN_FILENO, buffer, sizeof buffer);
-    if (count > 0)
-      piped_.append(buffer, static_cast<std::size_t>(count));
-    else if (piped_.empty())
-      return std::nullopt;
-    else
-      piped_ += '\n';
+    piped_.read_from(STDIN_FILENO);
   }
+  return piped_.take();
 }
 
 bool Shell::wait_for_input() {

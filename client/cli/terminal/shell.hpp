@@ -11,6 +11,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/cli/terminal/line_editor.hpp"
+#include "client/cli/terminal/piped_line.hpp"
 
 namespace gavel::cli {
 
@@ -54,8 +55,7 @@ class Shell {
   /// When to look for invitations (again).
   TimePoint look_for_invitations_ = kNever;
   std::optional<LineEditor> editor_;
-  /// What was read from a pipe and is not yet a line that was taken.
-  std::string piped_;
+  PipedLines piped_;
   /// An event that a command has already reported.
   struct Echo {
     Row fields;

@@ -11,6 +11,7 @@
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/bank_details.hpp"
 #include "common/text/text.hpp"
@@ -181,6 +182,7 @@ class CsvStatementReader {
     date_order_ = options.date_order;
     for (const sheet::SheetRow& row : titles_) read_balance(row);
     for (const sheet::SheetRow& row : body_) {
+      sheet::stop_if_cancelled();
       if (const auto done = read_row(row, house); !done)
         return fail("row " + std::to_string(row.number) + ": " + done.error().message);
       if (lines_ > kMaxFileLines) return too_many_lines();

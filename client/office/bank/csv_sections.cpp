@@ -5,6 +5,7 @@
 
 #include "client/office/bank/csv_evidence.hpp"
 #include "client/office/bank/values.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "client/sheet/text_file.hpp"
 
 namespace gavel::bank {
@@ -37,7 +38,10 @@ class SectionFinder {
     }
     const std::vector<Currency> first_currencies = titled_;
     titled_.clear();
-    for (const sheet::SheetRow& row : std::span(rows_).subspan(layout_.first_row)) read_body_row(row);
+    for (const sheet::SheetRow& row : std::span(rows_).subspan(layout_.first_row)) {
+      sheet::stop_if_cancelled();
+      read_body_row(row);
+    }
     if (!found_.currencies.empty())
       found_.currencies.insert(found_.currencies.end(), first_currencies.begin(), first_currencies.end());
     return std::move(found_);

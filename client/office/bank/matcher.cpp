@@ -6,6 +6,7 @@
 
 #include "client/office/bank/clues.hpp"
 #include "client/office/bank/values.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "common/ledger/bank_records.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/text/text.hpp"
@@ -40,9 +41,11 @@ class Matcher {
                             &Matcher::suggest_other_payer, &Matcher::suggest_by_number, &Matcher::suggest_by_name,
                             &Matcher::find_payment_by_amount, &Matcher::suggest_by_amount}) {
       index_by_amount();
-      for (Credit& credit : credits_)
+      for (Credit& credit : credits_) {
+        sheet::stop_if_cancelled();
         if (credit.proposal.status == Status::unmatched && credit.proposal.reason == Reason::none)
           (this->*step)(credit);
+      }
     }
     for (Credit& credit : credits_) weigh(credit);
     flag_debits();

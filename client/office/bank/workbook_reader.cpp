@@ -5,6 +5,7 @@
 #include "client/office/bank/csv_layout.hpp"
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "client/sheet/number_format.hpp"
 #include "client/sheet/zipped_xml.hpp"
 #include "common/text/text.hpp"
@@ -45,6 +46,7 @@ void convert_cells(sheet::Sheet& table, Day epoch) {
   std::size_t width = 1;
   for (const sheet::SheetRow& row : table.lines) width = std::max(width, row.cells.size());
   for (sheet::SheetRow& row : table.lines) {
+    sheet::stop_if_cancelled();
     sheet::PackedCells cells;
     for (const std::size_t column : row.cells.filled()) cells.set(column, {text_of_cell(row.cells.at(column), epoch)});
     if (cells.size() < width) cells.set(width - 1, {});

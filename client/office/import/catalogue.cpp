@@ -12,6 +12,7 @@
 #include "client/office/import/lot_label.hpp"
 #include "client/office/import/mixed_lots.hpp"
 #include "client/office/import/result_columns.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
@@ -117,6 +118,7 @@ class CatalogueReader {
                              "you cannot both join rows and number the lots"));
     if (file_.join_rows && lot_) find_mixed_lots();
     for (const SheetRow& line : body_) {
+      sheet::stop_if_cancelled();
       if (continuations_.contains(line.number)) continue;
       if (seen_.size() > sale::kMaxLots || out_.lines.size() > 2 * sale::kMaxLots) return too_many_lots();
       if (is_unfilled(line, false))

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "client/print/output.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::office {
@@ -130,6 +131,7 @@ std::vector<ImportColumn> columns_below(const ColumnPlan& plan, const Vocabulary
     columns.back().named = columns.back().field;
   }
   for (const SheetRow& line : plan.body()) {
+    sheet::stop_if_cancelled();
     if (!plan.fault_of(line).empty()) continue;
     for (const std::size_t i : line.cells.filled()) {
       if (i < columns.size() && columns[i].values.is_complete()) continue;

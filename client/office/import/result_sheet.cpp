@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "client/office/import/lot_label.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
 
@@ -262,6 +263,7 @@ Result<ResultSheet> read_results(const CatalogueFile& file, Currency currency) {
   Reading reading{currency, file.decimal_mark != 0 ? file.decimal_mark : decimal_mark_of_prices(plan, currency)};
   std::string unsold_heading;
   for (const SheetRow& line : plan.body()) {
+    sheet::stop_if_cancelled();
     if (const std::string heading = heading_of_results(line); !heading.empty())
       unsold_heading = heads_unsold_lots(heading) ? heading : "";
     if (auto row = ResultRowReader(results, line, reading).read()) {

@@ -15,6 +15,7 @@
 #include "client/office/people/repeated_people.hpp"
 #include "client/office/people/tax_warnings.hpp"
 #include "client/print/output.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "common/text/generated_names.hpp"
 #include "common/text/person_details.hpp"
 #include "common/text/tax_ids.hpp"
@@ -514,6 +515,7 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
   std::vector<std::size_t> bare_lines;  // These add a person from a single cell.
   plan.lines.reserve(plan.body().size());
   for (const SheetRow& row : plan.body()) {
+    sheet::stop_if_cancelled();
     PersonLine line;
     line.number = row.number;
     line.row = &row;

@@ -5,6 +5,7 @@
 
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_search.hpp"
+#include "client/sheet/cancellation.hpp"
 #include "common/text/person_details.hpp"
 #include "common/unicode/names.hpp"
 
@@ -65,6 +66,7 @@ RepeatedPeople find_repeated_people(const ColumnPlan& plan) {
   const PersonRowReader reader(plan);
   std::unordered_map<std::string, const SheetRow*> first_with_key;
   for (const SheetRow& line : plan.body()) {
+    sheet::stop_if_cancelled();
     const auto row = reader.read(line);
     if (!row) continue;
     const std::vector<std::string> keys = identifying_keys(*row);

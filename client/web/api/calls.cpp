@@ -4,6 +4,7 @@
 
 #include "client/print/output.hpp"
 #include "client/print/zones.hpp"
+#include "client/web/api/json_body.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/door.hpp"
 #include "client/web/reader.hpp"
@@ -354,13 +355,8 @@ std::optional<Response> refusal_of_command(const client::Outcome& outcome) {
 }
 
 Result<Json> body_of(const Request& request) {
-  // Copies of JSON recurse, and an object finds its keys one by one.
-  constexpr std::ptrdiff_t kMostMarks = 1024;
-  if (std::ranges::count_if(request.body, [](char c) { return c == '[' || c == ':'; }) > kMostMarks)
-    return fail("request body too complex: it may contain at most " + std::to_string(kMostMarks) + " arrays and keys");
-  Json json = request.body.empty() ? Json::object() : Json::parse(std::string_view(request.body), nullptr, false);
-  if (!json.is_object()) return fail("invalid body: expected a JSON object in UTF-8");
-  return Result<Json>(tl::in_place, std::move(json));
+  constexpr std::size_t kMaxArraysAndKeys = 1024;
+  return parse_json_body(request.body, kMaxArraysAndKeys);
 }
 
 void carry_out(Link& link, const Route& route, const Fields& named, const Visit& visit) {

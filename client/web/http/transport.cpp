@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cstring>
 
+#include "common/base/bounded_file.hpp"
+
 namespace gavel::web {
 
 Result<TlsContext> read_certificate(const std::string& certificate, const std::string& key) {
@@ -14,6 +16,8 @@ Result<TlsContext> read_certificate(const std::string& certificate, const std::s
         ERR_SYSTEM_ERROR(error) ? std::strerror(ERR_GET_REASON(error)) : ERR_reason_error_string(error);
     return fail("cannot read " + what + " from PEM file " + file + (reason ? std::string(": ") + reason : ""));
   };
+  for (const std::string& file : {certificate, key})
+    if (const auto fits = check_file_size(file); !fits) return tl::unexpected(fits.error());
   ERR_clear_error();
   TlsContext context(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
   SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);

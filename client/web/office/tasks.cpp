@@ -1,7 +1,10 @@
 #include "client/web/office/tasks.hpp"
 
 #include <algorithm>
+#include <atomic>
 
+#include "client/sheet/cancellation.hpp"
+#include "client/web/api/json_body.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/photos/store_access.hpp"
@@ -20,8 +23,7 @@ constexpr Duration kLongestTask = std::chrono::minutes(30);
 constexpr std::size_t kWeightOfTask = 10;
 /// Base64 makes a spreadsheet a third larger.
 constexpr std::size_t kMaxSpreadsheetBody = std::size_t{32} << 20U;
-/// An object finds its keys one by one.
-constexpr std::ptrdiff_t kMostKeys = 20'000;
+constexpr std::size_t kMostKeys = 20'000;
 
 /// These tasks can read the whole ledger or render a long file. They have their own queue and workers, so that a
 /// cashier never waits for them.
@@ -78,10 +80,7 @@ Result<Bytes> from_base64(const std::string& text) {
 }
 
 Result<void> read_body(const PendingTask& pending, TaskCall& call) {
-  if (std::ranges::count_if(pending.body, [](char c) { return c == '[' || c == ':'; }) > kMostKeys)
-    return fail("request body too complex: it may contain at most " + std::to_string(kMostKeys) + " arrays and keys");
-  Json json = pending.body.empty() ? Json::object() : Json::parse(pending.body, nullptr, false);
-  if (!json.is_object()) return fail("invalid body: expected a JSON object in UTF-8");
+  Json json = must(parse_json_body(pending.body, kMostKeys));
   if (const auto file = json.find("file"); file != json.end() && file->is_string()) {
     call.file = must(from_base64(file->get_ref<const std::string&>()));
     *file = "";
@@ -125,6 +124,10 @@ class TaskRunner {
  public:
   TaskRunner(Loop& loop, cli::Settings settings)
       : settings_(std::move(settings)), short_tasks_(loop), long_tasks_(loop) {}
+  /// The queues then wait for their running tasks.
+  ~TaskRunner() { stopping_ = true; }
+  TaskRunner(const TaskRunner&) = delete;
+  TaskRunner& operator=(const TaskRunner&) = delete;
 
   void start(const Call& call, Response (*respond)(TaskCall&)) {
     const Visit& visit = call.visit;
@@ -138,8 +141,15 @@ class TaskRunner {
                                                   request.origin() + request.base, visitor_of(request)});
     const auto run = [this, workers = &queue.workers, pending, visit] {
       visit->allow(kLongestTask);
-      workers->run([this, pending] { pending->response = run_task(*pending, settings_, books_, records_); },
-                   [pending, visit] { visit->answer(pending->response); });
+      workers->run(
+          [this, pending] {
+            const sheet::CancellationScope cancellation([this] {
+              if (stopping_)
+                throw TaskFailure(cli::ErrorKind::unavailable, "the web server is stopping; retry in a moment");
+            });
+            pending->response = run_task(*pending, settings_, books_, records_);
+          },
+          [pending, visit] { visit->answer(pending->response); });
     };
     if (!request.streams) {
       pending->body = request.body;
@@ -162,6 +172,7 @@ class TaskRunner {
   const cli::Settings settings_;
   staff::BookTotalsCache books_;
   staff::PeopleCache records_;
+  std::atomic<bool> stopping_ = false;
   Queue short_tasks_;
   Queue long_tasks_;
 };

@@ -8,9 +8,9 @@
 #include <sstream>
 #include <utility>
 
+#include "common/base/bounded_file.hpp"
 #include "common/base/nearest.hpp"
 #include "common/unicode/decoding.hpp"
-#include "node/process/disk/whole_file.hpp"
 
 namespace gavel::node {
 namespace {
@@ -88,7 +88,7 @@ std::string lookalike_in(const std::string& text, std::size_t line) {
 }  // namespace
 
 Result<std::vector<FileValue>> read_settings_file(const std::string& path) {
-  const auto read = read_whole_file(path);
+  const auto read = read_bounded_file(path);
   if (!read) return tl::unexpected<Error>(read.error());
   const auto text = unicode::decode_text(*read);
   if (!text) return fail(path + ": " + text.error().message);

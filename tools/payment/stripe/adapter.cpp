@@ -7,8 +7,9 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
-#include <fstream>
+#include <sstream>
 
+#include "common/base/bounded_file.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/payment/log.hpp"
 #include "tools/payment/stripe/amounts.hpp"
@@ -39,8 +40,9 @@ constexpr std::array kPolledEvents{"refund.created",         "refund.updated",  
 /// The words of a file, each of which must start with one of the prefixes. No message repeats a secret.
 Result<std::vector<std::string>> read_words(const std::string& option, const std::string& path,
                                             const std::vector<std::string>& prefixes) {
-  std::ifstream file(path);
-  if (!file) return fail("cannot read " + option + " " + path + ": " + std::strerror(errno));
+  const auto bytes = read_bounded_file(path);
+  if (!bytes) return fail(option + ": " + bytes.error().message);
+  std::istringstream file(*bytes);
   std::vector<std::string> words;
   const auto invalid = [&] {
     return fail(option + " " + path + ": the file must contain only a secret that starts with " + prefixes.front() +
