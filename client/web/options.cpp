@@ -112,7 +112,9 @@ void declare(args::Command& app, WebOptions& options, std::string& listen, std::
   app.add_flag("--check-config", options.check_config, "Check the options, the keys and the certificate, then exit");
   app.add_flag("--openapi")->description("Print the OpenAPI document of the HTTP API and exit");
   app.set_version_flag("--version", std::string("gavel-web ") + kVersion);
-  app.footer("Exit codes: 0 stopped by SIGTERM or Ctrl-C, 1 failed to start, 2 usage, 7 wrong or missing key.");
+  app.footer(
+      "Exit codes: 0 stopped by SIGTERM or Ctrl-C, 1 failed to start, 2 usage, 5 no name in --node resolves,\n"
+      "7 wrong or missing key.");
 }
 
 /// Empty if nothing is.

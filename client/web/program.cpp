@@ -7,6 +7,7 @@
 
 #include "client/print/advice.hpp"
 #include "client/remote/pass.hpp"
+#include "client/remote/service_start.hpp"
 #include "client/web/api/json.hpp"
 #include "client/web/http/server.hpp"
 #include "client/web/site.hpp"
@@ -66,7 +67,8 @@ void run(WebOptions options) {
     return;
   }
   const auto link =
-      live ? std::make_unique<Link>(loop, cli::need(cli::Connection::to_any(for_visitors(options.settings)))) : nullptr;
+      live ? std::make_unique<Link>(loop, cli::connect_service(cli::Connection::to_any, for_visitors(options.settings)))
+           : nullptr;
   const auto house =
       shows_house ? std::make_unique<House>(loop, operators, options.recording, options.allows_faults) : nullptr;
   Door door(options);

@@ -3,6 +3,7 @@
 import pathlib
 import subprocess
 
+from client import EXIT_NO_QUORUM
 from machines import CLIENT
 from machines_test import PORT, MachinesTest
 from patient_cluster import PATIENCE
@@ -48,6 +49,19 @@ class HostNames(MachinesTest):
         self.machines.wait_for_log(1, "ready", times=2)
         self.name_addresses(51)
         wait_until("the site works again", self.site_works, FOLLOW_LIMIT, interval=0.5)
+
+    def test_services_at_boot(self) -> None:
+        """gavel-web and gavel-mail treat a name that does not resolve as an outage, and a malformed one as a usage error"""
+        services = {"gavel-web": ["--listen", "127.0.0.1:8080"],
+                    "gavel-mail": ["--site", "http://127.0.0.1:8080", "--folder", self.machines.directory / "mail"]}
+        missing = f"missing.example:{PORT}"
+        for program, options in services.items():
+            for nodes, code, cause in (([missing], EXIT_NO_QUORUM, "cannot resolve 'missing.example'"),
+                                       ([missing, "nodes.example"], EXIT_USAGE, "should be host:port")):
+                client = self.machines.client(*nodes)
+                done = subprocess.run([*client.prefix, self.machines.programs / program, *client.options, *options],
+                                      capture_output=True, text=True, timeout=PATIENCE, check=False)
+                self.assertEqual((done.returncode, cause in done.stderr), (code, True), done.stderr)
 
     def test_every_address(self) -> None:
         """a command uses every address of a name, and fails on names only if none of them resolves"""

@@ -5,6 +5,7 @@
 #include "client/documents/background_filer.hpp"
 #include "client/print/advice.hpp"
 #include "client/remote/pass.hpp"
+#include "client/remote/service_start.hpp"
 #include "common/base/quick_build.hpp"
 #include "common/bus/standard_streams.hpp"
 #include "common/bus/watchdog.hpp"
@@ -64,7 +65,7 @@ void run(const Options& options) {
                              ? destination + " accepted the test message for " + options.test_address
                              : "wrote the test message to the folder " + destination + "; to send it, add --smtp");
   }
-  auto cluster = cli::need(cli::Cluster::at(options.settings));
+  auto cluster = cli::connect_service(cli::Cluster::at, options.settings);
   cli::catch_interrupts();
   static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
   output.line({{"destination", destination}},
