@@ -1,10 +1,12 @@
 """The Kubernetes manifests, without Kubernetes."""
 
 import json
+import os
 import pathlib
 import re
 import shutil
 import subprocess
+import tarfile
 import tempfile
 import unittest
 
@@ -40,6 +42,34 @@ class Claims(unittest.TestCase):
         house, cluster = (read_yaml(MANIFESTS.parent / name / "compose.yaml")[0] for name in ("house", "cluster"))
         self.assertEqual([volume.get("external") for volume in house["volumes"].values()], [True, True])
         self.assertEqual([name for name, service in cluster["services"].items() if "ports" in service], [])
+
+    def test_nodes_stay_apart(self) -> None:
+        """the scheduler must count three workers even while one is drained, so that no worker gets a second node"""
+        rule, = pod_spec(kustomize(MANIFESTS / "base")["StatefulSet/gavel"])["topologySpreadConstraints"]
+        self.assertEqual([rule.get(key) for key in ("topologyKey", "whenUnsatisfiable", "maxSkew", "minDomains")],
+                         ["kubernetes.io/hostname", "DoNotSchedule", 1, 3])
+
+    def test_download(self) -> None:
+        """the guide's download of the backups keeps earlier copies, and gives a partial one no final name"""
+        guide = (ROOT / "tools/docs/how-to/run-on-kubernetes.md").read_text()
+        command, = re.findall(r"^\$ (kubectl exec \S+ -- tar -c (?:.*&&\n)*.*)", guide, re.MULTILINE)
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / "volume").mkdir()
+        backup = folder / "volume/backup.gavel"
+        backup.write_bytes(os.urandom(50_000))
+
+        def download(day: int, transfer: str) -> list[list[str]]:
+            """Returns the contents of each downloaded copy."""
+            stand_ins = f'date() {{ echo {day}; }}; kubectl() {{ shift 3; (cd volume && {transfer}); }}; '
+            subprocess.run(["sh", "-c", stand_ins + command], cwd=folder, capture_output=True, check=False)
+            return [self.enterContext(tarfile.open(file)).getnames() for file in sorted(folder.glob("*.tar"))]
+
+        complete = [".", "./backup.gavel"]
+        self.assertEqual(download(1, '"$@"'), [complete])
+        self.assertEqual(download(2, "false"), [complete])
+        self.assertEqual(download(3, '"$@" | head -c 30000'), [complete])
+        backup.unlink()
+        self.assertEqual(download(4, '"$@"'), [complete, ["."]])
 
 
 class Manifests(unittest.TestCase):
@@ -90,13 +120,37 @@ class Manifests(unittest.TestCase):
         done = self.pods.run(self.pods.house["Deployment/gavel-web"], part="initContainers")
         self.assertEqual((done.returncode, "gavel files move" in done.stderr), (2, True), done.stderr)
 
+    def test_failed_restore(self) -> None:
+        """a Job that fails leaves its volume empty, and one that was interrupted is not taken for a cluster"""
+        volume = self.pods.volume("data-gavel-0")
+        (self.pods.volume("gavel-backups") / "backup-1.gavel").write_text("corrupt")
+        done = self.pods.run(kustomize(MANIFESTS / "restore")["Job/gavel-bootstrap"])
+        self.assertEqual((done.returncode, list(volume.iterdir())), (1, []), done.stderr)
+        (volume / "node").mkdir()
+        self.assert_refuses("restore", "delete the claim")
+        self.assertTrue((volume / "node").exists())
+
+    def test_ipv6(self) -> None:
+        """the Job, the nodes and the web server work in pods that have only an IPv6 address"""
+        if not pathlib.Path("/proc/net/if_inet6").exists():
+            self.skipTest("this machine has no IPv6")
+        pods = self.pods
+        pods.use_only_ipv6()
+        self.succeeds(pods.run(kustomize(MANIFESTS / "bootstrap")["Job/gavel-bootstrap"]))
+        pods.start_nodes(0, 1, 2)
+        self.succeeds(self.gavel("health", "--wait", f"{PATIENCE}s", "--expect", "3"))
+        web = pods.house["Deployment/gavel-web"]
+        pods.start(web, CLIENT, "gavel-web")
+        wait_until("the web server reaches the cluster",
+                   lambda: pods.responds(pods.address_of(CLIENT), pod_spec(web)["containers"][0], "http", "/api/health"), PATIENCE)
+
     def test_life_of_a_cluster(self) -> None:
         """the Kubernetes manifests keep every bid through new addresses, a lost volume and a restore"""
         pods = self.pods
         self.assert_refuses("restore", "the backup was not found")
         (pods.volume("data-gavel-0") / "lost+found").mkdir()
         self.succeeds(pods.run(kustomize(MANIFESTS / "bootstrap")["Job/gavel-bootstrap"]))
-        self.assert_refuses("bootstrap", "holds data")
+        self.assert_refuses("bootstrap", "apply the base")
         pods.start_nodes(0, 1, 2)
         stranger = self.gavel("auction", "item", "add", "Lamp", "--start", "10", "--as", "eve", *AS_BIDDER)
         self.assertEqual(stranger.returncode, EXIT_NOT_AUTHORIZED, stranger.stdout + stranger.stderr)

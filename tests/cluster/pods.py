@@ -10,12 +10,13 @@ import subprocess
 from typing import Any
 
 from harness import ROOT
-from machines import CLIENT, SUBNET, Machines
+from machines import CLIENT, SUBNET, Machines, ip
 from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import Process, plain_environment, wait_until
 
 MANIFESTS = ROOT / "tools/package/kubernetes"
 CLUSTER_IP = f"{SUBNET}.250"
+IPV6_PREFIX = "fd78::"
 IMAGE_FILES = {"/usr/libexec/gavel/gavel-backup": ROOT / "tools/package/gavel-backup"}
 YAML_TO_JSON = "import json, sys, yaml; json.dump(list(yaml.safe_load_all(sys.stdin)), sys.stdout)"
 
@@ -71,12 +72,27 @@ class Pods:
         self.machines = Machines(directory, 3)
         self.has_services = False
         self.addresses: dict[int, str] = {}
-        self.unused_addresses = (f"{SUBNET}.{number}" for number in range(10, CLIENT))
+        self.prefix = f"{SUBNET}."
+        self.unused_addresses = (f"{self.prefix}{number}" for number in range(10, CLIENT))
 
     def volume(self, name: str) -> pathlib.Path:
         """The folder of a claim or a secret."""
         (self.directory / name).mkdir(exist_ok=True)
         return self.directory / name
+
+    def address_of(self, machine: int) -> str:
+        return self.addresses.get(machine - 1, f"{self.prefix}{machine}")
+
+    def use_only_ipv6(self) -> None:
+        self.prefix = IPV6_PREFIX
+        self.renew_address(CLIENT, self.address_of(CLIENT))
+
+    def renew_address(self, machine: int, address: str) -> None:
+        self.machines.take_address(machine)
+        if ":" in address:
+            ip("-n", self.machines.namespace(machine), "addr", "add", f"{address}/64", "dev", "eth0", "nodad")
+        else:
+            self.machines.give_address(machine, address)
 
     def command(self, spec: Manifest, container: Manifest, machine: int, name: str, args: list[str]) -> list[str]:
         sources = {"data": f"data-{name}"}
@@ -87,7 +103,9 @@ class Pods:
                                for mount in container["volumeMounts"] if sources[mount["name"]]}
         # Other pods only name paths in the nodes' volumes.
         paths.setdefault("/var/lib/gavel-house", self.directory / "data-gavel-")
-        words = [f"{variable['name']}={variable.get('value', name)}" for variable in container["env"]]
+        fields = {"metadata.name": name, "status.podIP": self.address_of(machine)}
+        words = [f"{one['name']}={one['value'] if 'value' in one else fields[one['valueFrom']['fieldRef']['fieldPath']]}"
+                 for one in container["env"]]
         if self.has_services and spec["enableServiceLinks"]:
             words.append(f"GAVEL_SERVICE_HOST={CLUSTER_IP}")
         words += args or container["args"]
@@ -111,8 +129,7 @@ class Pods:
     def start_nodes(self, *ordinals: int) -> None:
         for ordinal in ordinals:
             self.addresses[ordinal] = next(self.unused_addresses)
-            self.machines.take_address(ordinal + 1)
-            self.machines.give_address(ordinal + 1, self.addresses[ordinal])
+            self.renew_address(ordinal + 1, self.addresses[ordinal])
         self.has_services = True
         self.name_hosts()
         for ordinal in ordinals:
@@ -133,11 +150,15 @@ class Pods:
     def name_hosts(self) -> None:
         peers = self.house["StatefulSet/gavel"]["spec"]["serviceName"]
         lines = [f"{address} gavel-{ordinal}.{peers} {peers}\n" for ordinal, address in self.addresses.items()]
+        # With IPv6, nothing stands in for kube-proxy, so the Service's name leads to the first pod.
+        service = self.address_of(1) if self.prefix == IPV6_PREFIX else CLUSTER_IP
         for machine in (1, 2, 3, CLIENT):
-            self.machines.write_hosts(machine, f"{CLUSTER_IP} gavel\n" + "".join(lines))
+            self.machines.write_hosts(machine, f"{service} gavel\n" + "".join(lines))
 
     def route_service(self) -> None:
         """Sends new connections to the Service's ports to the newest node."""
+        if self.prefix == IPV6_PREFIX:
+            return
         ports = [port["port"] for port in self.house["Service/gavel"]["spec"]["ports"]]
         self.machines.set_rules(CLIENT, "add table ip nat", "add chain ip nat out { type nat hook output priority -100; }",
                                 *(f"add rule ip nat out ip daddr {CLUSTER_IP} tcp dport {port} dnat to {address}"
@@ -145,7 +166,8 @@ class Pods:
 
     def responds(self, address: str, container: Manifest, port_name: str, path: str) -> bool:
         port = next(port["containerPort"] for port in container["ports"] if port["name"] == port_name)
-        curl = ["curl", "--silent", "--fail", "--noproxy", "*", "--max-time", "10", f"http://{address}:{port}{path}"]
+        host = f"[{address}]" if ":" in address else address
+        curl = ["curl", "--silent", "--fail", "--globoff", "--noproxy", "*", "--max-time", "10", f"http://{host}:{port}{path}"]
         return subprocess.run(["ip", "netns", "exec", self.machines.namespace(CLIENT), *curl],
                               capture_output=True, check=False).returncode == 0
 

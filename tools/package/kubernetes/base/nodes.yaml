@@ -30,13 +30,19 @@ spec:
           maxSkew: 1
           whenUnsatisfiable: DoNotSchedule
           nodeTaintsPolicy: Honor
+          # With fewer than three usable workers, as during a drain, a pod waits instead of sharing a worker.
+          minDomains: 3
           labelSelector:
             matchLabels: {app: gavel}
       containers:
         - name: node
           image: gavel
-          # Do not add --advertise. The node resolves that name only once, and DNS may still give its previous address.
-          args: [gavel-node, --no-beacon]
+          args:
+            - sh
+            - -euc
+            - |
+              case $GAVEL_ADVERTISE in *:*) export GAVEL_LISTEN='[::]:7400' GAVEL_METRICS='[::]:9420' ;; esac
+              exec gavel-node --no-beacon
           env:
             - name: GAVEL_NAME
               valueFrom:
@@ -44,6 +50,10 @@ spec:
             - {name: GAVEL_DATA_DIR, value: /var/lib/gavel-house/node}
             - {name: GAVEL_KEY, value: /run/gavel/cluster.key}
             - {name: GAVEL_LISTEN, value: "0.0.0.0:7400"}
+            # Do not advertise the pod's name. The node resolves it only once, and DNS may still give its previous address.
+            - name: GAVEL_ADVERTISE
+              valueFrom:
+                fieldRef: {fieldPath: status.podIP}
             # Further pods also join through these three.
             - {name: GAVEL_JOIN, value: "gavel-0.gavel-peers:7400,gavel-1.gavel-peers:7400,gavel-2.gavel-peers:7400"}
             - {name: GAVEL_METRICS, value: "0.0.0.0:9420"}

@@ -56,8 +56,16 @@ spec:
         - name: web
           image: gavel
           # Behind an Ingress, add --proxy and the address range of its pods, so that each visitor has their own rate limit.
-          args: [gavel-web, --listen, "0.0.0.0:7480"]
+          args:
+            - sh
+            - -euc
+            - |
+              case $POD_IP in *:*) any='[::]' ;; *) any=0.0.0.0 ;; esac
+              exec gavel-web --listen "$any:7480"
           env:
+            - name: POD_IP
+              valueFrom:
+                fieldRef: {fieldPath: status.podIP}
             - {name: GAVEL_NODE, value: "gavel:7400"}
             - {name: GAVEL_KEY, value: /run/gavel/web.key}
             # The Ingress terminates TLS. Keep the Service's type ClusterIP, so that this port stays inside the cluster.
