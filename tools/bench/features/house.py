@@ -28,7 +28,7 @@ S3_KEYS = {"AWS_ACCESS_KEY_ID": "bench", "AWS_SECRET_ACCESS_KEY": "bench"}
 
 
 class Machine:
-    """It has the default settings, except for its ports, its metrics, its number of auctions, and mail."""
+    """It has the default settings, except for its ports, its metrics, its number of auctions, mail and card payments."""
 
     def __init__(self, folder: pathlib.Path, *options: str) -> None:
         self.folder, self.port = folder, own_ports(15)
@@ -37,7 +37,7 @@ class Machine:
         self.process = Process.start(
             [programs_directory() / "gavel", "serve", folder, "-o", "jsonl", "--name", folder.name, "--listen", self.site,
              "--set", f"machine.port={self.port}", "--set", f"machine.options=--metrics {self.metrics} --slots 1000",
-             "--set", "mail.options=--cluster unused", *options],
+             "--set", "mail.options=--cluster unused", "--set", "payment.provider=simulator", *options],
             self.log, tied=True, env=S3_KEYS)
 
     def announcement(self) -> Any:

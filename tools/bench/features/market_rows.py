@@ -1,5 +1,7 @@
 """Single auctions, the shop and chat."""
 
+import time
+
 import sale_rows
 from bidding_rows import BIDDER, TURNS, add_bidder
 from inputs import MATERIALS
@@ -59,6 +61,10 @@ def buy(bench: Bench) -> None:
     bidder = bench.house.visitor()
     bidder.sign_in(BIDDER)
     item = bidder.get("shop/find?text=brass")["items"][0]
+
+    def stock() -> int:
+        return int(bench.house.gavel(f"shop show {item['id']}")["units"])
+    before = stock()
     with bench.measure(TURNS):
         for turn in range(TURNS):
             if bench.via == CLI:
@@ -66,9 +72,9 @@ def buy(bench: Bench) -> None:
             else:
                 bidder.post("shop/purchases", key=f"order-{turn:016}", wanted=[{"item": item["id"], "units": 1, "price": item["price"]}])
                 while (state := bidder.get(f"shop/purchases/order-{turn:016}")["purchase"]["state"]) in ("due", "reserved"):
-                    pass
+                    time.sleep(0.005)
                 expect("the purchase is paid", state in ("paid", "done"), True)
-    expect("the stock", bidder.get("shop/find?text=brass")["items"][0]["units"], item["units"] - TURNS)
+    expect("the stock", stock(), before - TURNS)
 
 
 def chat(bench: Bench) -> None:

@@ -4,6 +4,7 @@ import contextlib
 from collections.abc import Callable
 from typing import Any
 
+from file_rows import stored_files
 from house import PATIENCE
 from processes import wait_until
 from sale_rows import SALE, download
@@ -39,7 +40,8 @@ def settle(bench: Bench) -> None:
 def check_pdfs(bench: Bench) -> None:
     with bench.measure(bench.size.buyers + bench.size.consignors):
         stored = bench.house.gavel("ledger pdf --store-missing")["stored"]
-    expect("missing PDFs", stored, 0)
+    expect("only the donations' PDFs were missing", stored <= CHECKOUTS, True)
+    expect("stored PDFs", stored_files(bench), len(documents(bench, "invoice") + documents(bench, "settlement")))
 
 
 def paddles(bench: Bench, turn: int) -> range:
@@ -169,4 +171,4 @@ def archive(bench: Bench) -> None:
             bench.house.run(f"sale archive {SALE} --unsettled --yes")
         else:
             bench.house.admin.post(f"sales/{SALE}/archive", unsettled=True)
-    expect("archived", bool(bench.house.admin.get(f"sales/{SALE}")["sale"]["archived"]), True)
+    wait_until("the board shows the sale as archived", lambda: bench.house.admin.get(f"sales/{SALE}")["sale"]["archived"], PATIENCE)
