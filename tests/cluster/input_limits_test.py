@@ -171,12 +171,13 @@ class InputLimits(SaleTest):
         self.assertEqual((status, "Vase" in text), (200, True), text)
         self.assertNotIn("too complex", post(json.dumps({"name": punctuation, "password": "x"}), "/api/account/login")[1])
 
-        file = base64.b64encode(b"\n" * 20 * MIB).decode()
+        write_empty_cells(self.directory / "lots.xlsx", 300)
+        file = base64.b64encode((self.directory / "lots.xlsx").read_bytes()).decode()
         with ThreadPoolExecutor() as pool:
             start = cpu_seconds(server.pid)
             pool.submit(post, json.dumps({"file": file}))
-            wait_until("the import reads", lambda: cpu_seconds(server.pid) > start + 5, PATIENCE)
+            wait_until("the import reads", lambda: cpu_seconds(server.pid) > start + 1, PATIENCE)
             # An import that read on would exceed this limit, and end the server with a signal.
-            resource.prlimit(server.pid, resource.RLIMIT_CPU, (int(cpu_seconds(server.pid)) + 4,) * 2)
+            resource.prlimit(server.pid, resource.RLIMIT_CPU, (int(cpu_seconds(server.pid)) + 3,) * 2)
             self.assertTrue(server.end(PATIENCE))
         self.assertEqual(server.exit_code(), 0)
