@@ -190,7 +190,8 @@ class Documents(KeyedClusterTest):
     def test_only_own_files(self) -> None:
         """a command stores the PDFs of the documents that it issues, and not the sale's other missing ones"""
         self.sell_two_lots()
-        self.typed("sale bill winter", program=pathlib.Path(shutil.copy(self.cluster.programs / "gavel", self.directory)))
+        bare = pathlib.Path(shutil.copy(self.cluster.programs / "gavel", self.directory))
+        self.assertIn("gavel-pdf is not installed", self.typed("sale bill winter", program=bare))
         for line, stored in (("sale export winter invoices one.pdf --bidder ann", 0), ("ledger credit winter-0001 --reason Typo", 1),
                              ("sale bill winter --bidder ann --reissue", 2), ("ledger settle winter", 3),
                              ("lot cancel winter/2 --reason Fake --yes", 5), ("ledger pdf --store-missing", 7)):

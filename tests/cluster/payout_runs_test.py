@@ -113,7 +113,7 @@ class ManyConsignors(PayoutTest):
         numbers = [f"may-S{number:04}" for number in range(1, self.COUNT + 1)]
         self.in_few_requests("ledger payouts create --new-accounts --only " + ",".join(numbers))
         self.in_few_requests("ledger payouts export 1")
-        self.typed(f"person bank {self.COUNT} --holder Weiß --number {iban(999)} --yes")
+        self.typed(f"person bank {self.COUNT} --holder Weiß --number {iban(999)}")
         self.assertRegex(self.typed("ledger payouts export 1 --to again.xml", REJECTED), f"transfer {self.COUNT}: .*account has since changed")
         self.assertEqual([row["document"] for row in self.in_few_requests("ledger send " + " ".join(numbers))], numbers)
 
