@@ -1,12 +1,11 @@
 """An audit and the exports of a large sale need few requests, also with a photograph for each lot."""
 
 import base64
-import json
 import re
 import subprocess
 
 from harness import no_faults
-from many_people_test import CountedRequests
+from many_people_test import NOT_FOUND, CountedRequests
 from patient_cluster import COMMAND_LIMIT
 from people_test import NOT_AUTHORISED
 
@@ -23,7 +22,8 @@ class LargeExports(CountedRequests):
     def test_audit_and_bids(self) -> None:
         """an admin audits and exports a sale before and after its archiving, and a bidder can do neither"""
         self.import_lots(LOTS)
-        for line in ("sale start winter --duration 1h", "bid winter/7 --max 500 --bidder Jones", f"bid winter/{LOTS} 20 --bidder Jones"):
+        for line in ("sale start winter --duration 1h", "bid winter/7 --max 500 --bidder Jones --yes",
+                     f"bid winter/{LOTS} 20 --bidder Jones"):
             self.gavel("office", line)
         sheets = self.in_few_requests("sale export winter auctioneer")
         self.assertEqual({row["lot"]: row["absentee_bids"] for row in sheets if row["absentee_bids"]},
@@ -62,4 +62,4 @@ class LargeExports(CountedRequests):
         self.assertEqual(widths_in("invoices"), list(range(21, 71)))
         for file in self.directory.glob("**/files/??/*"):
             file.unlink()
-        self.assertEqual(json.loads(self.run_as("office", "-o json sale export winter catalogue lost.html").stderr)["code"], "file_lost")
+        self.assertIn("missing from the file store", self.gavel("office", "sale export winter catalogue lost.html", NOT_FOUND))

@@ -146,6 +146,8 @@ class UpgradeWithBooks(RollingUpgradeTest):
         self.uses_released_client = False
         self.work("autumn")
         self.assertEqual(self.levels(), {released.PREVIOUS_LEVEL})
+        for line in ("sale audit autumn", "sale export autumn bids"):
+            self.gavel(line, code=REJECTED)
         self.uses_released_client = True
         before = self.books()
         self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [22, 6, 3])

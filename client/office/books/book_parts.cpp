@@ -6,7 +6,9 @@
 
 namespace gavel::office {
 
-std::size_t part_count(std::size_t rows) { return std::max<std::size_t>(1, (rows + kRowsInPart - 1) / kRowsInPart); }
+std::size_t part_count(std::size_t rows, std::size_t rows_in_part) {
+  return std::max<std::size_t>(1, (rows + rows_in_part - 1) / rows_in_part);
+}
 
 Parts<Book> in_one_part(Book book) {
   std::vector<Book> all;
@@ -14,15 +16,16 @@ Parts<Book> in_one_part(Book book) {
   return parts_of(std::move(all));
 }
 
-Parts<Book> bids_in_parts(const SaleRecords& records) {
+Parts<Book> bids_in_parts(const SaleRecords& records, std::size_t rows_in_part) {
   std::size_t bids = 0;
   for (const LotBids& lot : records.bids) bids += lot.bids.bids.size();
-  return {part_count(bids),
-          [&records](std::size_t index) { return some_bids(records, index * kRowsInPart, kRowsInPart); }};
+  return {part_count(bids, rows_in_part), [&records, rows_in_part](std::size_t index) {
+            return some_bids(records, index * rows_in_part, rows_in_part);
+          }};
 }
 
 Parts<Document> printed_bids(const SaleRecords& records, WallTime now) {
-  const Parts<Book> bids = bids_in_parts(records);
+  const Parts<Book> bids = bids_in_parts(records, kBidsInDocument);
   return {bids.count, [bids, &records, now](std::size_t index) {
             Document document = std::move(documents_of(bids.make(index), records, now).front());
             if (bids.count > 1)

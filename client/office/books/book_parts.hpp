@@ -8,13 +8,15 @@
 namespace gavel::office {
 
 /// Every part of a book except the last has exactly this many rows.
-inline constexpr std::size_t kRowsInPart = 2'000;
+inline constexpr std::size_t kRowsInPart = 250;
+/// The same for the documents of a printed list of bids.
+inline constexpr std::size_t kBidsInDocument = 2'000;
 /// A book without rows has one part too.
-std::size_t part_count(std::size_t rows);
+std::size_t part_count(std::size_t rows, std::size_t rows_in_part = kRowsInPart);
 
 Parts<Book> in_one_part(Book book);
 /// There is at least one part. `records` must outlive the result.
-Parts<Book> bids_in_parts(const SaleRecords& records);
+Parts<Book> bids_in_parts(const SaleRecords& records, std::size_t rows_in_part = kRowsInPart);
 /// Each part becomes a document with its own heading and page numbers. `records` must outlive the result.
 Parts<Document> printed_bids(const SaleRecords& records, WallTime now);
 /// Applies put_on_house_paper() to each part.

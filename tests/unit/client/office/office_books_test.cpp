@@ -133,7 +133,7 @@ TEST_CASE("the printed catalogue has the dates that are fixed, in the sale's tim
 }
 
 TEST_CASE("bids that are exported in parts equal the whole book in each format") {
-  const std::size_t of_each_lot = GENERATE(as<std::size_t>(), 0, kRowsInPart / 2, kRowsInPart + 1);
+  const std::size_t of_each_lot = GENERATE(as<std::size_t>(), 0, kRowsInPart / 2, kBidsInDocument + 1);
   SaleRecords records = small_sale();
   records.bidders[0].name = " <ann> & _x0041_";
   records.bids = {{"1", {}}, {"2", {}}};
@@ -143,7 +143,7 @@ TEST_CASE("bids that are exported in parts equal the whole book in each format")
   const Book whole = book_type("bids").make(records);
   const Parts<Book> parts = bids_in_parts(records);
   const Parts<Document> printed = printed_bids(records, {});
-  CHECK(printed.make(0).heading == (of_each_lot > kRowsInPart ? "Bids, part 1 of 3" : "Bids"));
+  CHECK(printed.make(0).heading == (of_each_lot > kBidsInDocument ? "Bids, part 1 of 3" : "Bids"));
 
   Bytes csv;
   std::ostringstream json;
@@ -153,8 +153,8 @@ TEST_CASE("bids that are exported in parts equal the whole book in each format")
   for (std::size_t index = 0; index < parts.count; ++index) {
     csv += csv_part(parts, index, {}, ',', '.');
     writer.add(parts.make(index).rows);
-    printed_rows += printed.make(index).table.rows.size();
   }
+  for (std::size_t index = 0; index < printed.count; ++index) printed_rows += printed.make(index).table.rows.size();
   writer.finish();
   CHECK((csv == exported(records, "bids")));
   CHECK((json.str() == cli::Row(whole.rows).dump(2) + '\n'));
