@@ -7,7 +7,7 @@
 
 #include "client/remote/cluster.hpp"
 #include "client/staff/progress.hpp"
-#include "common/wire/services/batches.hpp"
+#include "common/requests/batches.hpp"
 
 namespace gavel::staff {
 
@@ -20,7 +20,7 @@ cli::ClusterResult<std::size_t> send_batch(Target& target, const Batch& whole, s
   const auto rows = std::span(whole.rows).subspan(first, std::min(kRowsPerBatch, whole.rows.size() - first));
   const auto reply = target.call(Batch{{rows.begin(), rows.end()}});
   if (!reply) return cli::fail(reply.error());
-  if (const std::size_t applied = wire::rows_applied(*reply, rows.size()); applied != 0) return applied;
+  if (const std::size_t applied = requests::rows_applied(*reply, rows.size()); applied != 0) return applied;
   return cli::fail(cli::ErrorKind::internal, "the cluster accepted a batch but applied no row");
 }
 

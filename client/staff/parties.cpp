@@ -9,6 +9,7 @@
 #include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/batches.hpp"
 #include "client/staff/people_cache.hpp"
 #include "common/ledger/line_paddles.hpp"
 #include "common/ledger/totals.hpp"
@@ -139,18 +140,18 @@ cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::RemoteSale& s
 }
 
 cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<office::SellerMatch>& matches) {
-  std::map<std::string, people::PersonId> added;
+  std::map<std::string, std::size_t> position_of;
+  std::vector<people::Put> puts;
+  std::vector<std::pair<office::SellerMatch*, std::size_t>> missing;
   for (office::SellerMatch& match : matches) {
     if (match.person != 0 || match.is_account || !match.candidates.empty()) continue;
-    people::PersonId& id = added[sale::folded_seller(match.seller)];
-    if (id == 0) {
-      const people::Put put{.details = {.name = match.seller}};
-      const auto saved = cluster.call(people::PutPeople{{put}});
-      if (!saved) return cli::fail(saved.error());
-      id = saved->ids.at(0);
-    }
-    match.person = id;
+    const auto [entry, is_new] = position_of.try_emplace(sale::folded_seller(match.seller), puts.size());
+    if (is_new) puts.push_back({.details = {.name = match.seller}});
+    missing.emplace_back(&match, entry->second);
   }
+  const auto ids = put_people(cluster, puts);
+  if (!ids) return cli::fail(ids.error());
+  for (const auto& [match, position] : missing) match->person = ids->at(position);
   return {};
 }
 

@@ -3,10 +3,10 @@
 #include <utility>
 
 #include "common/base/digest.hpp"
+#include "common/requests/batches.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
-#include "common/wire/services/batches.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "node/directory/directory_service.hpp"
 
@@ -24,7 +24,7 @@ template <class Reply, class Family>
 std::size_t rows_applied_by(BytesView body, std::size_t rows) {
   const wire::Decoded<Family> decoded(body);
   const auto* reply = decoded.template get_if<Reply>();
-  return reply != nullptr ? wire::rows_applied(*reply, rows) : 0;
+  return reply != nullptr ? requests::rows_applied(*reply, rows) : 0;
 }
 
 bool is_staff_login(const customers::SessionNow* session) {

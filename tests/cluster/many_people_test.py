@@ -62,9 +62,11 @@ class ManyPeople(CountedRequests):
 
     def test_consignors(self) -> None:
         """an import stores each bank account and commission, and the staff log has an entry for each"""
-        self.write_people("IBAN,Commission", lambda n: f"{iban(n)},{n % 20 + 1}")
+        self.write_people("IBAN,Commission", lambda n: f"{iban(n)},{n % 20 + 1}%")
+        self.in_few_requests("person import people.csv --yes")
+        self.assertIn(f"{PEOPLE} unchanged", self.in_few_requests("person import people.csv --yes"))
         self.in_few_requests("person import people.csv --sale winter --yes")
-        self.assertIn(f"{PEOPLE} unchanged", self.in_few_requests("person import people.csv --sale winter --yes"))
+        self.assertRegex(self.gavel("office", f"person terms {PEOPLE}"), rf"\b{PEOPLE % 20 + 1} ?%")
         self.assertIn(iban(PEOPLE), self.gavel("office", f"person bank {PEOPLE}").replace(" ", ""))
 
         expected = collections.Counter((action, f"person:{n}") for n in range(1, PEOPLE + 1)

@@ -1,6 +1,6 @@
 // A batch must decide each row as the single command does.
 #include "common/base/random.hpp"
-#include "common/wire/services/batches.hpp"
+#include "common/requests/batches.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "tests/random_cases.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
@@ -79,7 +79,7 @@ TEST_CASE("batches: registrations get the paddles and the refusals of single com
     std::vector<std::string> messages;
     while (!batch.rows.empty()) {
       const Done reply = batched.enter(batch, "office", is_clerk);
-      const std::size_t done = reply.message.empty() ? wire::rows_applied(reply, batch.rows.size()) : 1;
+      const std::size_t done = reply.message.empty() ? requests::rows_applied(reply, batch.rows.size()) : 1;
       REQUIRE(done != 0);
       seen.insert(reply.code);
       messages.insert(messages.end(), done, reply.message);
@@ -109,10 +109,10 @@ TEST_CASE("batches: the gateway's objection to one registration refuses them all
 
 TEST_CASE("batches: bank accounts, links and commissions end as after single commands") {
   const auto saved = [](BytesView reply, std::size_t rows) {
-    return wire::rows_applied(*wire::Decoded<people::Reply>(reply).get_if<people::Saved>(), rows);
+    return requests::rows_applied(*wire::Decoded<people::Reply>(reply).get_if<people::Saved>(), rows);
   };
   const auto finished = [](BytesView reply, std::size_t rows) {
-    return wire::rows_applied(*wire::Decoded<ledger::Reply>(reply).get_if<ledger::Finished>(), rows);
+    return requests::rows_applied(*wire::Decoded<ledger::Reply>(reply).get_if<ledger::Finished>(), rows);
   };
   for (std::uint64_t seed = 1; seed <= random_cases(60); ++seed) {
     INFO("seed " << seed);

@@ -10,7 +10,7 @@
 #include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 
-namespace gavel::wire {
+namespace gavel::requests {
 
 /// How many of a batch's `rows` were applied.
 inline std::size_t rows_applied(const people::Saved& saved, std::size_t rows) {
@@ -23,4 +23,4 @@ inline std::size_t rows_applied(const ledger::Finished& finished, std::size_t ro
   return rows - std::min<std::size_t>(rows, finished.remaining);
 }
 
-}  // namespace gavel::wire
+}  // namespace gavel::requests
