@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/ascii.hpp"
+#include "common/base/bounded_file.hpp"
 #include "common/unicode/decoding.hpp"
 
 namespace gavel::mail {
@@ -17,7 +18,6 @@ constexpr const char* kLayout = "layout.html";
 std::map<std::string, std::string> built_in_templates() {
   return {
 #include "built_in_templates.inc"
-#include "common/base/bounded_file.hpp"
   };
 }
 
