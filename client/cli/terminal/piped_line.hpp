@@ -27,7 +27,7 @@ class PipedLines {
   /// Reads once from `fd`, so it blocks unless that is readable. Call it only if needs_input().
   void read_from(int fd);
   bool needs_input() const { return !at_end_ && newline_ == std::string::npos && buffer_.size() <= kMaxLineBytes; }
-  /// The next piped_line(), or nothing at the end of the input. Call it only unless needs_input(). Throws
+  /// The next piped_line(), or nothing at the end of the input. Call it only if needs_input() is false. Throws
   /// Failure{usage} if the line is too long.
   std::optional<std::string> take();
 
