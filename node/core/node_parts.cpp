@@ -245,7 +245,7 @@ void Node::Parts::deliver(Now now, NodeEffects& effects) {
 void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   static constexpr Duration kUpkeep = 50ms;
   const bool changed = std::exchange(directory_changed, false);
-  replicas.begin_upkeep(now, changed);
+  replicas.begin_upkeep(now, changed && placement.concerns_all_groups());
   const auto uses = [this](GroupId group) { return gateway.uses(group); };
   for (const GroupId group : placement.run(now, uses, effects)) {
     proposals.forget(group);

@@ -55,6 +55,7 @@ Bytes DirectoryService::apply(const Context& context, BytesView command, Events&
   const WordingScope wording(context.level);
   if (context.level > (state_.rises.empty() ? kFirstLevel : state_.rises.back().level)) {
     state_.rises.push_back({context.level, state_.groups});
+    ++general_changes_;
     state_.count_seats();
     if (drops_lost_members(state_)) staff(events);  // A member may have been lost before the upgrade.
   }
@@ -73,6 +74,10 @@ Reply DirectoryService::execute(const Context& context, BytesView bytes, Events&
   if (context.session && !clients_may(*command))
     return Refused{Refusal::not_for_clients,
                    worded(released::kNotForClients, "only nodes can send this command to the metadata group")};
+  if (!std::holds_alternative<directory::AddItem>(*command) &&
+      !std::holds_alternative<directory::StartAuction>(*command) &&
+      !std::holds_alternative<directory::AuctionLed>(*command))
+    ++general_changes_;
   return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
 }
 
@@ -647,6 +652,7 @@ Result<void> DirectoryService::restore(BytesView snapshot) {
   if (!state) return tl::unexpected<Error>(state.error());
   if (!reader.done()) return fail("the snapshot has unexpected data after its last record");
   state_ = *std::move(state);
+  ++general_changes_;
   sale_index_.reset();
   digest_ = head->digest;
   return {};

@@ -66,6 +66,9 @@ class DirectoryService {
   }
 
   const DirectoryState& state() const { return state_; }
+  /// Counts the changes that may concern existing groups, unlike a new item, a new auction or its leader. It is not
+  /// part of the replicated state.
+  std::uint64_t general_changes() const { return general_changes_; }
   /// The first call after a change of the state builds it.
   const SaleIndex& sale_index() const;
   const std::map<Uid, directory::NodeRecord>& nodes() const { return state_.nodes; }
@@ -115,6 +118,7 @@ class DirectoryService {
 
   DirectoryState state_;
   mutable std::optional<SaleIndex> sale_index_;
+  std::uint64_t general_changes_ = 0;
   Digest digest_ = digest_of("directory");
 };
 

@@ -26,7 +26,7 @@ void Outboxes::run(Now now, const DirectoryService& directory, NodeEffects& effe
   for (const auto& [group, hosted] : replicas_.in_upkeep()) run(now, hosted, effects);
   // An idle group has upkeep only now and then, but its jobs should not wait for that.
   for (auto& [group, led] : led_)
-    if (!replicas_.in_upkeep().contains(group))
+    if (!led.outboxes.empty() && !replicas_.in_upkeep().contains(group))
       for (auto& box : led.outboxes)
         if (box.has_jobs()) take_turn(now, group, led, effects, [&](auto& turn) { box.run(turn); });
   // The jobs of a built-in group also depend on other groups, so they are listed even while the group is idle.

@@ -97,18 +97,38 @@ void Placement::observe(Now now, const ListedGroup& listed, NodeEffects& effects
   effects.notes.push_back({listed.group, {}, "observing " + listed.title + " for a client"});
 }
 
+bool Placement::concerns_all_groups() {
+  const auto* known = directory();
+  if (known == nullptr || !last_checked_) return true;
+  return std::exchange(general_changes_, known->general_changes()) != known->general_changes();
+}
+
 std::vector<GroupId> Placement::run(Now now, const std::function<bool(GroupId)>& in_use, NodeEffects& effects) {
   std::vector<GroupId> gone;
   if (const auto* known = directory()) {
-    if (current() && replicas_.all_in_upkeep()) start_what_is_new(now, *known, gone, effects);
+    if (current())
+      start_what_is_new(now, *known, gone, effects);
+    else
+      last_checked_.reset();
     stop_what_is_old(now, *known, in_use, gone, effects);
   }
   return gone;
 }
 
+/// If this upkeep skips idle groups, the only groups that can lack a replica are those of new auctions.
+std::vector<GroupId> Placement::groups_to_check(const DirectoryService& directory) {
+  const auto checked = std::exchange(last_checked_, directory.state().groups);
+  if (!checked || replicas_.all_in_upkeep()) return groups_of(directory, setup_.self.uid);
+  std::vector<GroupId> groups;
+  for (GroupId group{*checked + 1}; group.value <= directory.state().groups; ++group.value)
+    if (const auto listed = listed_group(directory, group); listed && listed->belongs_to(setup_.self.uid))
+      groups.push_back(group);
+  return groups;
+}
+
 void Placement::start_what_is_new(Now now, const DirectoryService& directory, std::vector<GroupId>& gone,
                                   NodeEffects& effects) {
-  for (const GroupId group : groups_of(directory, setup_.self.uid)) {
+  for (const GroupId group : groups_to_check(directory)) {
     const auto* hosted = replicas_.find(group);
     if (hosted && !hosted->observer) continue;
     const auto listed = listed_group(directory, group);

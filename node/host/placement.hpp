@@ -47,6 +47,8 @@ class Placement {
   std::vector<GroupId> run(Now now, const std::function<bool(GroupId)>& in_use, NodeEffects& effects);
   /// Starts a durable replica of a group that belongs to this node: founds it, or waits for its state.
   void take_seat(Now now, const ListedGroup& listed, NodeEffects& effects);
+  /// Call it after the metadata has changed. Returns false if idle groups need no upkeep for that.
+  bool concerns_all_groups();
 
  private:
   void observe(Now now, const ListedGroup& listed, NodeEffects& effects);
@@ -54,6 +56,7 @@ class Placement {
   bool awaits_store(const ListedGroup& listed, const Hosted& hosted) const;
   bool may_go(Now now, const ListedGroup& listed, const Hosted& hosted);
   bool is_deserted(Now now, const ListedGroup& listed, const Hosted& hosted) const;
+  std::vector<GroupId> groups_to_check(const DirectoryService& directory);
   void start_what_is_new(Now now, const DirectoryService& directory, std::vector<GroupId>& gone, NodeEffects& effects);
   void stop_what_is_old(Now now, const DirectoryService& directory, const std::function<bool(GroupId)>& in_use,
                         std::vector<GroupId>& gone, NodeEffects& effects);
@@ -65,7 +68,9 @@ class Placement {
   Replicas& replicas_;
   Counters& counters_;
   bool current_ = false;
-  std::map<GroupId, TimePoint> deserted_;  ///< since when nobody serves what this node has of an ended group
+  std::optional<std::uint64_t> general_changes_;  ///< Of the metadata, at the last call of concerns_all_groups().
+  std::optional<std::uint64_t> last_checked_;     ///< The groups up to this number have their replicas here.
+  std::map<GroupId, TimePoint> deserted_;         ///< since when nobody serves what this node has of an ended group
 };
 
 }  // namespace gavel::host

@@ -1,4 +1,5 @@
 // Idle groups beat seldom, and nobody can tell but by counting.
+#include "node/auction/floor.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::host {
@@ -45,7 +46,43 @@ struct RestingHouse {
   wire::Term term;
 };
 
+/// Counts how often the node's upkeep visits the auction.
+class VisitedAuction final : public MachineOf<FloorService> {
+ public:
+  VisitedAuction(BytesView terms, int& visits)
+      : MachineOf(ServiceKind::auction, wire::decode<auction::Terms>(terms).value()), visits_(visits) {}
+  void write_out() const override { ++visits_; }
+
+ private:
+  int& visits_;
+};
+
 }  // namespace
+
+TEST_CASE("starting an auction does not visit idle auctions") {
+  std::map<GroupId, int> visits;
+  SmallWorld world;
+  found(world, 1, [&visits](NodeSetup& setup) {
+    RestingHouse::restful(setup);
+    setup.services = Catalogue();
+    setup.services.add(
+        ServiceKind::auction,
+        {.blank = [](const MachineSetup&) { return std::make_unique<MachineOf<FloorService>>(ServiceKind::auction); },
+         .founded = [&visits](const MachineSetup& made,
+                              BytesView terms) { return std::make_unique<VisitedAuction>(terms, visits[made.group]); },
+         .clear_away = {}});
+  });
+  const GroupId resting = start_auction(world, 1, 600s).group;
+  world.run(8s);
+  visits[resting] = 0;
+  const TimePoint begun = world.now().at;
+  for (int i = 0; i < 10; ++i) {
+    const GroupId started = start_auction(world, 1, 600s, "lamp-" + std::to_string(i)).group;
+    CHECK(world.node(1).replica(started) != nullptr);
+  }
+  // All groups get a visit once a second.
+  CHECK(visits[resting] <= (world.now().at - begun) / 1s + 1);
+}
 
 TEST_CASE_METHOD(RestingHouse, "the members of an idle group beat once a second, and keep their leader") {
   CHECK(frames_in(20s) <= 4 * 21);
