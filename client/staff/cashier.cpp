@@ -88,18 +88,16 @@ cli::ClusterResult<bool> introduce_sales_to_ledger(cli::Cluster& cluster, const 
   return has_learned;
 }
 
-cli::ClusterResult<void> add_buyer_sales(cli::Cluster& cluster, ledger::AskBuyerSales ask, bool all_sales,
-                                         CashierAccount& account) {
-  const auto now = cluster.now();
-  if (!now) return cli::fail(now.error());
-  account.today = ask.paid_since = *now + -std::chrono::hours(12);
-  auto found = cluster.call(ask);
-  if (!found) return cli::fail(found.error());
-  const auto has_learned = introduce_sales_to_ledger(cluster, found->known, account.others);
-  if (!has_learned) return cli::fail(has_learned.error());
-  if (*has_learned) found = cluster.call(ask);
-  if (!found) return cli::fail(found.error());
-  for (ledger::BuyerSale& one : found->sales) {
+cli::ClusterResult<ledger::BuyerSales> ask_for_buyer_sales(cli::Cluster& cluster, const std::string& sale,
+                                                           const CashierAccount& account) {
+  const std::string exemption = people::effective_tax_exemption(account.buyer.person.details.tax_exemption);
+  return cluster.call(ledger::AskBuyerSales{sale, account.buyer.entry.paddle, exemption, account.today});
+}
+
+void set_buyer_sales(std::vector<ledger::BuyerSale> found, bool all_sales, CashierAccount& account) {
+  account.sales.clear();
+  account.others = account.unreadable;
+  for (ledger::BuyerSale& one : found) {
     if (!account.sales.empty()) {
       CashierSale& other = account.others.emplace_back(cashier_summary_of(one));
       // A credit must not lower what is due here, because only an admin moves money between sales.
@@ -109,7 +107,6 @@ cli::ClusterResult<void> add_buyer_sales(cli::Cluster& cluster, ledger::AskBuyer
     }
     account.sales.push_back(std::move(one));
   }
-  return {};
 }
 
 }  // namespace
@@ -170,11 +167,25 @@ cli::ClusterResult<CashierAccount> read_cashier_account(cli::Cluster& cluster, c
     return cli::fail(passed.error());
   auto buyer = find_buyer(cluster, sale, paddle);
   if (!buyer) return cli::fail(buyer.error());
-  const std::string exemption = people::effective_tax_exemption(buyer->person.details.tax_exemption);
-  CashierAccount account{.buyer = *std::move(buyer)};
-  if (const auto added = add_buyer_sales(cluster, {sale.id(), paddle, exemption}, all_sales, account); !added)
-    return cli::fail(added.error());
+  const auto now = cluster.now();
+  if (!now) return cli::fail(now.error());
+  CashierAccount account{.buyer = *std::move(buyer), .today = *now + -std::chrono::hours(12)};
+  auto found = ask_for_buyer_sales(cluster, sale.id(), account);
+  if (!found) return cli::fail(found.error());
+  const auto has_learned = introduce_sales_to_ledger(cluster, found->known, account.unreadable);
+  if (!has_learned) return cli::fail(has_learned.error());
+  if (*has_learned) found = ask_for_buyer_sales(cluster, sale.id(), account);
+  if (!found) return cli::fail(found.error());
+  set_buyer_sales(std::move(found->sales), all_sales, account);
   return account;
+}
+
+cli::ClusterResult<void> update_cashier_account(cli::Cluster& cluster, const std::string& sale, bool all_sales,
+                                                CashierAccount& account) {
+  auto found = ask_for_buyer_sales(cluster, sale, account);
+  if (!found) return cli::fail(found.error());
+  set_buyer_sales(std::move(found->sales), all_sales, account);
+  return {};
 }
 
 std::vector<std::string> lots_credited_before_restore(cli::Cluster& cluster, const CashierAccount& account) {

@@ -42,6 +42,7 @@ struct CashierAccount {
   std::vector<ledger::BuyerSale> sales = {};  ///< Those that the desk checks out, starting with its own.
   std::vector<CashierSale> others = {};       ///< All but the desk's own, whether they are checked out or not.
   WallTime today = {};                        ///< The earliest payment that counts as part of this visit.
+  std::vector<CashierSale> unreadable = {};   ///< The `others` that could not pass their results to the ledger.
 
   /// What is invoiced and not credited, and then what the next billing adds or credits.
   std::vector<CashierLine> lines() const;
@@ -64,6 +65,9 @@ struct CashierAccount {
 /// Includes every lot of `sale` that was sold before this call, on any of the buyer's paddles.
 cli::ClusterResult<CashierAccount> read_cashier_account(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                         sale::Paddle paddle, bool all_sales);
+/// Reads only the ledger again, to show the effect of a step that directly followed read_cashier_account().
+cli::ClusterResult<void> update_cashier_account(cli::Cluster& cluster, const std::string& sale, bool all_sales,
+                                                CashierAccount& account);
 /// The lots that bill_buyer would bill again, because a restore may have undone their correction.
 std::vector<std::string> lots_credited_before_restore(cli::Cluster& cluster, const CashierAccount& account);
 /// Issues this buyer's invoice in each sale, and the credit notes for corrected lots.

@@ -59,7 +59,9 @@ class CashiersDesk {
   /// A later step can fail, so each one reports at once.
   void finish_step(const std::string& what) {
     if (context_.output().for_people()) context_.output().text(what);
-    refresh();
+    // While a prompt was waiting, the buyer may have won another lot or changed their details.
+    if (needs_confirmation(context_)) return refresh();
+    need(staff::update_cashier_account(context_.cluster(), opened_.id(), typed_.has("--all-sales"), account_));
   }
 
   void remove_line(std::uint64_t id) {
