@@ -131,10 +131,15 @@ void identify(LotResult& lot, const sale::Roster& roster, const ResolveKey& reso
 }
 
 void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve) {
+  identify(books, roster.all(), roster, resolve);
+}
+
+void identify(Books& books, const std::vector<SaleParty>& holders, const sale::Roster& roster,
+              const ResolveKey& resolve) {
   identify_extras(books, roster, resolve);
   if (roster.empty()) return;
   if (has(books.level, Feature::forgiving_guests))
-    for (const SaleParty& one : roster.all())
+    for (const SaleParty& one : holders)
       if (const auto person = one.paddle == 0 ? 0 : resolve(one.key).person; person != 0)
         books.people[one.paddle] = person;
   for (LotResult& lot : books.results) identify(lot, roster, resolve);

@@ -19,6 +19,9 @@ void follow_new_keys(std::vector<Statement>& statements, const sale::Roster& ros
 /// Sets the keys of the sale's parties in the books. With an empty roster, as below level 4, it only updates the keys
 /// that extra lines already have.
 void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve);
+/// The same for books that have only the records of these `holders` of paddles.
+void identify(Books& books, const std::vector<SaleParty>& holders, const sale::Roster& roster,
+              const ResolveKey& resolve);
 void identify(LotResult& lot, const sale::Roster& roster, const ResolveKey& resolve);
 /// The same for one party that staff entered. `paddle` is 0 for a consignor, and becomes the buyer's current paddle.
 /// Returns false if the sale has no such buyer.

@@ -9,6 +9,7 @@
 #include "common/ledger/tax_rounding.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/mistakes.hpp"
+#include "common/sale/parties.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -40,6 +41,14 @@ class Consignors {
   };
 
   Entry& of(const Party& party) {
+    // A party without a key is compared by name, so it can match any entry.
+    all_have_keys_ = all_have_keys_ && party.key.is_set();
+    if (all_have_keys_) {
+      const std::string key = party.key.text();
+      const auto [entry, is_new] =
+          by_key_.try_emplace(party.key.kind == PartyKind::name ? sale::folded_seller(key) : key, all_.size());
+      return is_new ? all_.emplace_back(Entry{&party}) : all_[entry->second];
+    }
     const auto found =
         std::ranges::find_if(all_, [&](const Entry& one) { return is_same_consignor(*one.party, party); });
     return found == all_.end() ? all_.emplace_back(Entry{&party}) : *found;
@@ -48,6 +57,8 @@ class Consignors {
 
  private:
   std::vector<Entry> all_;
+  std::map<std::string, std::size_t> by_key_;
+  bool all_have_keys_ = true;
 };
 
 class Settler {

@@ -41,9 +41,10 @@ Result<BuyerAccount> buyer_account(const Store& store, Books books, const std::v
   return account;
 }
 
-std::vector<SaleParty> paddles_of_buyer(const Store& store, const sale::Roster& roster, const PartyKey& buyer) {
+std::vector<SaleParty> paddles_of_buyer(const Store& store, const std::vector<SaleParty>& parties,
+                                        const PartyKey& buyer) {
   std::vector<SaleParty> paddles;
-  for (const SaleParty& one : roster.all())
+  for (const SaleParty& one : parties)
     if (one.paddle != 0 && store.parties().resolve(one.key) == buyer) paddles.push_back(one);
   return paddles;
 }
@@ -53,7 +54,7 @@ std::vector<Agreement> agreements_for_other_paddles(const Store& store, Agreemen
   if (agreement.paddle == 0 || !identify(agreement.party, agreement.paddle, roster, store.parties().resolver()))
     return {};
   std::vector<Agreement> copies;
-  for (const SaleParty& other : paddles_of_buyer(store, roster, agreement.party.key)) {
+  for (const SaleParty& other : paddles_of_buyer(store, roster.all(), agreement.party.key)) {
     const Party party{.person = other.key.person, .account = other.name, .key = other.key};
     if (other.paddle != agreement.paddle) copies.push_back({agreement.sale, other.paddle, party, agreement.tax_status});
   }
@@ -61,10 +62,12 @@ std::vector<Agreement> agreements_for_other_paddles(const Store& store, Agreemen
 }
 
 bool may_cashier_remove(const Store& store, const Extra& extra) {
-  return is_cashiers_line(extra) &&
-         std::ranges::none_of(store.documents().of_sale(extra.sale, 0), [&extra](const Statement& one) {
-           return std::ranges::count(one.document.lines, extra.id, &Line::extra) > 0;
-         });
+  if (!is_cashiers_line(extra)) return false;
+  const SalePart part =
+      SalePart{.side = extra.paddle == 0 ? SaleSide::consignors : SaleSide::buyers}.add_extra(extra.id);
+  return std::ranges::none_of(store.statements_of(*store.index_of(extra.sale), part), [&extra](const Statement& one) {
+    return std::ranges::count(one.document.lines, extra.id, &Line::extra) > 0;
+  });
 }
 
 }  // namespace gavel::ledger

@@ -10,7 +10,8 @@ namespace gavel::ledger {
 Result<BuyerAccount> buyer_account(const Store& store, Books books, const std::vector<Delivery>& deliveries,
                                    const AskBuyerAccount& ask);
 /// After a merge, a buyer can have several paddles in one sale. `buyer` is a resolved key.
-std::vector<SaleParty> paddles_of_buyer(const Store& store, const sale::Roster& roster, const PartyKey& buyer);
+std::vector<SaleParty> paddles_of_buyer(const Store& store, const std::vector<SaleParty>& parties,
+                                        const PartyKey& buyer);
 /// Copies of a buyer's agreement for that buyer's other paddles in the sale.
 std::vector<Agreement> agreements_for_other_paddles(const Store& store, Agreement agreement);
 /// Whether a cashier could have added this line, and no document has it yet.

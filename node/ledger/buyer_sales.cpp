@@ -22,8 +22,7 @@ class BuyerSalesReader {
     const DocumentTable& documents = store_.documents();
     const bool is_typed_name = buyer_.kind == PartyKind::name;
     std::map<std::string, std::vector<DocumentRow>> invoices{{ask_.sale, {}}};
-    for (const DocumentRow& row :
-         is_typed_name ? documents.rows_of(ask_.sale) : documents_of_customer(documents, buyer_))
+    for (const DocumentRow& row : is_typed_name ? rows_in_asked_sale() : documents_of_customer(documents, buyer_))
       if (row.position != 0 && customer_of(documents, row) == buyer_) invoices[row.sale].push_back(row);
     BuyerSales all;
     for (const SaleState& state : store_.results().open_sales()) {
@@ -46,21 +45,30 @@ class BuyerSalesReader {
   }
 
  private:
+  SalePart buyers_part() const { return SalePart().add_party(buyer_.text()); }
+
+  std::vector<DocumentRow> rows_in_asked_sale() const {
+    std::vector<DocumentRow> rows;
+    for (const DocumentId id : store_.index_of(ask_.sale)->documents_of(buyers_part()))
+      rows.push_back(store_.documents().row(id).value_or(DocumentRow{}));
+    return rows;
+  }
+
   void add_invoices(BuyerSale& one, const std::vector<DocumentRow>& rows) const {
     if (rows.empty()) return;
     for (const DocumentRow& row : rows) {
       Statement& statement = one.documents.emplace_back(store_.documents().statement(row));
       statement.document = for_recipient(std::move(statement.document));
     }
-    for (const Delivery& delivery : office_.deliveries(one.sale))
+    for (const Delivery& delivery : office_.deliveries(one.sale, one.documents))
       if (std::ranges::count(rows, delivery.paddle, &DocumentRow::paddle) > 0) one.deliveries.push_back(delivery);
   }
 
   Result<void> add_drafts(BuyerSale& one) const {
-    one.bidders = paddles_of_buyer(store_, store_.results().roster_of(one.sale), buyer_);
+    const auto index = store_.index_of(one.sale);
+    one.bidders = paddles_of_buyer(store_, index->holders_of(buyers_part()), buyer_);
     if (one.bidders.empty() || (one.sale != ask_.sale && sale::broken(sale::Mistake::cashier_misses_sales))) return {};
-    Books books = store_.books_of(one.sale, kLevel).value_or(Books());
-    office_.complete(books);
+    Books books = office_.books_of(*index, office_.unpriced_buyers(*index, kLevel).add(buyers_part()), kLevel);
     for (LotResult& lot : books.results)
       if (lot.buyer.key == buyer_) lot.buyer.tax_exemption = ask_.tax_exemption;
     for (Extra& extra : books.extras)
@@ -106,8 +114,8 @@ class BuyerSalesReader {
 Result<BuyerSales> buyer_sales(const Store& store, const Office& office, const AskBuyerSales& ask) {
   if (!store.results().sale(ask.sale))
     return fail("results_pending"_code, "the ledger does not have this sale's results yet; try again");
-  const sale::Roster roster = store.results().roster_of(ask.sale);
-  const SaleParty* holder = ask.paddle == 0 ? nullptr : roster.holder(ask.paddle);
+  const auto index = store.index_of(ask.sale);
+  const SaleParty* holder = ask.paddle == 0 ? nullptr : index->roster().holder(ask.paddle);
   if (holder == nullptr)
     return fail("unknown_paddle"_code, "paddle " + std::to_string(ask.paddle) + " is not registered; check the number",
                 ErrorCode::not_found);

@@ -48,8 +48,9 @@ std::string document_filter() {
 
 }  // namespace
 
-DocumentTable::DocumentTable(SQLite::Database& database, shop::RowSum& sum)
-    : parties_(database, sum),
+DocumentTable::DocumentTable(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& indexes)
+    : indexes_(indexes),
+      parties_(database, sum, indexes),
       rows_(database, sum, kDocumentIndexes),
       contents_(database, sum),
       payments_(database, sum, kPaymentIndexes),
@@ -152,9 +153,9 @@ std::vector<Statement> DocumentTable::of_sale(const std::string& sale, Paddle on
   return all;
 }
 
-std::vector<DocumentRow> DocumentTable::rows_of(const std::string& sale, Paddle only) const {
+std::vector<DocumentRow> DocumentTable::rows_of(const std::string& sale, Paddle only, DocumentId after) const {
   std::vector<DocumentRow> all;
-  for (AskDocuments ask{.sale = sale, .paddle = only};;) {
+  for (AskDocuments ask{.sale = sale, .paddle = only, .after = after};;) {
     const auto rows = select(ask);
     all.insert(all.end(), rows.begin(), rows.end());
     if (rows.size() < kPage) return all;
@@ -180,6 +181,7 @@ void DocumentTable::credit(DocumentId id, Amount amount) {
   DocumentRow after = *before;
   after.credited += amount;
   rows_.update(*before, after);
+  indexes_.on_money_changed(id);
 }
 
 std::vector<Payment> DocumentTable::payments_of(DocumentId document) const {
@@ -204,6 +206,7 @@ std::uint64_t DocumentTable::put(Payment payment) {
   put_row(payments_, payments_.find(payment.id),
           PaymentRow{payment.id, payment.document, payment.time, payment.amount, payment.method, payment.state,
                      std::move(payment.reference), std::move(payment.reason)});
+  indexes_.on_money_changed(payment.document);
   return payment.id;
 }
 

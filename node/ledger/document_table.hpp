@@ -35,7 +35,7 @@ class DocumentTable {
   /// The most rows that a search returns.
   static constexpr std::size_t kPage = 200;
 
-  DocumentTable(SQLite::Database& database, shop::RowSum& sum);
+  DocumentTable(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& indexes);
 
   std::optional<DocumentRow> row(DocumentId id) const { return rows_.find(id); }
   /// Prefers an exact match, and otherwise ignores case.
@@ -54,7 +54,7 @@ class DocumentTable {
   /// An account's invoices in a sale that has no keys. A name counts only where the ledger has no key either.
   std::vector<DocumentRow> own_invoices(const std::string& sale, const std::string& account, std::uint64_t person,
                                         std::uint32_t from) const;
-  std::vector<DocumentRow> rows_of(const std::string& sale, Paddle only = 0) const;
+  std::vector<DocumentRow> rows_of(const std::string& sale, Paddle only = 0, DocumentId after = 0) const;
   /// The shop's settlements and their corrections.
   std::vector<DocumentRow> shop_settlements() const { return shop_settlements_.all(); }
   /// All documents of a sale, or only those of one buyer.
@@ -104,6 +104,7 @@ class DocumentTable {
 
   HistoryMark mark_at(DocumentId document, std::uint64_t payment, WallTime time) const;
 
+  SaleIndexes& indexes_;
   PartyTable parties_;
   shop::Table<DocumentRow> rows_;
   shop::Table<ContentRow> contents_;

@@ -44,6 +44,7 @@ struct Office::Tables {
       : rows(database, sum),
         page(database, "WHERE kind = ? AND sale = ? ORDER BY length(name), name LIMIT ? OFFSET ?"),
         pledges(database, "WHERE kind = 'pledge' ORDER BY sale, name"),
+        of_lot(database, "WHERE kind = 'delivery' AND sale = ?1 AND name >= ?2 AND name < ?2 || '!'"),
         tax_table(database,
                   "WHERE kind = 'tax table' AND CAST(name AS INTEGER) >= ? ORDER BY length(name), name LIMIT 1"),
         size(database, "SELECT count(*) FROM office_entries WHERE kind = ? AND sale = ?") {}
@@ -85,6 +86,7 @@ struct Office::Tables {
   shop::Table<OfficeRow> rows;
   shop::Selection<OfficeRow> page;
   shop::Selection<OfficeRow> pledges;
+  shop::Selection<OfficeRow> of_lot;     ///< The name of a returned lot's record continues with a space.
   shop::Selection<OfficeRow> tax_table;  ///< A replaced table is named after the last revision that had it.
   shop::Statement size;
 };
@@ -139,6 +141,20 @@ void postpone_orphaned_extras(Books& books, const sale::Roster& roster, const Re
   });
 }
 
+StandingTermsList standing_terms_of_consignors(const Office& office, const std::vector<LotResult>& lots) {
+  std::set<std::uint64_t> people;
+  for (const LotResult& lot : lots)
+    if (lot.consignor.key.person != 0) people.insert(lot.consignor.key.person);
+  StandingTermsList list;
+  for (const std::uint64_t person : people)
+    for (StandingTerms& terms : office.standing_terms(person).terms) list.terms.push_back(std::move(terms));
+  return list;
+}
+
+/// Whether the tax tables give every buyer's line a price. Billing a paddle that cannot exist prices all lines, but
+/// drafts nothing.
+bool has_prices(const Books& books) { return invoices_due(books, sale::kMaxPaddle + 1, {}).has_value(); }
+
 std::string name_of(const Agreement& agreement) {
   if (agreement.paddle != 0) return "paddle " + std::to_string(agreement.paddle);
   return "consignor " + lower_case(agreement.party.account);
@@ -151,7 +167,11 @@ std::string name_with_holder(const Agreement& agreement) {
 }  // namespace
 
 Office::Office(SQLite::Database& database, shop::RowSum& sum, Store& store)
-    : tables_(std::make_unique<Tables>(database, sum)), store_(store) {}
+    : tables_(std::make_unique<Tables>(database, sum)), store_(store) {
+  store_.read_entries_with([this](const std::string& sale) {
+    return SaleIndex::Entries{tables_->all<Extra>("extra", sale), tables_->all<Agreement>("agreement", sale)};
+  });
+}
 
 Office::~Office() = default;
 
@@ -174,12 +194,39 @@ void Office::complete(Books& books) const {
   books.extras = tables_->all<Extra>("extra", books.terms.sale);
   books.agreements = tables_->all<Agreement>("agreement", books.terms.sale);
   const sale::Roster roster = store_.results().roster_of(books.terms.sale);
+  add_keys_and_tax_tables(books, roster.all(), roster);
+  add_standing_terms(books, standing_terms());
+}
+
+Books Office::books_of(const SaleIndex& index, const SalePart& part, Level level) const {
+  SaleIndex::Records records = index.records_of(part);
+  Books books{.settings = settings(),
+              .terms = index.terms(),
+              .results = std::move(records.results),
+              .extras = std::move(records.extras),
+              .agreements = std::move(records.agreements),
+              .statements = store_.statements_of(index, part),
+              .level = level};
+  add_keys_and_tax_tables(books, index.holders_of(part), index.roster());
+  if (part.side == SaleSide::buyers) return books;
+  const bool has_all_lots = part.is_whole || !index.is_divided();
+  add_standing_terms(books, has_all_lots ? standing_terms() : standing_terms_of_consignors(*this, books.results));
+  return books;
+}
+
+SalePart Office::unpriced_buyers(SaleIndex& index, Level level) const {
+  SalePart& unpriced = index.unpriced(level);
+  if (index.is_divided() && !unpriced.empty() && has_prices(books_of(index, unpriced, level))) unpriced = {};
+  return unpriced;
+}
+
+void Office::add_keys_and_tax_tables(Books& books, const std::vector<SaleParty>& holders,
+                                     const sale::Roster& roster) const {
   const ResolveKey resolve = resolver_for(store_, books, roster);
   if (has(books.level, Feature::party_ids) &&
       !store_.results().sale(books.terms.sale).value_or(SaleState()).epoch.empty())
     postpone_orphaned_extras(books, roster, resolve);
-  identify(books, roster, resolve);
-  add_standing_terms(books, standing_terms());
+  identify(books, holders, roster, resolve);
   for (const std::uint32_t revision : earlier_tax_revisions(books)) books.tax_tables[revision] = tax_table_at(revision);
 }
 
@@ -190,8 +237,15 @@ TaxTable Office::tax_table_at(std::uint32_t revision) const {
 
 void Office::rebook_lots(const Context& context, const std::string& sale) {
   if (!has(context.level, Feature::fixed_terms)) return;
-  if (const auto books = store_.books_of(sale, context.level))
-    for (const Payment& row : rebookings_due(*books, context.time)) store_.documents().put(row);
+  if (!store_.results().sale(sale)) return;
+  const auto index = store_.index_of(sale);
+  SalePart& unbooked = index->unbooked();
+  if (unbooked.empty()) return;
+  const Books books{.results = index->records_of(unbooked).results,
+                    .statements = store_.statements_of(*index, unbooked)};
+  const std::vector<Payment> rows = rebookings_due(books, context.time);
+  for (const Payment& row : rows) store_.documents().put(row);
+  if (rows.empty()) unbooked = {};
 }
 
 void Office::mark_returned(const std::string& sale, const std::string& lot) {
@@ -219,8 +273,26 @@ std::string Office::first_obligation(const CheckUnpaid& check) const {
   return {};
 }
 
-std::vector<Delivery> Office::deliveries(const std::string& sale) const {
-  return tables_->all<Delivery>("delivery", sale);
+std::vector<Delivery> Office::deliveries(const std::string& sale, const std::vector<Statement>& statements) const {
+  std::map<std::pair<std::size_t, std::string>, Delivery> by_name;
+  const auto keep = [&by_name](const OfficeRow& row) {
+    by_name[{row.name.size(), row.name}] = Tables::decoded<Delivery>(row);
+  };
+  for (const Statement& one : statements)
+    for (const Line& line : one.document.lines)
+      if (one.document.kind == DocumentKind::invoice && line.kind == LineKind::lot)
+        tables_->of_lot.each(keep, sale, line.lot);
+  std::vector<Delivery> found;
+  found.reserve(by_name.size());
+  for (auto& [name, delivery] : by_name) found.push_back(std::move(delivery));
+  return found;
+}
+
+bool Office::remove_extra(const std::string& sale, std::uint64_t id) {
+  tables_->remove("pledge", sale, std::to_string(id));
+  if (!tables_->remove("extra", sale, std::to_string(id))) return false;
+  if (const auto index = store_.indexes().find(sale)) index->remove_extra(id);
+  return true;
 }
 
 std::uint64_t Office::count() const { return tables_->rows.count(); }
@@ -232,6 +304,8 @@ OfficeReply Office::on(const Context& context, const PutSettings& put) {
                      OfficeRefused{"another user changed the ledger's settings at the same time; try again"});
   if (const Settings old = settings(); has(context.level, Feature::fixed_terms) && old.tax != put.settings.tax)
     tables_->put({"tax table", "", std::to_string(old.revision), {wire::encode(old.tax)}});
+  store_.indexes().on_terms_changed();
+  if (put.settings.tax != settings().tax) store_.indexes().discard_all();
   Settings next = put.settings;
   ++next.revision;
   tables_->put({"settings", "", "", {wire::encode(next)}});
@@ -253,6 +327,7 @@ OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
   extra.id = tables_->find<LastExtra>("last extra", extra.sale, "").value_or(LastExtra()).id + 1;
   tables_->put({"last extra", extra.sale, "", {wire::encode(LastExtra{extra.id})}});
   tables_->put({"extra", extra.sale, std::to_string(extra.id), {wire::encode(extra)}});
+  if (const auto index = store_.indexes().find(extra.sale)) index->add(extra);
   return OfficeDone{.extra = extra.id};
 }
 
@@ -262,8 +337,7 @@ OfficeReply Office::on(const Context& /*context*/, const RemoveExtra& remove) {
     return with_code(
         "admin_required"_code,
         OfficeRefused{"a cashier can only remove a donation or shipping that is not invoiced. Ask an admin"});
-  tables_->remove("pledge", remove.sale, std::to_string(remove.id));
-  if (tables_->remove("extra", remove.sale, std::to_string(remove.id))) return OfficeDone{};
+  if (remove_extra(remove.sale, remove.id)) return OfficeDone{};
   return with_code("unknown_line"_code, OfficeRefused{"the sale has no extra line " + std::to_string(remove.id), true});
 }
 
@@ -320,8 +394,7 @@ OfficeReply Office::on(const Context& context, const CancelPledge& cancel) {
     if (!issued) return refusal(issued.error());
     done.document = issued->number;
   }
-  tables_->remove("pledge", cancel.sale, id);
-  tables_->remove("extra", cancel.sale, id);
+  remove_extra(cancel.sale, cancel.id);
   // Money that waited for the pledge's next invoice is free now too.
   store_.offset(context, cancel.sale);
   return done;
@@ -345,6 +418,7 @@ OfficeReply Office::on(const Context& context, const PutAgreement& put) {
   Agreement agreement = put.agreement;
   for (const auto& valid : {check_sale(agreement.sale), check_agreement(agreement, settings().tax)})
     if (!valid) return refusal(valid.error());
+  store_.indexes().discard(agreement.sale);
   agreement.party = without_details(agreement.party);
   std::string name = name_of(agreement);
   bool existed = false;
@@ -411,15 +485,19 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
 }
 
 OfficeReply Office::on(const Context& context, const MarkLots& mark) {
-  auto books = store_.books_of(mark.sale, context.level);
+  Books books;
+  if (store_.results().sale(mark.sale)) {
+    const auto index = store_.index_of(mark.sale);
+    SalePart part = unpriced_buyers(*index, context.level).add_paddle(mark.paddle);
+    for (const std::string& lot : mark.lots) part.add_lot(lot);
+    books = books_of(*index, part, context.level);
+  }
   std::vector<PickupRow> rows =
-      books ? pickup_list(books->statements, tables_->all<Delivery>("delivery", mark.sale), {}, context.level)
-            : std::vector<PickupRow>();
-  if (books) complete(*books);
+      pickup_list(books.statements, deliveries(mark.sale, books.statements), {}, context.level);
   // Any of a person's paddles selects all their lots, but a handover is recorded under the paddle of its invoice.
   for (PickupRow& row : rows) {
     row.delivery.paddle = row.paddle;
-    if (books && share_invoices(*books, mark.paddle, row.paddle)) row.paddle = mark.paddle;
+    if (share_invoices(books, mark.paddle, row.paddle)) row.paddle = mark.paddle;
   }
   const auto selected = lots_to_mark(rows, mark.lots, mark.paddle, mark.state, mark.allow_unpaid);
   if (!selected) return refusal(selected.error());
@@ -431,8 +509,8 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
           "not_paid"_code,
           OfficeRefused{"lot " + row.lot + " is on invoice " + row.invoice +
                         ", which was written off and not paid. Cancel its sale, or release it with --unpaid"});
-  if (books && has(context.level, Feature::ledger_corrections) && mark.state != Handover::waiting && !mark.force) {
-    if (auto why = hold_on_lots(*books, store_, *selected); !why.empty())
+  if (has(context.level, Feature::ledger_corrections) && mark.state != Handover::waiting && !mark.force) {
+    if (auto why = hold_on_lots(books, store_, *selected); !why.empty())
       return with_code("lot_held"_code, OfficeRefused{std::move(why)});
   }
   OfficeDone done;
@@ -495,9 +573,9 @@ OfficeReply Office::on(const Context& /*context*/, const SetStandingTerms& set) 
     terms.vat = stored.front().vat;
   if (terms.vat == ConsignorVat::by_vat_id) terms.vat.reset();
   if (!terms.commission) terms.currency.clear();
-  for (const StandingTerms& earlier : tables_->all<StandingTerms>("standing", ""))
-    if (resolve(PartyKey::of_person(earlier.person)).person == terms.person)
-      tables_->remove("standing", "", std::to_string(earlier.person));
+  store_.indexes().on_terms_changed();
+  for (const std::uint64_t id : store_.parties().ids_of(terms.person))
+    tables_->remove("standing", "", std::to_string(id));
   if (!terms.commission && !terms.vat) return OfficeDone{};
   if (tables_->count("standing", "") >= kMaxStandingTerms)
     return with_code("too_many_agreements"_code,
@@ -512,9 +590,15 @@ OfficeAnswer Office::on(const AskStandingTerms& ask) const { return standing_ter
 StandingTermsList Office::standing_terms(std::uint64_t only) const {
   const ResolveKey resolve = store_.parties().resolver();
   std::map<std::uint64_t, StandingTerms> by_person;
-  for (StandingTerms& terms : tables_->all<StandingTerms>("standing", "")) {
+  std::vector<StandingTerms> stored;
+  if (only == 0)
+    stored = tables_->all<StandingTerms>("standing", "");
+  else
+    for (const std::uint64_t id : store_.parties().ids_of(only))
+      if (auto terms = tables_->find<StandingTerms>("standing", "", std::to_string(id)))
+        stored.push_back(*std::move(terms));
+  for (StandingTerms& terms : stored) {
     const std::uint64_t person = resolve(PartyKey::of_person(terms.person)).person;
-    if (only != 0 && person != resolve(PartyKey::of_person(only)).person) continue;
     // After a merge, the remaining record's own terms take precedence over those of its duplicates.
     const bool is_own = terms.person == person;
     StandingTerms& merged = by_person[person];

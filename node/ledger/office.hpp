@@ -24,9 +24,15 @@ class Office {
   Settings settings() const;
   /// Those of one person, or of all.
   StandingTermsList standing_terms(std::uint64_t only = 0) const;
-  std::vector<Delivery> deliveries(const std::string& sale) const;
+  /// The handovers of the lots on these documents of the sale.
+  std::vector<Delivery> deliveries(const std::string& sale, const std::vector<Statement>& statements) const;
   /// Adds the settings, and the extra lines and agreements of the books' sale.
   void complete(Books& books) const;
+  /// The complete books of a part of a sale.
+  Books books_of(const SaleIndex& index, const SalePart& part, Level level) const;
+  /// The buyers of whom a line may have no price, which is usually none. Such a line stops the invoices of the whole
+  /// sale, so read them together with any other buyer.
+  SalePart unpriced_buyers(SaleIndex& index, Level level) const;
   /// Books the hammer prices of invoiced lots to the accounts that their ownership calls for.
   void rebook_lots(const Context& context, const std::string& sale);
   /// The lot is back in the house, so its next buyer has not collected it. The record stays as evidence.
@@ -39,6 +45,8 @@ class Office {
  private:
   std::string terms_version(const std::string& sale) const;
 
+  void add_keys_and_tax_tables(Books& books, const std::vector<SaleParty>& holders, const sale::Roster& roster) const;
+  bool remove_extra(const std::string& sale, std::uint64_t id);
   TaxTable tax_table_at(std::uint32_t revision) const;
   OfficeReply on(const Context& context, const PutSettings& put);
   OfficeReply on(const Context& context, const AddExtra& add);

@@ -1,5 +1,6 @@
 #include "node/ledger/party_table.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include "common/sale/mistakes.hpp"
@@ -24,8 +25,9 @@ PartyKey key_in_fields(const DocumentRow& row) {
 
 }  // namespace
 
-PartyTable::PartyTable(SQLite::Database& database, shop::RowSum& sum)
-    : merged_(database, sum, "CREATE INDEX IF NOT EXISTS merged_people_by_person ON merged_people (person);"),
+PartyTable::PartyTable(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& indexes)
+    : indexes_(indexes),
+      merged_(database, sum, "CREATE INDEX IF NOT EXISTS merged_people_by_person ON merged_people (person);"),
       accounts_(database, sum, "CREATE INDEX IF NOT EXISTS linked_accounts_by_person ON linked_accounts (person);"),
       owners_(database, sum,
               "CREATE INDEX IF NOT EXISTS document_owners_by_person ON document_owners (person);"
@@ -56,6 +58,13 @@ ResolveKey PartyTable::resolver() const {
   };
 }
 
+std::vector<std::uint64_t> PartyTable::ids_of(std::uint64_t person) const {
+  std::vector<std::uint64_t> ids{survivor(person)};
+  for (const MergedRow& row : merged_into_.all(ids.front())) ids.push_back(row.id);
+  std::ranges::sort(ids);
+  return ids;
+}
+
 void PartyTable::merge(std::uint64_t duplicate, std::uint64_t into) {
   const std::uint64_t from = survivor(duplicate);
   const std::uint64_t to = survivor(into);
@@ -63,6 +72,7 @@ void PartyTable::merge(std::uint64_t duplicate, std::uint64_t into) {
   for (const MergedRow& row : merged_into_.all(from)) merged_.update(row, {row.id, to});
   for (const AccountRow& row : accounts_of_.all(from)) accounts_.update(row, {row.account, to});
   merged_.insert({from, to});
+  indexes_.on_party_changed(PartyKey::of_person(from));
 }
 
 void PartyTable::link(std::uint64_t person, const std::string& account, std::vector<Unlinked>& unlinked) {
@@ -71,6 +81,7 @@ void PartyTable::link(std::uint64_t person, const std::string& account, std::vec
   for (const AccountRow& row : accounts_of_.all(id)) {
     if (row.account == account) continue;
     accounts_.update(row, {row.account, kUnlinkedPerson});
+    indexes_.on_party_changed(PartyKey::of_account(row.account));
     // An archived sale has not learned of the link, so its documents still have the account's key.
     for (const OwnerRow& owner : owned_by_.all(row.account, PartyKind::account)) {
       if (owner.unconfirmed) continue;
@@ -78,7 +89,10 @@ void PartyTable::link(std::uint64_t person, const std::string& account, std::vec
       unlinked.push_back({owner.id, row.account});
     }
   }
-  if (!account.empty()) put_row(accounts_, accounts_.find(account), AccountRow{account, id});
+  if (account.empty()) return;
+  const auto before = accounts_.find(account);
+  put_row(accounts_, before, AccountRow{account, id});
+  if (!before || before->person != id) indexes_.on_party_changed(PartyKey::of_account(account));
 }
 
 std::uint64_t PartyTable::follow(const LinkChanges& changes, std::vector<Unlinked>& unlinked) {
@@ -137,7 +151,10 @@ bool PartyTable::is_withheld_from(const DocumentRow& row, const std::string& acc
 
 void PartyTable::assign(DocumentId document, const PartyKey& key, bool unconfirmed) {
   const OwnerRow row{document, key.kind, key.person, key.name, unconfirmed};
-  if (const auto before = owners_.find(document); key.is_set() && before != row) put_row(owners_, before, row);
+  const auto before = owners_.find(document);
+  if (!key.is_set() || before == row) return;
+  put_row(owners_, before, row);
+  indexes_.on_owner_changed(document);
 }
 
 void PartyTable::inherit(DocumentId correction, DocumentId original) {

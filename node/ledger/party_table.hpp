@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/ledger/parties.hpp"
+#include "node/ledger/sale_indexes.hpp"
 #include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
@@ -22,12 +23,14 @@ class PartyTable {
     std::string account = {};
   };
 
-  PartyTable(SQLite::Database& database, shop::RowSum& sum);
+  PartyTable(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& indexes);
 
   /// Follows merges, and replaces an account that has details with its person.
   PartyKey resolve(const PartyKey& key) const;
   /// As resolve(), but reads each key only once. Do not keep it across a change.
   ResolveKey resolver() const;
+  /// The person that this ID leads to, and the IDs that were merged into them, in ascending order.
+  std::vector<std::uint64_t> ids_of(std::uint64_t person) const;
   /// Returns the version of the people group that the ledger has reached. Adds to `unlinked` the documents that have
   /// left an account with its person.
   std::uint64_t follow(const LinkChanges& changes, std::vector<Unlinked>& unlinked);
@@ -96,6 +99,7 @@ class PartyTable {
   void merge(std::uint64_t duplicate, std::uint64_t into);
   void link(std::uint64_t person, const std::string& account, std::vector<Unlinked>& unlinked);
 
+  SaleIndexes& indexes_;
   shop::Table<MergedRow> merged_;
   shop::Table<AccountRow> accounts_;
   shop::Table<OwnerRow> owners_;

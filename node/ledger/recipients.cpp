@@ -51,6 +51,7 @@ void remember_confirmation(Store& store, const std::string& sale_id, const Docum
     if (row.paddle != 0 && row.person != 0) party.former.push_back(PartyKey::of_account(row.account));
   }
   store.results().confirmed_names().remember_for_archive(sale_id, party);
+  store.indexes().discard(sale_id);
 }
 
 /// The list must fit into a query, so it has only the latest sales.
@@ -76,10 +77,9 @@ PartyKey key_in_shop(PartyKey key, const std::string& sale_id) {
   return key;
 }
 
-void follow_roster(Store& store, const std::string& sale_id) {
-  const sale::Roster roster = store.results().roster_of(sale_id);
+void follow_roster(Store& store, const std::string& sale_id, const sale::Roster& roster, DocumentId after) {
   if (roster.empty()) return;
-  for (const DocumentRow& row : store.documents().rows_of(sale_id)) store.parties().follow(row, roster);
+  for (const DocumentRow& row : store.documents().rows_of(sale_id, 0, after)) store.parties().follow(row, roster);
   follow_into_shop(store, sale_id, roster);
 }
 
@@ -104,7 +104,8 @@ Reply accept_results(Store& store, const OfferResults& offer) {
   const auto is_complete = [&] { return store.results().sale(offer.stamp.sale).value_or(SaleState()).complete; };
   const bool was_complete = is_complete();
   Reply reply = store.results().on(offer);
-  if (!was_complete && is_complete()) follow_roster(store, offer.stamp.sale);
+  if (!was_complete && is_complete())
+    follow_roster(store, offer.stamp.sale, store.results().roster_of(offer.stamp.sale));
   return reply;
 }
 
@@ -118,7 +119,10 @@ Recipients recipients_of(const Store& store, const std::string& sale_id) {
 }
 
 LinksFollowed follow_link_changes(Store& store, const LinkChanges& changes) {
-  if (store.parties().may_end_link(changes)) store.results().confirmed_names().follow_links(store.parties().resolver());
+  if (store.parties().may_end_link(changes)) {
+    store.results().confirmed_names().follow_links(store.parties().resolver());
+    store.indexes().discard_restored_sales();
+  }
   std::vector<PartyTable::Unlinked> unlinked;
   const std::uint64_t version = store.parties().follow(changes, unlinked);
   for (const auto& [document, account] : unlinked) {
@@ -181,6 +185,12 @@ KnownParties::KnownParties(PartyTable& table, const std::vector<Party>& parties)
 
 bool KnownParties::suffice_for(const Document& document) const {
   return document.corrects != 0 || known_.contains(search_key(document.party));
+}
+
+SalePart KnownParties::part_on(SaleSide side) const {
+  SalePart part{.side = side};
+  for (const auto& [key, party] : known_) part.add_party(key);
+  return part;
 }
 
 void KnownParties::fill_in(Books& books) const {

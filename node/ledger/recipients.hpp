@@ -13,7 +13,8 @@ namespace gavel::ledger {
 /// A typed name means one party only within its sale, and the shop sells for all sales.
 PartyKey key_in_shop(PartyKey key, const std::string& sale_id);
 /// Makes the sale's documents, and the shop's settlements of its lots, follow the parties that the sale has passed.
-void follow_roster(Store& store, const std::string& sale_id);
+/// It skips the sale's documents up to the ID `after`.
+void follow_roster(Store& store, const std::string& sale_id, const sale::Roster& roster, DocumentId after = 0);
 /// Resolves the keys of the sale's parties. An archived sale learns of no link, so there an account stands for the
 /// party that owns its documents, even after staff have unlinked it.
 ResolveKey resolver_for(const Store& store, const Books& books, const sale::Roster& roster);
@@ -36,6 +37,8 @@ class KnownParties {
   /// A correction names the party as the document that it corrects does, so it needs no details.
   bool suffice_for(const Document& document) const;
   void fill_in(Books& books) const;
+  /// The part of a sale that fill_in() can change.
+  SalePart part_on(SaleSide side) const;
 
  private:
   std::map<std::string, const Party*> known_;

@@ -8,8 +8,9 @@
 
 namespace gavel::ledger {
 
-Results::Results(SQLite::Database& database, shop::RowSum& sum)
-    : sales_(database, sum),
+Results::Results(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& indexes)
+    : indexes_(indexes),
+      sales_(database, sum),
       pages_(database, sum),
       pieces_(database, sum),
       confirmed_(database, sum),
@@ -42,6 +43,7 @@ std::vector<std::string> Results::closed_sales() const {
 
 void Results::put(const SaleState& state) {
   put_row(sales_, sales_.find(state.terms.sale), SaleRow{state.terms.sale, {wire::encode(state)}});
+  if (state.closed) indexes_.discard(state.terms.sale);
 }
 
 std::vector<PassedLot> Results::lots_of(const std::string& id) const {
@@ -98,10 +100,12 @@ Reply Results::on(const OfferResults& offer) {
 
   std::vector<Digest> stored(offer.pages.size());
   for (const PageRow& row : pages_of_.all(stamp.sale)) {
-    if (row.page < stored.size())
+    if (row.page < stored.size()) {
       stored[row.page] = digest_of(row.lots.bytes);
-    else
+    } else {
       pages_.remove(row);
+      indexes_.discard(stamp.sale);
+    }
   }
   Missing missing{{}, offer.invoices != Digest{} && offer.invoices != state.moved};
   for (std::uint32_t page = 0; page < stored.size(); ++page) {
@@ -123,6 +127,7 @@ Reply Results::on(const PutResults& put_results) {
   const PageRow row{id, put_results.index, {wire::encode(put_results.page)}};
   if (before && before->lots.bytes == row.lots.bytes) return Done{};
   put_row(pages_, before, row);
+  indexes_.discard(id);
   confirmed_.remember(id, put_results.page.parties);
   state->complete = false;
   put(*state);

@@ -11,6 +11,7 @@
 #include "common/sale/parties.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "node/ledger/confirmed_names.hpp"
+#include "node/ledger/sale_indexes.hpp"
 #include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
@@ -40,7 +41,7 @@ struct SaleState {
 
 class Results {
  public:
-  Results(SQLite::Database& database, shop::RowSum& sum);
+  Results(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& indexes);
 
   std::optional<SaleState> sale(const std::string& id) const;
   std::vector<SaleState> open_sales() const;
@@ -92,6 +93,7 @@ class Results {
     GAVEL_FIELDS(sale, start, whole, piece);
   };
 
+  SaleIndexes& indexes_;
   shop::Table<SaleRow> sales_;
   shop::Table<PageRow> pages_;
   shop::Table<PieceRow> pieces_;

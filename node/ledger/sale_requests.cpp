@@ -1,8 +1,7 @@
 #include "node/ledger/sale_requests.hpp"
 
 #include <algorithm>
-#include <map>
-#include <set>
+#include <cstdint>
 #include <utility>
 
 #include "common/ledger/released.hpp"
@@ -42,8 +41,7 @@ bool is_billed_at_desk(const RunSaleRequest& run) {
 /// Frequent requests must not read all documents of a sale without need.
 bool may_rebook(const Store& store, const RunSaleRequest& run) {
   const auto kind = wire::claimed_kind(run.command);
-  if (kind == sale::PassResults::kKind)
-    return std::ranges::any_of(store.results().lots_of(run.stamp.sale), belongs_to_house, &PassedLot::result);
+  if (kind == sale::PassResults::kKind) return store.index_of(run.stamp.sale)->has_house_lots();
   return kind != sale::Pay::kKind && kind != sale::EnterPayment::kKind;
 }
 
@@ -87,14 +85,11 @@ Reply SaleRequests::on(const Context& context, const RunSaleRequest& run) {
 
 Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, SaleState& state) {
   const wire::Decoded<sale::Command> command(run.command, context.level);
-  if (const auto* bill = command.get_if<sale::IssueInvoices>())
-    return issue(
-        context, run, bill->limit,
-        [&](const Books& books) { return invoices_due(books, run.paddle, context.time, bill->reissue); }, state);
+  if (const auto* invoices = command.get_if<sale::IssueInvoices>()) return bill(context, run, *invoices, state);
   if (const auto* cancel = command.get_if<sale::CancelSale>()) {
     if (has(context.level, Feature::fixed_terms)) office_.mark_returned(run.stamp.sale, cancel->lot);
     return issue(
-        context, run, 0,
+        context, run, {.part = [](SaleIndex& /*index*/) { return SalePart{.is_whole = true}; }},
         [&](const Books& books) { return corrections_for_lot(books, cancel->lot, cancel->reason, context.time); },
         state);
   }
@@ -114,25 +109,32 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
 
 // Documents.
 
-Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std::uint32_t limit, const Due& due,
+Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, const Scope& scope, const Due& due,
                           SaleState& state) {
   const std::string& id = state.terms.sale;
   const KnownParties known(store_.parties(), run.parties);
-  Books books = books_of(id, context.level);
+  const SalePart detailed = known.part_on(scope.side);
+  const auto index = store_.index_of(id);
+  const std::size_t allowed = scope.limit == 0 ? SIZE_MAX : scope.limit - std::min(scope.limit, state.issued);
+  const SaleIndexes& indexes = store_.indexes();
+  const std::string request = std::to_string(context.level) + ' ' + std::to_string(indexes.terms_changes()) + ' ' +
+                              std::to_string(scope.depends_on_money ? indexes.money_changes() : 0) + ' ' + run.command;
+  // The reply can name the parties of as many further drafts as the command issues.
+  const SalePart part = scope.part ? scope.part(*index).add(detailed)
+                                   : index->next_batch(request, detailed, std::min(allowed, 2 * kDocumentsPerCommand));
+  Books books = office_.books_of(*index, part, context.level);
   known.fill_in(books);
-  if (has(context.level, Feature::received_money) && wire::claimed_kind(run.command) == sale::IssueSettlements::kKind)
+  if (has(context.level, Feature::received_money) && scope.side == SaleSide::consignors)
     books.disputes = open_disputes(store_, books.statements, context.level);
   auto documents = due(books);
   if (!documents) return with_code(documents.error().refusal, Finished{documents.error().message});
 
-  std::set<Paddle> without_account;
-  for (const PassedLot& lot : store_.results().lots_of(id))
-    if (lot.without_account) without_account.insert(lot.result.paddle);
-  const std::size_t allowed = limit == 0 ? documents->size() : limit - std::min(limit, state.issued);
-  const std::size_t wanted = std::min(documents->size(), allowed);
+  const std::size_t total =
+      documents->size() + (scope.part ? 0 : index->record_batch(request, detailed, part, *documents));
+  const std::size_t wanted = std::min(total, allowed);
   std::size_t next = 0;
   for (; next < std::min(wanted, kDocumentsPerCommand) && known.suffice_for((*documents)[next]); ++next) {
-    const bool is_namesake = without_account.contains((*documents)[next].paddle);
+    const bool is_namesake = index->is_without_account((*documents)[next].paddle);
     const auto issued = store_.issue(context, std::move((*documents)[next]), is_namesake);
     if (!issued) {
       store_.offset(context, id);
@@ -149,27 +151,53 @@ Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std
         needed.parties.push_back({.person = one.party.person, .account = one.party.account, .key = one.party.key});
     return needed;
   }
-  follow_roster(store_, id);
+  finish_issuing(context, id);
+  return Finished{{}, state.outcome.first, static_cast<std::uint32_t>(total - next)};
+}
+
+void SaleRequests::finish_issuing(const Context& context, const std::string& id) {
+  // A document that gets a new owner here discards the index, so the next command checks all documents again.
+  const auto index = store_.index_of(id);
+  follow_roster(store_, id, index->roster(), std::exchange(index->last_followed(), index->last_document()));
   store_.offset(context, id);
-  return Finished{{}, state.outcome.first, static_cast<std::uint32_t>(documents->size() - next)};
+}
+
+Reply SaleRequests::bill(const Context& context, const RunSaleRequest& run, const sale::IssueInvoices& command,
+                         SaleState& state) {
+  Scope scope{.limit = command.limit};
+  if (run.paddle != 0)
+    scope.part = [&](SaleIndex& index) {
+      // A reissue uses other tax tables, with which any buyer's line may have no price.
+      if (command.reissue) return SalePart{.is_whole = true};
+      return office_.unpriced_buyers(index, context.level).add_paddle(run.paddle);
+    };
+  Reply reply = issue(
+      context, run, scope,
+      [&](const Books& books) { return invoices_due(books, run.paddle, context.time, command.reissue); }, state);
+  // Check the prices now, so that the first checkout does not have to read the whole sale.
+  const auto* outcome = std::get_if<Finished>(&reply);
+  if (outcome != nullptr && outcome->refusal.empty() && outcome->remaining == 0)
+    office_.unpriced_buyers(*store_.index_of(run.stamp.sale), context.level);
+  return reply;
 }
 
 Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, const sale::IssueSettlements& command,
                            SaleState& state) {
   SettleOptions options{.paid_only = command.paid_only, .reissue = command.reissue};
   if (!command.consignor.empty()) options.only = Party{people::id_in(command.consignor), command.consignor};
-  const sale::Roster roster = store_.results().roster_of(run.stamp.sale);
+  Scope scope{.side = SaleSide::consignors, .limit = command.limit, .depends_on_money = command.paid_only};
+  if (options.only)
+    scope.part = [&](SaleIndex& index) {
+      Paddle no_paddle = 0;
+      if (!index.roster().empty()) identify(*options.only, no_paddle, index.roster(), store_.parties().resolver());
+      return SalePart{.side = SaleSide::consignors}.add_consignor(*options.only);
+    };
   Reply reply = issue(
-      context, run, command.limit,
-      [&](const Books& books) {
-        Paddle no_paddle = 0;
-        if (options.only && !roster.empty()) identify(*options.only, no_paddle, roster, store_.parties().resolver());
-        return settlements_due(books, options, context.time);
-      },
-      state);
+      context, run, scope, [&](const Books& books) { return settlements_due(books, options, context.time); }, state);
   const auto* outcome = std::get_if<Finished>(&reply);
   if (!command.net || outcome == nullptr || !outcome->refusal.empty()) return reply;
-  std::vector<Statement> statements = store_.documents().of_sale(run.stamp.sale);
+  const auto index = store_.index_of(run.stamp.sale);
+  std::vector<Statement> statements = store_.statements_of(*index, index->buying_consignors());
   if (has(context.level, Feature::ledger_corrections))
     statements = without_held_settlements(statements, store_, context.level);
   std::erase_if(statements,

@@ -24,8 +24,20 @@ class SaleRequests {
  private:
   using Due = std::function<Result<std::vector<Document>>(const Books&)>;
 
+  /// What a command has to read to draft its documents.
+  struct Scope {
+    SaleSide side = SaleSide::buyers;
+    /// Returns the part that the command concerns. If it is not set, the command covers the sale in batches.
+    std::function<SalePart(SaleIndex&)> part = {};
+    std::uint32_t limit = 0;  ///< The most documents to issue, or 0 for all.
+    bool depends_on_money = false;
+  };
+
   Reply execute(const Context& context, const RunSaleRequest& run, SaleState& state);
-  Reply issue(const Context& context, const RunSaleRequest& run, std::uint32_t limit, const Due& due, SaleState& state);
+  Reply issue(const Context& context, const RunSaleRequest& run, const Scope& scope, const Due& due, SaleState& state);
+  Reply bill(const Context& context, const RunSaleRequest& run, const sale::IssueInvoices& command, SaleState& state);
+  /// Lets the documents follow their recipients, and moves excess payments to them.
+  void finish_issuing(const Context& context, const std::string& id);
   Reply settle(const Context& context, const RunSaleRequest& run, const sale::IssueSettlements& command,
                SaleState& state);
   Result<void> enter(const Context& context, const SaleState& state, const sale::EnterPayment& payment);

@@ -68,10 +68,10 @@ Store::Store(SQLite::Database& database, shop::RowSum& sum)
     : numbering_(database, sum),
       closing_(database, sum),
       lines_(database, sum),
-      documents_(database, sum),
+      documents_(database, sum, indexes_),
       balance_guard_(database, sum),
       reservations_(database, sum, documents_),
-      results_(database, sum),
+      results_(database, sum, indexes_),
       cards_(database, sum, *this),
       files_(
           database, sum, [this](const std::string& number) { return find(number); },
@@ -90,6 +90,30 @@ std::optional<Books> Store::books_of(const std::string& sale, Level level, Paddl
   if (sale::broken(sale::Mistake::rewrites_invoices))
     for (Statement& one : books.statements) one.document.letterhead = books.terms.letterhead;
   return books;
+}
+
+std::shared_ptr<SaleIndex> Store::index_of(const std::string& sale) const {
+  // An unknown sale counts as archived, so that its index is not kept for long.
+  const SaleState state = results_.sale(sale).value_or(SaleState{.terms = {.sale = sale}, .closed = true});
+  auto index = indexes_.find(sale);
+  if (!index || !index->matches(state)) {
+    const auto resolve = [this](const PartyKey& key) { return parties().resolve(key); };
+    index = std::make_shared<SaleIndex>(state, results_, read_entries_(sale), resolve, indexes_.is_enabled());
+    indexes_.keep(sale, index);
+  }
+  for (const DocumentRow& row : documents_.rows_of(sale, 0, index->last_document()))
+    index->add(documents_.statement(row), parties().recipient(row).key);
+  return index;
+}
+
+std::vector<Statement> Store::statements_of(const SaleIndex& index, const SalePart& part) const {
+  std::vector<Statement> statements;
+  for (const DocumentId id : index.documents_of(part)) {
+    statements.push_back(documents_.statement(documents_.row(id).value_or(DocumentRow{})));
+    if (sale::broken(sale::Mistake::rewrites_invoices))
+      statements.back().document.letterhead = index.terms().letterhead;
+  }
+  return statements;
 }
 
 Documents Store::page_of(const std::vector<DocumentRow>& rows) const {
@@ -211,10 +235,23 @@ std::vector<Document> Store::replacements_due(const Context& context, const std:
   return drafts;
 }
 
+/// Offsets and reversed nettings move money only between the documents of such a party.
+std::vector<Statement> Store::statements_of_overpaid_parties(const std::string& sale) const {
+  const auto index = index_of(sale);
+  SalePart parties;
+  std::erase_if(index->possibly_overpaid(), [&](DocumentId id) {
+    const Statement one = documents_.statement(documents_.row(id).value_or(DocumentRow{}));
+    if (ledger::balance_of(one) >= 0) return true;
+    parties.add_party(one.document.party.key.text());
+    return false;
+  });
+  return parties.empty() ? std::vector<Statement>() : statements_of(*index, parties);
+}
+
 void Store::offset(const Context& context, const std::string& sale, const PaymentTimes& causes) {
   // An excess that is on its way back to a card counts as refunded.
   const auto read = [&] {
-    std::vector<Statement> all = documents_.of_sale(sale);
+    std::vector<Statement> all = statements_of_overpaid_parties(sale);
     if (!has(context.level, Feature::customer_balances)) return all;
     for (Statement& one : all) {
       const Amount excess = -ledger::balance_of(one);
@@ -307,6 +344,7 @@ bool Store::is_withheld_from(const std::string& document, const std::string& acc
 }
 
 void Store::on_card_changed(const Context& context, const cards::CardPayment& payment, Events& /*events*/) {
+  if (const auto row = documents_.row(payment.document)) indexes_.on_money_changed(row->id);
   // Money that comes back, such as a reversed chargeback, must not turn a write-off into a refund.
   reverse_write_off(context, payment.document);
   if (has(context.level, Feature::card_safeguards) && !cards::is_under_way(payment.state))

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,6 +20,7 @@
 #include "node/ledger/offset_dates.hpp"
 #include "node/ledger/reservations.hpp"
 #include "node/ledger/results.hpp"
+#include "node/ledger/sale_index.hpp"
 
 namespace gavel::ledger {
 
@@ -30,6 +32,10 @@ class Store final : private cards::Invoices {
   /// of the results have no details or keys.
   /// With `only`, the statements are those of that buyer.
   std::optional<Books> books_of(const std::string& sale, Level level, Paddle only = 0) const;
+  /// The sale's current index, which is built if necessary. Get it again after you change the tables.
+  std::shared_ptr<SaleIndex> index_of(const std::string& sale) const;
+  /// The documents of a part of the sale, in the order of issue.
+  std::vector<Statement> statements_of(const SaleIndex& index, const SalePart& part) const;
   /// Case is ignored.
   std::optional<Statement> find(const std::string& number) const { return documents_.find(number); }
 
@@ -61,6 +67,11 @@ class Store final : private cards::Invoices {
   void listen_to_refunds(RefundListener listener) { on_refund_ = std::move(listener); }
   /// offset() needs complete books to know which cancelled lines will be issued again.
   void complete_books_with(std::function<void(Books&)> complete) { complete_ = std::move(complete); }
+
+  /// index_of() needs the office's extra lines and agreements.
+  using EntryReader = std::function<SaleIndex::Entries(const std::string& sale)>;
+  void read_entries_with(EntryReader read) { read_entries_ = std::move(read); }
+  SaleIndexes& indexes() const { return indexes_; }
 
   /// A page of documents from the rows of a search.
   Documents page_of(const std::vector<DocumentRow>& rows) const;
@@ -95,11 +106,14 @@ class Store final : private cards::Invoices {
   bool is_withheld_from(const std::string& document, const std::string& account) const override;
   void on_card_changed(const Context& context, const cards::CardPayment& payment, Events& events) override;
   void cancel_card_payment(DocumentId document);
+  std::vector<Statement> statements_of_overpaid_parties(const std::string& sale) const;
   std::vector<Document> replacements_due(const Context& context, const std::string& sale,
                                          const std::vector<Statement>& statements) const;
 
   RefundListener on_refund_;
   std::function<void(Books&)> complete_;
+  EntryReader read_entries_;
+  mutable SaleIndexes indexes_;
   Numbering numbering_;
   Closing closing_;
   LineTable lines_;

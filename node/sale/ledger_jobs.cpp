@@ -5,6 +5,7 @@
 //   -> for Archive, copy the documents into the sale -> record the outcome
 #include "node/sale/ledger_jobs.hpp"
 
+#include <algorithm>
 #include <deque>
 #include <set>
 #include <utility>
@@ -62,6 +63,15 @@ void append_party_pages(std::vector<ledger::ResultsPage>& pages, const SaleBook&
   }
 }
 
+/// Changes whenever the pages may. A merge or a recall can change them without raising the version of the results.
+Bytes version_of_pages(const SaleBook& book, Level level) {
+  const auto recalled =
+      std::ranges::count_if(book.record().moves.arrivals, [](const Arrival& one) { return !one.refusal.empty(); });
+  return epoch_of(book) + ' ' + std::to_string(book.billing().link().version) + ' ' + std::to_string(book.changes()) +
+         ' ' + std::to_string(level) + ' ' + std::to_string(recalled) + ' ' +
+         print(digest_of(wire::encode(book.record().parties)));
+}
+
 Bytes own_invoices(const SaleBook& book) {
   Bytes all;
   for (const Invoice& invoice : book.billing().invoices()) {
@@ -99,10 +109,15 @@ class LedgerJobs final : public outbox::Sequence {
               print(digest_of(book().signer()))};
     if (offer_.terms.zone.empty()) offer_.terms.zone = outbox::cluster_zone(view);
     offer_.restored_cluster = outbox::is_restored_cluster(view);
-    pages_ = pages_of(book());
-    if (has(view.level, Feature::lot_handover)) clear_recalled_consignors(pages_, book());
-    if (has(view.level, Feature::party_ids)) append_party_pages(pages_, book());
-    for (const auto& page : pages_) offer_.pages.push_back(digest_of(wire::encode(page)));
+    if (const Bytes now = version_of_pages(book(), view.level); digested_ != now) {
+      pages_ = pages_of(book());
+      if (has(view.level, Feature::lot_handover)) clear_recalled_consignors(pages_, book());
+      if (has(view.level, Feature::party_ids)) append_party_pages(pages_, book());
+      digests_.clear();
+      for (const auto& page : pages_) digests_.push_back(digest_of(wire::encode(page)));
+      digested_ = now;
+    }
+    offer_.pages = digests_;
     invoices_ = own_invoices(book());
     if (!invoices_.empty()) offer_.invoices = digest_of(invoices_);
     offer();
@@ -129,7 +144,13 @@ class LedgerJobs final : public outbox::Sequence {
   }
 
   void offer() {
-    to_ledger<ledger::Missing>(offer_, [this](const View& /*view*/, const ledger::Missing& missing) {
+    to_ledger<ledger::Missing>(offer_, [this](const View& view, const ledger::Missing& missing) {
+      // The ledger lacks a page of unchanged results, as after its restore. Only a new run builds the pages.
+      if (!missing.pages.empty() && pages_.empty()) {
+        digested_.reset();
+        passed_.reset();
+        return begin(view);
+      }
       missing_.assign(missing.pages.begin(), missing.pages.end());
       if (missing.invoices) return move_invoices(0);
       if (!missing_.empty()) return send_pages();
@@ -202,6 +223,8 @@ class LedgerJobs final : public outbox::Sequence {
 
   const SaleService& sale_;
   std::optional<std::uint64_t> passed_;  ///< The version of the results that the ledger is known to have.
+  std::optional<Bytes> digested_;
+  std::vector<Digest> digests_;  ///< Of the pages at `digested_`, so that a request need not build them again.
 
   // The state of the current run.
   std::optional<LedgerRequest> request_;

@@ -65,6 +65,7 @@ LotIndex SaleBook::add(LotTerms terms) {
 }
 
 void SaleBook::forget(LotIndex index) {
+  ++changes_;
   const Lot& lot = *lots_[index];
   if (const auto due = lot.due()) due_.erase({*due, index});
   for (const auto& [paddle, amount] : lot.claims()) committed_[paddle] -= amount;
@@ -162,6 +163,7 @@ Paddle SaleBook::put_bidder(Bidder bidder) {
 }
 
 void SaleBook::set_bidder(Paddle paddle, Bidder bidder) {
+  ++changes_;
   bidders_piece_.reset();
   if (paddle > bidders_.size()) {
     bidders_.resize(paddle);

@@ -177,6 +177,8 @@ class SaleBook {
   /// Records a bid and returns the lot's new view. It is faster than `change`, because it updates the totals of only
   /// the bidder and the previous high bidder.
   LotView take(LotIndex index, const Offer& offer, const LotView& before);
+  /// Counts the calls of change() and set_bidder(). It is not part of the replicated state.
+  std::uint64_t changes() const { return changes_; }
   /// The earliest deadline and its lot. A paused sale has none.
   std::optional<std::pair<WallTime, LotIndex>> next_due() const;
 
@@ -232,6 +234,7 @@ class SaleBook {
   Galleries galleries_;
   Billing billing_;
   std::size_t offers_ = 0;
+  std::uint64_t changes_ = 0;
   std::vector<std::unique_ptr<Lot>> lots_;
   std::map<std::string, LotIndex, LotNumberLess> by_number_;
   // These serve the lookups for each bid. Never iterate over them, because their order can differ between replicas.

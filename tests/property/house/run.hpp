@@ -36,6 +36,7 @@ struct Options {
   bool draws_statements = false;       ///< In the same way, the bank moves money that staff have not recorded.
   bool draws_unusual_payouts = false;  ///< In the same way, it also pays advances, rounded sums and cheques.
   bool prints_ledger = false;          ///< The story ends with the ledger even if the run passes.
+  bool compares_reads = false;         ///< A second ledger reads whole sales, and must decide in the same way.
   /// These actions, by name, make up most of the run.
   std::set<std::string> focus = {};
 };

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "common/sale/parties.hpp"
+#include "tests/property/house/compared_ledger.hpp"
 
 namespace gavel::house {
 namespace {
@@ -38,6 +39,7 @@ World::World(const Options& chosen)
     : options(chosen),
       random(chosen.seed),
       cluster(random.fork(), chosen.level, [this](const std::string& text) { narrate(text); }) {
+  if (chosen.compares_reads) cluster.group(ServiceKind::ledger).machine = std::make_unique<ComparedLedger>();
   for (const char* name : {"Ann", "Bob", "Cleo", "Dan"})
     if (humans.size() < 3 || random.chance(0.5))
       humans.push_back({name, static_cast<sale::Rate>(5 + humans.size()) * 1'000});

@@ -5,6 +5,7 @@
 #include "common/text/person_merge.hpp"
 #include "node/gateway/older_clients.hpp"
 #include "node/people/people_service.hpp"
+#include "node/sale/parties.hpp"
 #include "tests/random_cases.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
 
@@ -64,6 +65,23 @@ TEST_CASE("a paid invoice stays paid after a merge, and the account sees it") {
   CHECK(room.invoices_seen_by("dora") == 1);
   CHECK(room.enrol("dora") == 5);
   CHECK(room.statements().front().document.party.person == 1);
+}
+
+TEST_CASE("the next request passes a merge to the ledger, although no result has changed") {
+  PartyRoom room;
+  room.add_person("Mei");
+  room.add_person("Mei");
+  room.trade("1", "", "person:1");
+  const Paddle duplicate = room.trade("2", "", "person:2");
+  room.bill_and_settle();
+  room.done(PassResults{});
+  room.change(people::MergePeople{1, 2});
+  room.drain(*room.link_jobs);
+  room.drain(*party_jobs(room.sale));
+  room.done(PassResults{});
+  const Roster passed = room.ledger->store().results().roster_of("winter");
+  CHECK(passed.holder(duplicate)->key == passed.holder(duplicate - 1)->key);
+  CHECK(passed.all() == parties_of(room.sale.book()));
 }
 
 TEST_CASE("a merge keeps the tax status, extra lines and commission, even before its job has run") {
