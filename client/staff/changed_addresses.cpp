@@ -87,7 +87,8 @@ cli::ClusterResult<std::vector<ChangedAddress>> find_changed_addresses(cli::Clus
     if (replaces_login_address(stored->at(i), changes[i]))
       found.push_back({.person = stored->at(i), .has_new_address = !changes[i].details.email.empty()});
   if (found.empty()) return found;
-  if (const auto identified = identify_account_holders(cluster, found); !identified && will_unlink)
+  const auto identified = identify_account_holders(cluster, found);
+  if (!identified && (will_unlink || identified.error().code == "needs_upgrade"_code))
     return cli::fail(identified.error());
   return found;
 }

@@ -25,7 +25,7 @@ struct ChangedAddress {
 };
 
 /// Lists the people whom these changes concern. Telling the holders apart needs an admin's login and every sale. If
-/// that fails, the call fails only with `will_unlink`, and otherwise lists the people as guests.
+/// that fails, the call fails with `will_unlink` or `needs_upgrade`, and otherwise lists the people as guests.
 cli::ClusterResult<std::vector<ChangedAddress>> find_changed_addresses(cli::Cluster& cluster,
                                                                        const std::vector<people::Put>& changes,
                                                                        bool will_unlink);

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/remote/slices.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/sale/parties.hpp"
 #include "common/wire/people/messages.hpp"
@@ -44,12 +45,10 @@ cli::ClusterResult<std::set<people::PersonId>> consignors_among(cli::Cluster& cl
     ids.push_back(person->id);
     ids.insert(ids.end(), person->merged_ids.begin(), person->merged_ids.end());
   }
-  for (auto first = ids.begin(); first != ids.end();) {
-    const auto last = first + std::min<std::ptrdiff_t>(people::kPage, ids.end() - first);
-    const auto settled = cluster.call(ledger::AskSettledPeople{{first, last}});
+  for (const auto& slice : cli::slices_of(ids, people::kPage)) {
+    const auto settled = cluster.call(ledger::AskSettledPeople{slice});
     if (!settled) return cli::fail(settled.error());
     known->insert(settled->people.begin(), settled->people.end());
-    first = last;
   }
   const auto is_known = [&known](people::PersonId id) { return known->contains(id); };
   std::set<people::PersonId> consignors;
