@@ -10,6 +10,7 @@
 
 #include "client/documents/artwork.hpp"
 #include "client/documents/renderer.hpp"
+#include "client/files/in_flight.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "common/bus/clock.hpp"
 
@@ -300,10 +301,10 @@ FilingReport store_missing_files(const cli::Settings& settings, Access access, c
   const auto statements = listing.find_all(*numbers);
   if (!statements) return {0, numbers->size(), statements.error()};
 
-  // Each thread waits for the cluster's disks about as long as it renders.
+  // Each thread waits for the cluster longer than it renders.
   constexpr std::size_t kDocumentsPerThread = 8;
-  const std::size_t suitable = std::clamp(2 * std::thread::hardware_concurrency(), 2U, 8U);
-  const std::size_t threads = std::min(suitable, (numbers->size() + kDocumentsPerThread - 1) / kDocumentsPerThread);
+  const std::size_t threads =
+      std::min(cli::kFilesInFlight, (numbers->size() + kDocumentsPerThread - 1) / kDocumentsPerThread);
   const std::size_t batch_size = std::min<std::size_t>(32, (numbers->size() + threads - 1) / threads);
   FilingReport report;
   bool has_given_up = false;

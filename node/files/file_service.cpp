@@ -19,7 +19,8 @@
 namespace gavel::files {
 namespace {
 
-constexpr std::size_t kWorkerThreads = 4;
+/// A thread mostly waits for S3. There are more than one command uses, so that bidders still get their photographs.
+constexpr std::size_t kWorkerThreads = 16;
 constexpr int kWorkerNiceness = 5;
 constexpr Duration kDirectoryCheckInterval = 2s;
 constexpr Duration kS3CheckInterval = 5s;

@@ -12,6 +12,8 @@ TOKEN = "next/page+=="
 class AwkwardBucket(http.server.ThreadingHTTPServer):
     """It insists on its region, begins each listing with an empty page, and is busy for a second at the first file."""
 
+    request_queue_size = 64  # A node opens many connections at once.
+
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
         self.url = f"http://127.0.0.1:{self.server_port}/photos"

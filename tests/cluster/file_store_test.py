@@ -9,6 +9,7 @@ import random
 import shlex
 import shutil
 import subprocess
+import threading
 import time
 from typing import Any
 
@@ -151,6 +152,29 @@ class Directory(FileStoreTest):
         self.gavel(f"files move {file.parents[2]}")
 
 
+class GatheringBucket(AwkwardBucket):
+    """It holds the first requests for files until `count` of them have arrived."""
+
+    def __init__(self, count: int) -> None:
+        super().__init__()
+        self.count, self.gathered = count, threading.Event()
+        self.refusals.append(0)
+        self.start_again()
+
+    def start_again(self) -> None:
+        self.waiting: list[str] = []
+        self.gathered.clear()
+
+    def respond(self, method: str, target: str, authorization: str, body: bytes) -> tuple[int, bytes]:
+        if target.startswith("/photos/files/") and len(self.waiting) < self.count:
+            self.waiting.append(target)
+            if len(self.waiting) >= self.count:
+                self.gathered.set()
+            elif not self.gathered.wait(5):
+                self.waiting.remove(target)
+        return super().respond(method, target, authorization, body)
+
+
 class AwkwardS3(FileStoreTest):
     NODES = 1
 
@@ -171,6 +195,37 @@ class AwkwardS3(FileStoreTest):
         self.assertIn(len(bucket.refusals), range(1, 5))
         self.gavel("files status")
         self.assertIn(f"intact: {SIZES} of {SIZES}", self.gavel("files verify"))
+
+    def test_requests_in_flight(self) -> None:
+        """photographs, invoices, a move, a check and a backup each keep more than eight requests to a bucket in flight"""
+        bucket = GatheringBucket(9)
+        self.addCleanup(bucket.server_close)
+        self.addCleanup(bucket.shutdown)
+        numbers = range(1, 13)
+        (self.directory / "photos").mkdir()
+        for lot in numbers:
+            noise = self.directory / "noise.pgm"
+            noise.write_bytes(b"P5 20 20 255\n" + random.Random(lot).randbytes(400))
+            subprocess.run(["vips", "copy", noise, self.directory / f"photos/{lot}.jpg"], check=True, timeout=COMMAND_LIMIT)
+        buyers = range(1, 97)
+        for name, header, row in (("lots", "lot,title,start", "{0},Lamp,10"), ("buyers", "name,email", "Buyer {0},b{0}@example.org"),
+                                  ("results", "lot,paddle,price", "{0},{0},10")):
+            (self.directory / f"{name}.csv").write_text("\n".join([header, *map(row.format, buyers)]))
+        self.gavel("sale add winter Winter --tax 19")
+        self.gavel(f"sale import winter {self.directory}/lots.csv --yes")
+        self.gavel(f"person import {self.directory}/buyers.csv --sale winter --yes")
+        self.gavel(f"files move {bucket.url} --region {REGION}")
+        for line in (f"sale photos winter {self.directory}/photos",
+                     f"sale import-results winter {self.directory}/results.csv --reason Sheets --yes", "sale bill winter --yes",
+                     "files verify", f"cluster backup --separate-files --to {self.directory}/backup.gavel",
+                     f"files move {self.directory}/folder"):
+            bucket.start_again()
+            self.gavel(line)
+            self.assertTrue(bucket.gathered.is_set() or "import-results" in line, line)
+        stored = stored_files(self.directory / "folder")
+        self.assertGreaterEqual(len(stored), len(buyers) + len(numbers))
+        for name, path in stored.items():
+            self.assertEqual((self.directory / "backup.gavel.files" / name).read_bytes(), path.read_bytes())
 
 
 class S3(FileStoreTest):

@@ -1,24 +1,81 @@
 #include "client/cli/backup/store_reader.hpp"
 
+#include <array>
+#include <deque>
+#include <future>
 #include <iostream>
 #include <utility>
 
+#include "client/files/in_flight.hpp"
 #include "client/print/advice.hpp"
 #include "client/serve/backup_notes.hpp"
 #include "common/bus/clock.hpp"
+#include "common/threads/worker_pool.hpp"
 
 namespace gavel::cli {
+namespace {
+
+/// Larger files are read one at a time, which bounds the memory.
+constexpr std::uint64_t kMaxReadAheadBytes = 4U << 20U;
+
+ClusterResult<Bytes> read_whole_file(FileClient& client, const files::Hash& hash) {
+  Bytes contents;
+  const auto got = client.get_any(hash, [&](BytesView piece, std::uint64_t /*size*/) {
+    contents += piece;
+    return true;
+  });
+  if (!got) return fail(got.error());
+  return contents;
+}
+
+}  // namespace
+
+class StoreReader::ReadAhead {
+ public:
+  explicit ReadAhead(Settings settings) : settings_(std::move(settings)) {}
+
+  void expect(std::deque<files::Hash> hashes) {
+    started_.clear();
+    waiting_ = std::move(hashes);
+    start_more();
+  }
+
+  /// Returns nothing unless this file is being read ahead.
+  std::optional<ClusterResult<Bytes>> take(const files::Hash& hash) {
+    auto read = started_.extract(hash);
+    if (!read) return {};
+    auto contents = read.mapped().get();
+    if (contents || is_bad_file(contents.error())) start_more();
+    return contents;
+  }
+
+ private:
+  void start_more() {
+    for (; !waiting_.empty() && started_.size() < kFilesInFlight; waiting_.pop_front()) {
+      const auto task = std::make_shared<std::packaged_task<ClusterResult<Bytes>()>>([this, hash = waiting_.front()] {
+        auto& client = clients_.at(WorkerPool::thread_index());
+        if (!client) client = std::make_unique<FileClient>(settings_);
+        return read_whole_file(*client, hash);
+      });
+      started_[waiting_.front()] = task->get_future();
+      pool_.give([task](const std::stop_token& /*stop*/) { (*task)(); });
+    }
+  }
+
+  const Settings settings_;
+  std::deque<files::Hash> waiting_;
+  std::map<files::Hash, std::future<ClusterResult<Bytes>>> started_;
+  std::array<std::unique_ptr<FileClient>, kFilesInFlight> clients_;
+  WorkerPool pool_{kFilesInFlight};
+};
 
 StoreReader::StoreReader(const Settings& settings, std::vector<std::string> previous)
-    : client_(std::make_shared<FileClient>(settings)), previous_(std::move(previous)) {
-  from_store_ = [client = client_](const files::Hash& hash) -> ClusterResult<Bytes> {
-    Bytes contents;
-    const auto got = client->get_any(hash, [&](BytesView piece, std::uint64_t /*size*/) {
-      contents += piece;
-      return true;
-    });
-    if (!got) return fail(got.error());
-    return contents;
+    : client_(std::make_shared<FileClient>(settings)),
+      ahead_(std::make_shared<ReadAhead>(settings)),
+      previous_(std::move(previous)) {
+  from_store_ = [client = client_, ahead = ahead_](const files::Hash& hash) {
+    auto contents = ahead->take(hash);
+    return contents ? *std::move(contents) : read_whole_file(*client, hash);
   };
 }
 
@@ -28,6 +85,7 @@ StoreReader::StoreReader(ReadStoredFile from_store, std::vector<std::string> pre
 std::set<files::Hash> StoreReader::list() {
   outage_.reset();
   unchanged_sizes_.clear();
+  small_files_.clear();
   std::set<files::Hash> hashes;
   // Files move from the former store to the current one, so this order misses none.
   for (const auto store : {FileClient::Store::former, FileClient::Store::current}) {
@@ -41,6 +99,7 @@ std::set<files::Hash> StoreReader::list() {
     const WallTime listed = bus::wall_now();
     for (const files::Entry& entry : *entries) {
       hashes.insert(entry.hash);
+      if (entry.size <= kMaxReadAheadBytes) small_files_.insert(entry.hash);
       unchanged_sizes_.erase(entry.hash);
       if (previous_.is_unchanged(entry.hash, entry.size, listed + -entry.age))
         unchanged_sizes_[entry.hash] = entry.size;
@@ -52,6 +111,14 @@ std::set<files::Hash> StoreReader::list() {
 std::optional<std::uint64_t> StoreReader::size_if_unchanged(const files::Hash& hash) const {
   const auto found = unchanged_sizes_.find(hash);
   return found == unchanged_sizes_.end() ? std::nullopt : std::optional(found->second);
+}
+
+void StoreReader::read_ahead(const std::set<files::Hash>& hashes) {
+  if (!ahead_ || outage_) return;
+  std::deque<files::Hash> wanted;
+  for (const files::Hash& hash : hashes)
+    if (small_files_.contains(hash) && !unchanged_sizes_.contains(hash)) wanted.push_back(hash);
+  ahead_->expect(std::move(wanted));
 }
 
 ClusterResult<Bytes> StoreReader::fetch(const files::Hash& hash, bool repairs) {

@@ -34,6 +34,8 @@ class StoreReader {
   std::set<files::Hash> list();
   /// The size of a listed file that need not be read. See PreviousBackups::is_unchanged.
   std::optional<std::uint64_t> size_if_unchanged(const files::Hash& hash) const;
+  /// Announces that these files will be read in this order, so that several small ones can travel at once.
+  void read_ahead(const std::set<files::Hash>& hashes);
   /// Reads a file that the house needs, and puts it back if the store has lost it.
   ClusterResult<Bytes> read(const files::Hash& hash) { return fetch(hash, true); }
   /// Never writes to the store, because a clean-up may have removed the file on purpose.
@@ -44,13 +46,17 @@ class StoreReader {
   const std::optional<ClusterError>& outage() const { return outage_; }
 
  private:
+  class ReadAhead;
+
   ClusterResult<Bytes> fetch(const files::Hash& hash, bool repairs);
   void repair(const ClusterError& damage, BytesView contents);
 
   std::shared_ptr<FileClient> client_;
+  std::shared_ptr<ReadAhead> ahead_;
   ReadStoredFile from_store_;
   PreviousBackups previous_;
   std::map<files::Hash, std::uint64_t> unchanged_sizes_;
+  std::set<files::Hash> small_files_;
   std::optional<ClusterError> outage_;
   bool repair_has_failed_ = false;
 };

@@ -154,6 +154,7 @@ void write_files(FileSource& source, wire::Archive& archive, const std::function
   auto all = source.optional;
   all.insert(source.required.begin(), source.required.end());
   StoreReader& reader = source.reader;
+  reader.read_ahead(all);
   FileProgress progress;
   std::size_t tried = 0;
   std::size_t missing = 0;

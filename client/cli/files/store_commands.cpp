@@ -12,14 +12,13 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/files/file_client.hpp"
 #include "client/files/file_link.hpp"
+#include "client/files/in_flight.hpp"
 #include "client/remote/node_answers.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
 namespace {
-
-constexpr std::size_t kFileThreads = 4;
 
 struct StoreChoice {
   std::string address;
@@ -47,7 +46,7 @@ void for_each_stored(Context& context, const std::string& verb, std::size_t coun
   std::mutex mutex;
   std::size_t done = 0;
   std::optional<ClusterError> failure;
-  at_once(std::min(count, kFileThreads), [&](std::size_t /*thread*/) {
+  at_once(std::min(count, kFilesInFlight), [&](std::size_t /*thread*/) {
     FileClient client(context.settings);
     for (std::size_t i = next++; i < count; i = next++) {
       const auto result = work(client, i);

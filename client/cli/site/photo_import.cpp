@@ -9,7 +9,9 @@
 #include <future>
 #include <map>
 #include <memory>
+#include <mutex>
 
+#include "client/files/in_flight.hpp"
 #include "client/office/import/photo_names.hpp"
 #include "client/photo/storing.hpp"
 #include "client/remote/interrupts.hpp"
@@ -46,7 +48,7 @@ struct FileResult {
   ClusterError error = {};
 };
 
-/// Processes files on one thread for each core, and hands out the results in order.
+/// Scales one file on each core while further threads upload, and hands out the results in order.
 class PhotoQueue {
  public:
   PhotoQueue(Settings settings, std::vector<FileTask> tasks)
@@ -69,14 +71,9 @@ class PhotoQueue {
  private:
   /// Receipts expire, so the workers must not get far ahead of the commands that use them.
   static constexpr std::size_t kMostAhead = 256;
-  /// Many lots may name the same file, such as a sponsor's logo. Each worker keeps its latest scaled copies, by hash.
-  using RecentCopies = std::map<Bytes, photo::Scaled>;
-  static constexpr std::size_t kMaxRecentCopies = 8;
-
-  struct ThreadState {
-    std::unique_ptr<FileClient> files;
-    RecentCopies recent;
-  };
+  /// Many lots may name the same file, such as a sponsor's logo. The queue keeps its latest scaled copies, by hash.
+  static constexpr std::size_t kMaxRecentCopies = 32;
+  using ScaledCopy = std::shared_ptr<const photo::Scaled>;
 
   void queue_more() {
     while (queued_ < tasks_.size() && results_.size() < kMostAhead) {
@@ -90,9 +87,9 @@ class PhotoQueue {
 
   FileResult work(const FileTask& task) {
     try {
-      ThreadState& own = threads_.at(WorkerPool::thread_index());
-      if (!own.files) own.files = std::make_unique<FileClient>(settings_);
-      return process(task, *own.files, own.recent);
+      auto& files = clients_.at(WorkerPool::thread_index());
+      if (!files) files = std::make_unique<FileClient>(settings_);
+      return process(task, *files);
     } catch (const std::exception& error) {
       FileResult result;
       result.error.message = error.what();
@@ -100,7 +97,25 @@ class PhotoQueue {
     }
   }
 
-  FileResult process(const FileTask& task, FileClient& files, RecentCopies& recent) const {
+  Result<ScaledCopy> scale(const fs::path& file, const Bytes& hash) {
+    const auto task = std::make_shared<std::packaged_task<Result<ScaledCopy>()>>([&] { return scale_now(file, hash); });
+    auto scaled = task->get_future();
+    scalers_.give([task](const std::stop_token& /*stop*/) { (*task)(); });
+    return scaled.get();
+  }
+
+  Result<ScaledCopy> scale_now(const fs::path& file, const Bytes& hash) {
+    std::unique_lock lock(recent_mutex_);
+    if (const auto found = recent_.find(hash); found != recent_.end()) return found->second;
+    lock.unlock();
+    auto scaled = photo::scale(file, file.string(), {.cancelled = &stopped_});
+    if (!scaled) return tl::unexpected(scaled.error());
+    lock.lock();
+    if (recent_.size() == kMaxRecentCopies) recent_.clear();
+    return recent_[hash] = std::make_shared<const photo::Scaled>(*std::move(scaled));
+  }
+
+  FileResult process(const FileTask& task, FileClient& files) {
     using Kind = FileResult::Kind;
     const std::string name = task.file.string();
     const auto unreadable = [](const Error& error) {
@@ -112,14 +127,10 @@ class PhotoQueue {
     if (const auto known = std::ranges::find(task.lot->photos, photo_id(*hash), &Photo::hash);
         known != task.lot->photos.end())
       return {Kind::known, *known};
-    if (!recent.contains(*hash)) {
-      auto scaled = photo::scale(task.file, name, {.cancelled = &stopped_});
-      if (!scaled) return unreadable(scaled.error());
-      if (recent.size() == kMaxRecentCopies) recent.clear();
-      recent.emplace(*hash, *std::move(scaled));
-    }
+    const auto scaled = scale(task.file, *hash);
+    if (!scaled) return unreadable(scaled.error());
     FileResult result{Kind::stored};
-    auto stored = photo::store(files, recent.at(*hash), name, result.receipts);
+    auto stored = photo::store(files, **scaled, name, result.receipts);
     if (!stored) return {.error = stored.error()};
     result.photo = *std::move(stored);
     return result;
@@ -130,8 +141,11 @@ class PhotoQueue {
   std::deque<std::future<FileResult>> results_;
   std::size_t queued_ = 0;
   std::atomic<bool> stopped_ = false;
-  std::vector<ThreadState> threads_ = std::vector<ThreadState>(usable_cores());
-  WorkerPool pool_{threads_.size()};
+  std::mutex recent_mutex_;
+  std::map<Bytes, ScaledCopy> recent_;
+  WorkerPool scalers_{usable_cores()};  ///< Outlives `pool_`, whose tasks wait for it.
+  std::vector<std::unique_ptr<FileClient>> clients_{std::max(usable_cores(), kFilesInFlight)};
+  WorkerPool pool_{clients_.size()};
 };
 
 /// At a terminal, one line that is rewritten. Elsewhere, a line every ten seconds, so that a log shows progress too.

@@ -30,7 +30,6 @@ def back_up(bench: Bench) -> None:
 def restore(bench: Bench) -> None:
     """Restores the backup on a new machine, until its site is ready."""
     folder = bench.house.machines[0].folder
-    bench.house.run(f"serve {folder} --back-up", OPERATOR)
     try:
         with bench.measure(stored_files(bench)) as cost:
             bench.house.add_machine("--restore", str(folder / "backups"))

@@ -56,7 +56,7 @@ class Meter:
 
     @contextlib.contextmanager
     def measure(self, cost: Cost) -> Iterator[None]:
-        """Fills in `cost`, also if the step fails."""
+        """Fills in `cost`. If the step fails, a node may be down, so its requests are not counted."""
         requests, limited = self._requests()
         roles = self._roles()
         for pid in roles:
@@ -75,8 +75,8 @@ class Meter:
                 cost.cpu_seconds[role] += usage.cpu_seconds(pid) - cpu_before.get(pid, 0)
                 cost.peak_megabytes[role] = max(cost.peak_megabytes[role], usage.peak_megabytes(pid))
             cost.web_added_megabytes = max(0, cost.peak_megabytes["web"] - web_before)
-            requests_after, limited_after = self._requests()
-            cost.requests, cost.limited = max(0, requests_after - requests), max(0, limited_after - limited)
+        requests_after, limited_after = self._requests()
+        cost.requests, cost.limited = max(0, requests_after - requests), max(0, limited_after - limited)
 
 
 def _cpu_of_commands() -> float:

@@ -67,7 +67,7 @@ def office_rows(via: str) -> list[Row]:
         *read("report tax", money.report("tax")),
         *read("export the journal", money.export_journal),
         *read("send mail", money.send_mail, CLI),
-        *read("back up", file_rows.back_up, CLI),
+        *change("back up", file_rows.back_up, CLI),
         *read("restore", file_rows.restore, CLI),
         *read("files move to a folder", file_rows.move_to_folder, CLI),
         *read("files verify in a folder", file_rows.verify, CLI),
