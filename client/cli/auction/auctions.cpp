@@ -37,10 +37,10 @@ void start(Context& context, const StartOptions& options) {
   all["clients"] = started.clients;
   all["failures_survived"] = started.failures_survived;
   all["safety"] = started.safety;
-  context.output().record(
-      all, a.id + " runs until " + until(a.terms.end, need(context.cluster().now())) + "; replicas on " + served_by +
-               "; leader " + harmless(names.of(a.active)) + "\n" + started.safety + "\nbid with: gavel bid " + a.id +
-               " " + format_amount(a.terms.start_price) + (context.settings.account.empty() ? " --as NAME" : ""));
+  context.output().record(all, a.id + " runs until " + until(a.terms.end, a.terms.start) + "; replicas on " +
+                                   served_by + "; leader " + harmless(names.of(a.active)) + "\n" + started.safety +
+                                   "\nbid with: gavel bid " + a.id + " " + format_amount(a.terms.start_price) +
+                                   (context.settings.account.empty() ? " --as NAME" : ""));
 }
 
 /// The marketplace's groups have names too, and whoever knows them from other commands tries them here.
