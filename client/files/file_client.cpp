@@ -9,6 +9,7 @@
 
 #include "client/files/file_link.hpp"
 #include "client/print/output.hpp"
+#include "client/remote/slices.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
@@ -168,18 +169,18 @@ ClusterResult<void> FileClient::restore(BytesView contents) {
 }
 
 ClusterResult<void> FileClient::restore_batch(BytesView contents, std::vector<std::uint64_t> sizes) {
-  return success_of(impl_->upload<files::RestoreFilePiece>(contents, files::FinishRestoreBatch{{}, std::move(sizes)}));
+  const files::FinishRestoreBatch finish{{}, std::move(sizes)};
+  const auto done = impl_->upload<files::RestoreFilePiece>(contents, finish).as<files::Done>();
+  if (!done) return fail(done.error());
+  return {};
 }
 
 ClusterResult<std::vector<files::Hash>> FileClient::lost_among(std::span<const files::Hash> hashes) {
   std::vector<files::Hash> lost;
-  while (!hashes.empty()) {
-    const auto batch = hashes.first(std::min(hashes.size(), files::kMaxBatchFiles));
-    hashes = hashes.subspan(batch.size());
-    const FileReply reply = impl_->link.ask_any_node(files::AskLostFiles{{batch.begin(), batch.end()}});
+  for (const auto& some : slices_of(hashes, files::kMaxBatchFiles)) {
+    const FileReply reply = impl_->link.ask_any_node(files::AskLostFiles{some});
     // A cluster that was restored without its files has no store.
-    const auto found = reply.is(files::Problem::not_found) ? files::LostFiles{{batch.begin(), batch.end()}}
-                                                           : reply.as<files::LostFiles>();
+    const auto found = reply.is(files::Problem::not_found) ? files::LostFiles{some} : reply.as<files::LostFiles>();
     if (!found) return fail(found.error());
     lost.insert(lost.end(), found->hashes.begin(), found->hashes.end());
   }

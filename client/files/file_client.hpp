@@ -42,12 +42,12 @@ class FileClient {
   /// Fails with `not_found` unless `owner` refers to the file and the caller may see it.
   ClusterResult<void> get(const files::Owner& owner, const files::Hash& hash, const Sink& sink);
   ClusterResult<Bytes> get(const files::Owner& owner, const files::Hash& hash);
-  /// The files that are missing or corrupt in the current store. A node reads them. Requires the role house.
-  ClusterResult<std::vector<files::Hash>> lost_among(std::span<const files::Hash> hashes);
   /// The same for many small files, in few requests. The cluster must have Feature::paged_bids.
   using FileVisitor = std::function<void(const files::Hash& hash, Bytes contents)>;
   ClusterResult<void> get_all(const files::Owner& owner, const std::vector<files::Hash>& hashes,
                               const FileVisitor& visit);
+  /// The files that are missing or corrupt in the current store. A node reads them. Requires the role house.
+  ClusterResult<std::vector<files::Hash>> lost_among(std::span<const files::Hash> hashes);
 
   // The rest is for operators.
 

@@ -139,8 +139,10 @@ FileReply FileLink::ask_all(std::vector<Bytes> requests) {
     auto outcomes = exchange(kDirectoryGroup, wire::CallKind::local, requests);
     std::vector<Bytes> unfinished;
     for (std::size_t i = 0; i < requests.size(); ++i) {
+      // An older node passes an unknown request to the metadata group, whose response can look like a success.
+      if (auto refusal = refusal_if_too_old(requests[i])) return *std::move(refusal);
       last = reply_from(outcomes[i]);
-      if (last.error) return refusal_if_too_old(requests[i]).value_or(last);
+      if (last.error) return last;
       if (wire::claimed_kind(last.body) == files::Working::kKind) unfinished.push_back(std::move(requests[i]));
     }
     requests = std::move(unfinished);

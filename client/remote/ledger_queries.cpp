@@ -5,6 +5,7 @@
 
 #include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/remote/slices.hpp"
 #include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/ledger/parties.hpp"
@@ -191,9 +192,8 @@ ClusterResult<std::map<std::string, ledger::Statement>> find_statements(Cluster&
 ClusterResult<std::vector<ledger::Statement>> read_consignor_statements(Cluster& cluster,
                                                                         const std::set<std::uint64_t>& people) {
   std::vector<ledger::Statement> all;
-  for (auto next = people.begin(); next != people.end();) {
-    payouts::AskConsignorStatements ask;
-    while (next != people.end() && ask.people.size() < payouts::kMaxConsignors) ask.people.push_back(*next++);
+  for (const auto& some : slices_of(people, payouts::kMaxConsignors)) {
+    const payouts::AskConsignorStatements ask{.people = some};
     auto read =
         read_pages(cluster, ask, &payouts::AskConsignorStatements::after, &payouts::ConsignorStatements::statements);
     if (!read) return read;

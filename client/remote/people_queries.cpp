@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "client/remote/pages.hpp"
+#include "client/remote/slices.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -14,13 +15,11 @@ ClusterResult<std::vector<people::Person>> all_people(Cluster& cluster) {
 
 ClusterResult<std::vector<people::Person>> find_people(Cluster& cluster, const std::vector<people::PersonRef>& refs) {
   std::vector<people::Person> found;
-  for (auto first = refs.begin(); first != refs.end();) {
-    const auto last = first + std::min<std::ptrdiff_t>(people::kPage, refs.end() - first);
-    auto page = cluster.call(people::AskListedPeople{{first, last}});
+  for (const auto& some : slices_of(refs, people::kPage)) {
+    auto page = cluster.call(people::AskListedPeople{some});
     if (!page) return fail(page.error());
-    page->people.resize(static_cast<std::size_t>(last - first));
+    page->people.resize(some.size());
     std::ranges::move(page->people, std::back_inserter(found));
-    first = last;
   }
   return found;
 }

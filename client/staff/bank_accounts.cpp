@@ -2,19 +2,18 @@
 
 #include <utility>
 
+#include "client/remote/slices.hpp"
 #include "common/requests/payouts.hpp"
 
 namespace gavel::staff {
 
 cli::ClusterResult<BankAccounts> read_bank_accounts(cli::Cluster& cluster, const std::set<people::PersonId>& ids) {
   BankAccounts all;
-  for (auto next = ids.begin(); next != ids.end();) {
-    people::AskBankAccounts ask;
-    while (next != ids.end() && ask.people.size() < people::kMaxBankAccounts) ask.people.push_back(*next++);
-    auto page = cluster.call(ask);
+  for (const auto& some : cli::slices_of(ids, people::kMaxBankAccounts)) {
+    auto page = cluster.call(people::AskBankAccounts{some});
     if (!page) return cli::fail(page.error());
-    page->accounts.resize(ask.people.size());  // A cluster that has no people yet gives an empty response.
-    for (std::size_t i = 0; i < ask.people.size(); ++i) all[ask.people[i]] = std::move(page->accounts[i]);
+    page->accounts.resize(some.size());  // A cluster that has no people yet gives an empty response.
+    for (std::size_t i = 0; i < some.size(); ++i) all[some[i]] = std::move(page->accounts[i]);
   }
   return all;
 }

@@ -1,8 +1,5 @@
 // A store in a directory. A key is a relative path. A write goes to a temporary file, which is synced and then renamed.
-#include <fcntl.h>
-#include <linux/magic.h>
 #include <sys/stat.h>
-#include <sys/statfs.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -43,30 +40,6 @@ Result<void> make_directory(const std::string& path) {
   if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return path_failure("create", path);
   return {};
 }
-
-/// Syncs many files with one call. Open it before writing them, because it reports only later errors.
-class FileSystem {
- public:
-  explicit FileSystem(const std::string& path) : fd_(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
-    // A network or FUSE file system may ignore syncfs().
-    constexpr std::array<std::uint32_t, 5> kLocal{EXT4_SUPER_MAGIC, XFS_SUPER_MAGIC, BTRFS_SUPER_MAGIC,
-                                                  OVERLAYFS_SUPER_MAGIC, TMPFS_MAGIC};
-    struct statfs disk {};
-    can_sync_ = ::fstatfs(fd_, &disk) == 0 && std::ranges::count(kLocal, static_cast<std::uint32_t>(disk.f_type)) > 0;
-  }
-  ~FileSystem() {
-    if (fd_ >= 0) ::close(fd_);
-  }
-  FileSystem(const FileSystem&) = delete;
-  FileSystem& operator=(const FileSystem&) = delete;
-
-  bool can_sync() const { return can_sync_; }
-  bool sync() const { return ::syncfs(fd_) == 0; }
-
- private:
-  int fd_;
-  bool can_sync_ = false;
-};
 
 class DirectoryBackend final : public Backend {
  public:
@@ -138,22 +111,17 @@ class DirectoryBackend final : public Backend {
     if (auto made = make_directory(path_of("tmp")); !made) return made;
     remove_abandoned();
 
-    // Syncing the whole file system also waits for other programs' writes, so it does not pay for one file.
-    const FileSystem disk(path_of("tmp"));
-    const bool together = objects.size() > 1 && disk.can_sync();
     for (const auto& [key, contents] : objects) {
       temporaries.push_back(path_of("tmp/" + to_hex(bus::random_bytes(kUploadIdBytes))));
       auto file = store::File::open(temporaries.back(), true, nullptr);
       if (!file) return failed(file.error());
       auto done = contents.for_each_piece([&](std::uint64_t at, BytesView piece) { return file->write(at, piece); });
-      if (done && !together) done = file->sync();
+      if (done) done = file->sync();
       if (!done) return done;
     }
-    if (together && !disk.sync()) return path_failure("sync", root_);
     for (std::size_t i = 0; i < objects.size(); ++i)
       if (const std::string path = path_of(objects[i].key); ::rename(temporaries[i].c_str(), path.c_str()) != 0)
         return path_failure("write", path);
-    if (together) return disk.sync() ? Result<void>() : path_failure("sync", root_);
     // This includes the parents of existing folders, because another thread may have just created one.
     folders.insert(root_);
     for (const std::string& folder : folders)

@@ -188,13 +188,14 @@ class Documents(KeyedClusterTest):
         self.assertEqual(list(self.attachments("sue@", "Settlement correction winter-S0002")), ["winter-S0002.pdf"])
 
     def test_only_own_files(self) -> None:
-        """a command stores the PDFs of the documents that it issues, and not the sale's other missing ones"""
+        """a command for one buyer or lot stores only its own PDFs, and one for a whole sale stores all missing ones"""
         self.sell_two_lots()
         bare = pathlib.Path(shutil.copy(self.cluster.programs / "gavel", self.directory))
         self.assertIn("gavel-pdf is not installed", self.typed("sale bill winter", program=bare))
         for line, stored in (("sale export winter invoices one.pdf --bidder ann", 0), ("ledger credit winter-0001 --reason Typo", 1),
-                             ("sale bill winter --bidder ann --reissue", 2), ("ledger settle winter", 3),
-                             ("lot cancel winter/2 --reason Fake --yes", 5), ("ledger pdf --store-missing", 7)):
+                             ("sale bill winter --bidder ann --reissue", 2), ("ledger settle winter --consignor person:1", 3),
+                             ("lot cancel winter/2 --reason Fake --yes", 5), ("ledger credit winter-0004 --reason Typo", 6),
+                             ("sale bill winter", 9)):
             self.typed(line)
             self.assertEqual(len(self.stored_pdfs()), stored, line)
 

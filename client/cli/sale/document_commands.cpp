@@ -10,6 +10,7 @@
 #include "client/documents/issued_files.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/ledger_queries.hpp"
+#include "client/remote/slices.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/bus/clock.hpp"
 #include "common/text/text.hpp"
@@ -119,11 +120,9 @@ void send_messages(Context& context, const TypedWords& typed, bool reminders) {
     for (const std::string& number : some)
       section.rows.push_back(SaleRow().text("document", number).text("state", state).row);
   };
-  for (auto next = numbers.begin(); next != numbers.end();) {
-    const auto first = next;
-    next += std::min<std::ptrdiff_t>(numbers.end() - next, filing::kMaxNumbers);
-    const auto sent = need(context.cluster().call(
-        filing::SendDocuments{{first, next}, reminders, is_whole_sale ? kResendAfter : Duration()}));
+  for (const auto& some : slices_of(numbers, filing::kMaxNumbers)) {
+    const auto sent =
+        need(context.cluster().call(filing::SendDocuments{some, reminders, is_whole_sale ? kResendAfter : Duration()}));
     add_rows(sent.queued, "queued");
     add_rows(sent.without_address, "queued if the person has added an e-mail address");
     add_rows(sent.skipped,

@@ -133,7 +133,13 @@ void bill_sale(Context& context, const TypedWords& typed) {
   check_for_lost_buyers(context, opened, request);
   confirm_missing_tax(context, opened, request);
   const Statements statements = need(staff::bill_sale(context.cluster(), opened.sale, request, step_line()));
-  if (!typed.has("--preview")) store_issued_files(context, statements);
+  if (!statements.empty() && !request.preview) {
+    // An interrupted run may have left invoices without their files.
+    if (buyer.empty())
+      store_issued_files(context, opened.id());
+    else
+      store_issued_files(context, statements);
+  }
   print_invoices(context, statements, "there are no sold lots left to bill");
   warn_about_drafts(context, statements);
   if (buyer.empty() && !typed.has("--preview")) note_what_is_not_billed(context, opened);
