@@ -88,7 +88,7 @@ sale::BidderEntry assign_paddle(TaskCall& call, const PaddleRequest& request) {
                         ("paddle_invalid"_code).name);
     if (const auto free = registrar.check_free(request.paddle); !free)
       throw TaskFailure(cli::ErrorKind::rejected, free.error().message, ("paddle_taken"_code).name);
-    return {.paddle = request.paddle};
+    return {.paddle = request.paddle, .name = {}, .accepted = {}};
   }
   if (request.seen && request.seen->paddle == 0) must(call.cluster.require_level(level_of(Feature::chosen_details)));
   const people::Person person = must(cli::find_person(call.cluster, {request.person}));
