@@ -1,6 +1,7 @@
 """Photographs, backups and the file store, in a folder and in S3."""
 
 import pathlib
+import time
 from collections.abc import Callable
 
 import sale_rows
@@ -54,6 +55,7 @@ def verify(bench: Bench) -> None:
 
 
 def photographs_of(bench: Bench, sale: str) -> list[str]:
+    time.sleep(0.3)  # A public read may be 250 ms old.
     lots = (bench.house.admin.get(f"sales/{sale}/lots/{lot['lot']}")["lot"] for lot in bench.house.gavel(f"lot list {sale}"))
     return [photo["hash"] for lot in lots for photo in lot["photos"]]
 

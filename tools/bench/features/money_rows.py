@@ -12,6 +12,7 @@ from scenario import BROWSER, CLI, HTTP, Bench, expect
 from web_user import encoded
 
 CHECKOUTS = 5
+MOST_TRANSFERS = 400  # In one payout run
 
 
 def documents(bench: Bench, kind: str) -> list[Any]:
@@ -126,14 +127,16 @@ def list_payouts(bench: Bench) -> None:
 
 def create_payout_run(bench: Bench) -> None:
     """Both interfaces list the due settlements first."""
+    count = min(bench.size.consignors, MOST_TRANSFERS)
+    numbers = ",".join(one["number"] for one in documents(bench, "settlement")[:count])
     with bench.measure(bench.size.consignors):
         if bench.via == CLI:
-            bench.house.run("ledger payouts create --new-accounts")
+            bench.house.run(f"ledger payouts create --new-accounts --only {numbers}")
         else:
             bench.house.admin.post("ledger/payout-runs", chosen=[
                 {**one["bank_account"], "settlement": one["settlement"]["number"], "balance": one["settlement"]["balance"]["minor"]}
-                for one in bench.house.admin.get("ledger/due-payouts")["due"]])
-    expect("transfers", len(bench.house.admin.get("ledger/payout-runs/1")["transfers"]), bench.size.consignors)
+                for one in bench.house.admin.get("ledger/due-payouts")["due"][:count]])
+    expect("transfers", len(bench.house.admin.get("ledger/payout-runs/1")["transfers"]), count)
 
 
 def export_journal(bench: Bench) -> None:
