@@ -8,6 +8,10 @@
 namespace gavel::staff {
 
 cli::ClusterResult<BankAccounts> read_bank_accounts(cli::Cluster& cluster, const std::set<people::PersonId>& ids) {
+  // An upgraded node would respond, but the next step of the same job could reach one that refuses.
+  if (!ids.empty())
+    if (const auto ready = cluster.require_level(level_of(Feature::paged_books)); !ready)
+      return cli::fail(ready.error());
   BankAccounts all;
   for (const auto& some : cli::slices_of(ids, people::kMaxBankAccounts)) {
     auto page = cluster.call(people::AskBankAccounts{some});

@@ -133,7 +133,7 @@ cli::ClusterResult<LotMoves> LotMover::move_as(const std::vector<sale::LotEntry>
         return cli::fail(stored.error());
     }
     if (auto told = tell(batch); !told) {
-      if (!all.empty()) told.error().message += ". " + summary();
+      if (!all.empty()) told.error().message += ". " + summary() + ". Continue from lot " + batch.lots.front();
       return cli::fail(told.error());
     }
     const auto finished = await(batch.lots);
