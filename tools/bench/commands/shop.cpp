@@ -29,7 +29,7 @@ struct ShopTyped {
   std::vector<std::string> clients{"1+1", "10+10", "100+100"};
   std::vector<std::string> deaths{kDeaths.begin(), kDeaths.end()};
   std::size_t runs = 10;
-  std::string most = "1m", plot;
+  std::string most = "1m", warm_up = "0s", plot;
   ShopRunOptions run;
 };
 
@@ -239,6 +239,7 @@ std::vector<ShopCase> measure_shop(const Context& context, const ShopTyped& type
 
 cli::Exit shop(Context& context, ShopTyped typed) {
   typed.run.load.most = length_option("--at-most", typed.most);
+  typed.run.warm_up = cli::duration_option("--warm-up", typed.warm_up);
   if (!typed.plot.empty()) check_writable("--plot", typed.plot);
   if (context.target.given) typed.deaths = {std::string(kDeaths.front())};
   if (!context.target.given && context.target.own.nodes < 3 && typed.deaths != std::vector<std::string>{"none"})
@@ -287,6 +288,9 @@ void add_shop_command(args::Command& app, Context& context) {
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--at-most", typed->most, "Stop each run after this long, even if requests remain")
+      ->capture_default_str()
+      ->type_name("DURATION");
+  command->add_option("--warm-up", typed->warm_up, "Apply load for this long before each run")
       ->capture_default_str()
       ->type_name("DURATION");
   command->add_flag("--only-buy", typed->run.only_buy, "Send only purchases, and leave sellers idle");

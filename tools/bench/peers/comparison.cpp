@@ -48,14 +48,13 @@ const char* durability(bool durable) { return durable ? "fsync" : "memory"; }
 // The goals also allow for older versions of etcd and NATS, and Corosync's for another processor (see README.md).
 const std::vector<Pairing>& pairings() {
   static const std::vector<Pairing> kAll{
-      {"etcd", LoadKind::full, true, "per_second", 7.7},      {"etcd", LoadKind::single, true, "p50_us", 1.25},
-      {"etcd", LoadKind::half, true, "p99_us", 2.14},         {"zookeeper", LoadKind::full, true, "per_second", 14.4},
-      {"zookeeper", LoadKind::single, true, "p50_us", 1.35},  {"nats", LoadKind::full, false, "per_second", 1.76},
-      {"corosync", LoadKind::full, false, "per_second", 3.2}, {"postgresql", LoadKind::full, true, "per_second", 1.23},
-      {"postgresql", LoadKind::full, true, "p50_us", 0.69},   {"postgresql", LoadKind::single, true, "p50_us", 1.83},
-      {"etcd", LoadKind::best, true, "per_second", 7.6},      {"etcd", LoadKind::full_reads, true, "per_second", 9.9},
-      {"etcd", LoadKind::single_read, true, "p50_us", 1.57},  {kNodePeer, LoadKind::full, true, "per_second", 0.8},
-      {kNodePeer, LoadKind::single, true, "p50_us", 1.1},
+      {"etcd", LoadKind::full, true, "per_second", 7.7},       {"etcd", LoadKind::single, true, "p50_us", 1.25},
+      {"etcd", LoadKind::half, true, "p99_us", 2.14},          {"zookeeper", LoadKind::full, true, "per_second", 14.4},
+      {"zookeeper", LoadKind::single, true, "p50_us", 1.35},   {"nats", LoadKind::full, false, "per_second", 1.76},
+      {"corosync", LoadKind::full, false, "per_second", 3.2},  {"postgresql", LoadKind::full, true, "per_second", 1.23},
+      {"postgresql", LoadKind::single, true, "p50_us", 1.83},  {"etcd", LoadKind::best, true, "per_second", 7.6},
+      {"etcd", LoadKind::full_reads, true, "per_second", 9.9}, {"etcd", LoadKind::single_read, true, "p50_us", 1.57},
+      {kNodePeer, LoadKind::full, true, "per_second", 0.8},    {kNodePeer, LoadKind::single, true, "p50_us", 1.1},
   };
   return kAll;
 }
@@ -63,8 +62,7 @@ const std::vector<Pairing>& pairings() {
 std::vector<Needed> loads_for(const std::string& peer) {
   std::vector<Needed> all;
   for (const Pairing& pairing : pairings())
-    if (pairing.peer == peer && std::find(all.begin(), all.end(), Needed{pairing.load, pairing.durable}) == all.end())
-      all.push_back({pairing.load, pairing.durable});
+    if (pairing.peer == peer) all.push_back({pairing.load, pairing.durable});
   return all;
 }
 

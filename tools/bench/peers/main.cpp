@@ -36,7 +36,7 @@ constexpr const char* kAbout =
 struct Typed {
   RunOptions run;
   cli::Settings settings;
-  std::string measured = "5s", warm_up = "1s";
+  std::string measured = "8s", warm_up = "1s";
   std::string alone;  ///< a peer
   std::string turn;   ///< the same
   std::size_t alone_in_flight = 512;

@@ -88,7 +88,7 @@ cli::Row measure_our_purchases(const std::string& program, const Place& place, c
                                    "--calls",    "10000000",
                                    "--at-most",  milliseconds(load.measured)};
   // PostgreSQL's clients also share 64 connections, and connect to the primary.
-  command.insert(command.end(), {"--connections", "64"});
+  command.insert(command.end(), {"--connections", "64", "--warm-up", milliseconds(load.warm_up)});
   if (load.in_flight == 1) command.emplace_back("--through-leader");
   const cli::Row read = measure_by(std::move(command), place, load);
   const cli::Row row = read.value("shop", cli::Row::array()).at(0);

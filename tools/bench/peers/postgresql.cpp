@@ -364,7 +364,9 @@ class PostgreSql final : public Peer, private bus::ClientSink {
     Buyer& buyer = buyers_[index];
     if (!buyer.done || buyer.charged) return end(buyer, buyer.done);
     charges_[buyer.key] = index;
-    const payment::Charge charge{buyer.key, "buyer", {kPrice, {}}};
+    // As for Gavel's charges, the description and the return path make the payment service store a receipt.
+    const payment::Charge charge{
+        buyer.key, "buyer", {kPrice, {}}, "Purchase " + std::to_string(purchases_), "/shop?checkout=1"};
     if (!payments_->send(wire::seal({kPayers, {}, Uid{1}, {kLevel}}, charge))) end(buyer, false);
   }
 

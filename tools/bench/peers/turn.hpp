@@ -18,7 +18,7 @@ struct RunOptions {
   std::vector<std::string> only;  ///< peers; empty: all that can be measured here
   std::size_t rounds = 5;
   std::size_t in_flight = 512;
-  Duration measured = 5s;
+  Duration measured = 8s;
   Duration warm_up = 1s;
   std::string directory;  ///< on the disk that is to be measured
   bool spread = false;    ///< nodes of both sides keep to their shares of the processors each

@@ -88,6 +88,11 @@ ShopFigures ShopRun::run(const Clients& clients, Death death) {
   }
 
   Errands errands(groups, std::move(visitors), people_.ledger(), std::move(only_buy));
+  if (options_.warm_up > 0s) {
+    ShopLoadOptions warm_up = options_.load;
+    warm_up.most = options_.warm_up;
+    ShopLoad(crowd, warm_up, groups, errands).run();
+  }
   ShopFigures figures;
   {
     ShopLoad load(crowd, options_.load, groups, errands);

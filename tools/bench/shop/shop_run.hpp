@@ -28,6 +28,8 @@ struct Clients {
 
 struct ShopRunOptions {
   ShopLoadOptions load;
+  /// The load runs for this long before each measurement.
+  Duration warm_up{};
   /// Buyers send only purchases, and sellers stay idle.
   bool only_buy = false;
   /// The clients connect to the leader of shop/products, instead of to nodes that lead no group.

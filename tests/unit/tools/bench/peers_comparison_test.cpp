@@ -82,11 +82,12 @@ TEST_CASE("whatever needs half of the maximum rate is measured after that maximu
   }
 }
 
-TEST_CASE("a load of which two figures are compared runs once, and gives both") {
+TEST_CASE("purchases are compared by their rate at full load, and by their latency one at a time") {
   CHECK(loads_for("postgresql") == std::vector<Needed>{{LoadKind::full, true}, {LoadKind::single, true}});
   Comparison comparison(512);
   const cli::Row theirs{{"per_second", 1000}, {"p50_us", 1000}};
   comparison.add("postgresql", {LoadKind::full, true}, theirs, {{"per_second", 6000}, {"p50_us", 1000}});
+  comparison.add("postgresql", {LoadKind::single, true}, theirs, {{"per_second", 6000}, {"p50_us", 6000}});
   const auto pairs = comparison.sections(false)[0].rows;
   REQUIRE(pairs.size() == 2);
   CHECK(pairs[0]["reached"] == true);
