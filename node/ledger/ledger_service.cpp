@@ -19,6 +19,7 @@
 #include "node/ledger/obligations.hpp"
 #include "node/ledger/recipients.hpp"
 #include "node/ledger/shop_jobs.hpp"
+#include "node/services/sql/read_transaction.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -69,7 +70,8 @@ Answer settled_people(const DocumentTable& documents, const AskSettledPeople& as
 }  // namespace
 
 LedgerService::LedgerService(SQLite::Database& database)
-    : sum_(database),
+    : database_(database),
+      sum_(database),
       booked_(database, sum_),
       store_(database, sum_),
       office_(database, sum_, store_),
@@ -308,6 +310,10 @@ Reply LedgerService::write_off(const Context& context, const WriteOff& command) 
 }
 
 Bytes LedgerService::query(BytesView question) const {
+  return shop::in_read_transaction(database_, [&] { return dispatch_query(question); });
+}
+
+Bytes LedgerService::dispatch_query(BytesView question) const {
   const std::uint64_t kind = wire::claimed_kind(question).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().query(question);
   if (auto answer = bank_lines_.query(question)) return *std::move(answer);

@@ -55,6 +55,7 @@ class LedgerService {
   Bytes dispatch(const Context& context, BytesView command, Events& events);
   Bytes execute_consigned(const Context& context, BytesView bytes);
   Bytes execute_transfer(const Context& context, BytesView bytes);
+  Bytes dispatch_query(BytesView question) const;
   Bytes query_consigned(BytesView bytes) const;
   Bytes query_transfers(BytesView bytes) const;
   Reply pay_own_invoice(const Context& context, const PayOwnInvoice& pay);
@@ -65,6 +66,7 @@ class LedgerService {
   std::string hold_on(const Context& context, const Document& settlement) const;
   Documents own_documents(const AskOwnDocuments& ask) const;
 
+  SQLite::Database& database_;
   shop::RowSum sum_;
   BookedCommands booked_;
   Store store_;

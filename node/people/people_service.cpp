@@ -13,6 +13,7 @@
 #include "node/people/mistakes.hpp"
 #include "node/people/parts.hpp"
 #include "node/services/edit_conflict.hpp"
+#include "node/services/sql/read_transaction.hpp"
 
 namespace gavel::people {
 namespace {
@@ -44,7 +45,7 @@ void set_details(Person& person, const Details& details) {
 }  // namespace
 
 PeopleService::PeopleService(SQLite::Database& database)
-    : sum_(database), records_(database, sum_), parts_(make_parts(database, sum_, records_)) {
+    : database_(database), sum_(database), records_(database, sum_), parts_(make_parts(database, sum_, records_)) {
   for (const auto& part : parts_) records_.notify(*part);
 }
 
@@ -311,6 +312,10 @@ Bytes PeopleService::deadline_command() const { return wire::encode_any(Command(
 // ---- queries ----------------------------------------------------------------------------------------------------
 
 Bytes PeopleService::query(BytesView question) const {
+  return shop::in_read_transaction(database_, [&] { return dispatch_query(question); });
+}
+
+Bytes PeopleService::dispatch_query(BytesView question) const {
   for (const auto& part : parts_)
     if (auto answer = part->query(question)) return *std::move(answer);
   const auto asked = wire::decode_any<Question>(question);

@@ -49,6 +49,7 @@ class PeopleService {
   Reply on(const Context& context, const Sweep& sweep);
   Reply on(const Context& context, const RecheckAddresses& recheck);
 
+  Bytes dispatch_query(BytesView question) const;
   Answer on(const AskPeople& ask) const;
   Answer on(const AskListedPeople& ask) const;
   Answer on(const AskOwnPerson& ask) const;
@@ -63,6 +64,7 @@ class PeopleService {
   Reply request_deletion(const Context& context, const Person& person, bool cancel);
   People listed(const std::vector<PersonRef>& refs, bool with_notes) const;
 
+  SQLite::Database& database_;
   shop::RowSum sum_;
   Records records_;
   std::vector<std::unique_ptr<Part>> parts_;
