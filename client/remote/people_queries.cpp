@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 
 #include "client/remote/pages.hpp"
 #include "client/remote/slices.hpp"
@@ -14,13 +15,21 @@ ClusterResult<std::vector<people::Person>> all_people(Cluster& cluster) {
 }
 
 ClusterResult<std::vector<people::Person>> find_people(Cluster& cluster, const std::vector<people::PersonRef>& refs) {
-  std::vector<people::Person> found;
-  for (const auto& some : slices_of(refs, people::kPage)) {
+  // A sale's books name a person once for each of their lots.
+  std::map<std::pair<people::PersonId, std::string>, std::size_t> positions;
+  std::vector<people::PersonRef> distinct;
+  for (const people::PersonRef& ref : refs)
+    if (positions.try_emplace({ref.id, ref.name}, distinct.size()).second) distinct.push_back(ref);
+  std::vector<people::Person> records;
+  for (const auto& some : slices_of(distinct, people::kPage)) {
     auto page = cluster.call(people::AskListedPeople{some});
     if (!page) return fail(page.error());
     page->people.resize(some.size());
-    std::ranges::move(page->people, std::back_inserter(found));
+    std::ranges::move(page->people, std::back_inserter(records));
   }
+  std::vector<people::Person> found;
+  found.reserve(refs.size());
+  for (const people::PersonRef& ref : refs) found.push_back(records[positions.at({ref.id, ref.name})]);
   return found;
 }
 

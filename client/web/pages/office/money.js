@@ -411,14 +411,15 @@ function filteredTable(list, label, documents, paddlesOf = () => []) {
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function invoicesTab(sale) {
-  /** @type {Issued[]} */
-  const invoices = (await sale.documents()).filter(one => !isSettlement(one));
-  const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
-  const [extras, agreements, [uninvoiced]] = await Promise.all([
+  const [documents, extras, agreements, [uninvoiced]] = await Promise.all([
+    sale.documents(),
     readExtras(sale),
     readAgreements(sale),
     readUninvoiced(sale.id),
   ]);
+  /** @type {Issued[]} */
+  const invoices = documents.filter(one => !isSettlement(one));
+  const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
   // An invoice shows one paddle, but can have the lots and pledges of its buyer's other paddles.
   const winners = new Map(sale.lots.map(({ terms, view }) => [terms.number, view.leader]));
   const donors = new Map(extras.map(one => [one.id, one.paddle]));
