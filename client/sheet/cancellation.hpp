@@ -11,17 +11,17 @@ namespace gavel::sheet {
 class CancellationScope {
  public:
   explicit CancellationScope(std::function<void()> check)
-      : check_(std::move(check)), outer_(std::exchange(current_, this)) {}
-  ~CancellationScope() { current_ = outer_; }
+      : check_(std::move(check)), outer_(std::exchange(current, this)) {}
+  ~CancellationScope() { current = outer_; }
   CancellationScope(const CancellationScope&) = delete;
   CancellationScope& operator=(const CancellationScope&) = delete;
 
   static void check() {
-    if (current_ != nullptr) current_->check_();
+    if (current != nullptr) current->check_();
   }
 
  private:
-  static inline thread_local const CancellationScope* current_ = nullptr;
+  static inline thread_local const CancellationScope* current = nullptr;
   std::function<void()> check_;
   const CancellationScope* outer_;
 };

@@ -83,9 +83,9 @@ enum class Feature : Level {
   listed_pauses = 10,      ///< A list of sales shows which ones are paused.
   card_receipts = 10,      ///< A buyer who pays online by card gets a receipt by e-mail.
   mail_languages = 10,     ///< The mailer reads the language of the auction house.
-  paged_bids = 10,         ///< Staff read the bids of a whole sale in pages.
+  paged_bids = 10,         ///< Staff read a sale's bids in pages, and its photographs in batches.
   paged_books = 10,        ///< Staff read bank accounts and documents of many people in one request.
-  batched_people = 10,     ///< Staff register and invite many people in one request.
+  batched_people = 10,     ///< Staff import and invite people, and assign lots, in batches.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

@@ -56,8 +56,8 @@ class Mesh {
   bool has_heard_of(Uid uid) const {
     return peers_.contains(uid) || strangers_.contains(uid) || strangers_.size() >= kMostStrangers;
   }
-  /// How far the introduction to that node has come: its incarnation, whether it has spoken for itself, and whether it
-  /// has done so by unicast. The value grows with each step.
+  /// The progress of the contact with a peer: its incarnation, whether a beacon has come from the peer itself, and
+  /// whether one has come by unicast. The value grows with each step.
   std::tuple<Incarnation, bool, bool> contact_with(Uid uid) const;
   /// Whether what that node says in this cluster's groups counts.
   bool believes(Uid uid) const;
@@ -142,7 +142,7 @@ class Mesh {
   /// Each response to a node of another cluster needs a connection, so only this many addresses get one.
   static constexpr std::size_t kMostAnsweredStrangers = 16;
   static constexpr Duration kAnswerStranger = 1s;
-  /// How often the seeds are contacted while another cluster is heard. It keeps the alarm from lapsing in between.
+  /// How often the seeds are contacted while another cluster responds, so that the alarm does not lapse.
   static constexpr Duration kRecheckStranger = 2s;
   /// So long a new node tries to join the cluster that it heard first.
   static constexpr Duration kTriesAnother = 10s;

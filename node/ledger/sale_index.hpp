@@ -72,7 +72,7 @@ class SaleIndex {
   bool is_restored() const { return !epoch_.empty(); }
   bool is_divided() const { return is_divided_; }
   bool has_house_lots() const { return has_house_lots_; }
-  /// Whether an account with the name of the paddle's holder belongs to somebody else.
+  /// Whether an account with the name of the paddle's holder belongs to another person.
   bool is_without_account(Paddle paddle) const { return without_account_.contains(paddle); }
   /// The consignors who have both a settlement and an invoice.
   const SalePart& buying_consignors() const { return buying_consignors_; }

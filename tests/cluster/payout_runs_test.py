@@ -114,7 +114,8 @@ class ManyConsignors(PayoutTest):
         self.in_few_requests("ledger payouts create --new-accounts --only " + ",".join(numbers))
         self.in_few_requests("ledger payouts export 1")
         self.typed(f"person bank {self.COUNT} --holder Weiß --number {iban(999)}")
-        self.assertRegex(self.typed("ledger payouts export 1 --to again.xml", REJECTED), f"transfer {self.COUNT}: .*account has since changed")
+        self.assertRegex(self.typed("ledger payouts export 1 --to again.xml", REJECTED),
+                         f"transfer {self.COUNT}: .*account has since changed")
         self.assertEqual([row["document"] for row in self.in_few_requests("ledger send " + " ".join(numbers))], numbers)
 
         files = {file: file.read_bytes() for file in self.directory.glob("n1-files/*/files/*/*")}

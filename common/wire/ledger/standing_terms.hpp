@@ -63,7 +63,7 @@ struct SetStandingTerms {
   GAVEL_FIELDS(terms, seen);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 2 : 1; }
 };
-/// A batch of up to people::kPage rows (see services/batches.hpp). The reply is Finished or Refused.
+/// A batch of up to people::kPage rows (see requests/batches.hpp). The reply is Finished or Refused.
 struct ImportStandingTerms {
   static constexpr std::uint64_t kKind = 7189;
   static constexpr Level kSince = level_of(Feature::batched_people);

@@ -83,7 +83,7 @@ struct DeletePerson {
   GAVEL_FIELDS(person, cancel);
 };
 
-// Batches of up to kPage rows (see services/batches.hpp). The reply is Saved, with one ID for each applied row.
+// Batches of up to kPage rows (see requests/batches.hpp). The reply is Saved, with one ID for each applied row.
 
 struct LinkAccounts {
   static constexpr std::uint64_t kKind = 6505;

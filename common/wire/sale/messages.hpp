@@ -123,7 +123,7 @@ struct Register {
     return level < 3 ? 4 : has(level, Feature::party_ids) ? 7 : 6;
   }
 };
-/// A batch of up to kMaxPage rows (see services/batches.hpp). The reply is Done, and `remaining` counts the rows that
+/// A batch of up to kMaxPage rows (see requests/batches.hpp). The reply is Done, and `remaining` counts the rows that
 /// were not applied.
 struct RegisterBidders {
   static constexpr std::uint64_t kKind = 6490;

@@ -155,7 +155,7 @@ TEST_CASE("discovery: the node that completes a quorum ends the wait promptly, w
   for (const std::uint64_t uid : {1U, 2U, 3U}) CHECK_FALSE(cluster.waits(uid));
 }
 
-TEST_CASE("discovery: a node that is told to join another cluster reports that without a break") {
+TEST_CASE("discovery: a node whose --join names another cluster reports that continuously") {
   SmallWorld world;
   world.beacons = false;
   found_apart(world, 1);
