@@ -1,5 +1,6 @@
 """The order of the office's rows: in a house for each interface, far from three nodes, and among many sales."""
 
+import dataclasses
 from collections.abc import Callable
 
 import file_rows
@@ -100,9 +101,19 @@ def prepare_season(bench: Bench) -> None:
         house.admin.post(f"sales/{name}/bill")
 
 
+def prepare_consignors(bench: Bench) -> None:
+    """The usual 100 consignors fit into one batch, which costs less than several. This sale has as many as it has buyers."""
+    bench.size, bench.via = dataclasses.replace(bench.size, consignors=bench.size.buyers), HTTP
+    sale.prepare(bench)
+    for step in (sale.import_consignors, sale.import_buyers, sale.import_lots, sale.start_sale, sale.enter_bids, sale.end_sale,
+                 sale.import_results, money.bill):
+        step(bench)
+
+
 SCENARIOS = [
     Scenario(sale.prepare, office_rows(CLI)),
     Scenario(sale.prepare, office_rows(HTTP)),
     Scenario(prepare_season, [Row("checkout among many sales", via, money.check_out) for via in (CLI, HTTP)]),
+    Scenario(prepare_consignors, [Row("settle with many consignors", HTTP, money.settle)]),
     Scenario(prepare_distant, distant_rows(), machines=3),
 ]
