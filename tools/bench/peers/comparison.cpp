@@ -43,7 +43,7 @@ const char* durability(bool durable) { return durable ? "fsync" : "memory"; }
 
 }  // namespace
 
-// Each goal is a third worse than the ratio in tools/docs/reference/benchmarks.md, and twice as bad for a p99.
+// Each goal leaves a margin beside the ratio in tools/docs/reference/benchmarks.md, which varies with the machine.
 // The library's goals beside the node are fixed.
 // The goals also allow for older versions of etcd and NATS, and Corosync's for another processor (see README.md).
 const std::vector<Pairing>& pairings() {
