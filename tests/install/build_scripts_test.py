@@ -139,7 +139,7 @@ esac""")
             return last.startswith("!")
         names = (".git/config", "build/bin/gavel", ".node/data/log", ".env", "tools/package/house/.env", "tools/ops.key",
                  "tools/package/kubernetes/backups.tar", "tools/package/kubernetes/s3.env", "tools/package/house/backups/a/house.toml",
-                 "node/before.gavel", "node/before.gavel.files/ab", "client/house.invite")
+                 "node/before.gavel", "node/before.gavel.files/ab", "client/house.invite", "tools/backups-20270105T030000.tar")
         source = ["Makefile", "node/main.cpp", "client/serve/backups.cpp", "tools/package/kubernetes/backups/pod.yaml"]
         self.assertEqual([name for name in (*names, *source) if is_sent(name)], source)
 
@@ -149,6 +149,7 @@ esac""")
         build = ("env", "ENGINE=./engine", "sh", "-c", "tools/package/build-image 2>&1")
         self.write("tools/cluster.key", "gavel house key 1\n")
         self.write("tools/package/house/backups/a/house.toml")
+        self.write("tools/package/kubernetes/backups-20270105T030000.tar", "GAVLARC1\0")
         self.output(*build)
         demo = ("env", "ENGINE=./engine", "sh", "-c", "tools/package/run-in-container demo 2>&1")
         for name, text in (("tools/secret", "gavel operators key 1\n"), ("node/before", "GAVLARC1\0"), ("client/n1/node.json", "{}"),
