@@ -46,6 +46,10 @@ Result<KeyFile> read_key(const std::string& path) {
   errno = error;
   if (got < 0) return failed(path, " cannot be read: ");
   auto key = parse_key(text.size() > kMost ? text.substr(0, kMost) : text);
+  // The parser saw only the start of a larger file, so its reason could be wrong.
+  if (!key && text.size() > kMost)
+    return fail(ErrorCode::too_large, path + " is too large for a key file (over " + std::to_string(kMost >> 10U) +
+                                          " KiB); specify a file that `gavel cluster keygen` created");
   if (!key) return fail(path + " " + key.error().message);
   const bool secret = key->holder != Holder::everybody;
   return KeyFile{*std::move(key), others_can_read && secret};

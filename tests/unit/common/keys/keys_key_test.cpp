@@ -127,4 +127,22 @@ TEST_CASE("a key's file is its owner's alone, and is never overwritten") {
   std::filesystem::remove_all(directory);
 }
 
+TEST_CASE("an oversized key file is reported as too large, unless it begins with a whole key") {
+  char pattern[] = "/tmp/gavel-keys-XXXXXX";
+  const std::filesystem::path directory = ::mkdtemp(pattern);
+  const std::string path = directory / "large.key";
+  const std::string key = text_of(some_key());
+  const std::string comment = std::string(100'000, '#') + "\n";
+  const auto second_line = key.find('\n') + 1;
+  for (const auto& text : {std::string(100'000, 'x'), comment + key, std::string(key).insert(second_line, comment)}) {
+    std::ofstream(path) << text;
+    const auto read = read_key(path);
+    REQUIRE_FALSE(read);
+    CHECK_THAT(read.error().message, Contains("large.key is too large for a key file (over 64 KiB)"));
+  }
+  std::ofstream(path) << key << comment;
+  CHECK(read_key(path));
+  std::filesystem::remove_all(directory);
+}
+
 }  // namespace gavel::keys
