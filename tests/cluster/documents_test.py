@@ -199,6 +199,17 @@ class Documents(KeyedClusterTest):
             self.typed(line)
             self.assertEqual(len(self.stored_pdfs()), stored, line)
 
+    def test_rerun_stores_files(self) -> None:
+        """billing or settling again stores the missing PDFs, even if nothing is left to issue"""
+        self.sell_two_lots()
+        bare = pathlib.Path(shutil.copy(self.cluster.programs / "gavel", self.directory))
+        for line, before, after in (("sale bill winter", 0, 2), ("ledger settle winter", 2, 3)):
+            self.typed(line, program=bare)
+            self.typed(line + " --preview")
+            self.assertEqual(len(self.stored_pdfs()), before)
+            self.assertRegex(self.typed(line), "left to (bill|settle)")
+            self.assertEqual(len(self.stored_pdfs()), after)
+
     def check_privacy(self, invoice: bytes) -> None:
         self.assertEqual(self.issued("winter-0001", "ann"), invoice)
         self.typed("ledger pdf winter-0001", NOT_FOUND, "bob")

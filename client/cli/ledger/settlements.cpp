@@ -111,10 +111,11 @@ void settle_sale(Context& context, const TypedWords& typed) {
   confirm_unconfirmed_vat(context, opened, request);
   const auto [statements, netted, warnings, left_out] =
       need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
-  if (!statements.empty() && !request.preview) {
+  if (!request.preview) {
     // An interrupted run may have left settlements without their files. The shop's settlements belong to no sale.
     if (request.consignor.empty()) store_issued_files(context, opened.id());
-    if (!request.consignor.empty() || statements.back().document.sale.empty()) store_issued_files(context, statements);
+    if (!request.consignor.empty() || (!statements.empty() && statements.back().document.sale.empty()))
+      store_issued_files(context, statements);
   }
   for (const auto& [invoice, amount] : netted)
     std::cerr << "gavel: netted " << opened.money(amount) << " against invoice " << harmless(invoice) << '\n';

@@ -133,8 +133,8 @@ void bill_sale(Context& context, const TypedWords& typed) {
   check_for_lost_buyers(context, opened, request);
   confirm_missing_tax(context, opened, request);
   const Statements statements = need(staff::bill_sale(context.cluster(), opened.sale, request, step_line()));
-  if (!statements.empty() && !request.preview) {
-    // An interrupted run may have left invoices without their files.
+  if (!request.preview) {
+    // An interrupted run may have left invoices without their files, even if nothing is left to issue.
     if (buyer.empty())
       store_issued_files(context, opened.id());
     else
