@@ -76,11 +76,27 @@ cli::ClusterResult<DebitsBySettlement> compare_with_dismissed(cli::Cluster& clus
 }  // namespace
 
 cli::ClusterResult<DebitWarning> check_open_debits(cli::Cluster& cluster) {
-  const auto debits = read_unexplained_debits(cluster);
-  if (!debits) return cli::fail(debits.error());
+  const auto unexplained = read_unexplained_debits(cluster);
+  if (!unexplained) return cli::fail(unexplained.error());
+  const auto open = read_statement_lines(cluster, true);
+  if (!open) return cli::fail(open.error());
   DebitWarning warning;
-  for (const ledger::StatementLine& line : *debits) warning.lines.push_back(line.id);
-  if (!debits->empty()) warning.message = ledger::describe_unexplained(*debits);
+  std::vector<std::string> by_amount;
+  for (const ledger::StatementLine& line : *open) {
+    if (!ledger::is_unmatched_debit(line)) continue;
+    warning.lines.push_back(line.id);
+    if (!std::ranges::binary_search(*unexplained, line.id, {}, &ledger::StatementLine::id))
+      by_amount.push_back(std::to_string(line.id) + " (" + format({-line.amount.minor, line.amount.currency}) + " on " +
+                          line.day + ')');
+  }
+  if (!unexplained->empty()) warning.message = ledger::describe_unexplained(*unexplained);
+  if (!by_amount.empty())
+    warning.message +=
+        std::string(unexplained->empty() ? "" : ". Also, ") +
+        "a debit that fits only a settlement's amount may be an advance to another consignor: bank line " +
+        cli::joined(by_amount, ", line ") +
+        ". Finish it with gavel ledger bank book ID SETTLEMENT, gavel ledger bank advance ID PERSON or gavel ledger "
+        "bank dismiss ID";
   return warning;
 }
 

@@ -8,7 +8,7 @@
 
 namespace gavel::staff {
 
-/// The open debits that fit nothing.
+/// The open debits that fit nothing, or only an amount. Any of them can be an advance without a name.
 struct DebitWarning {
   std::vector<std::uint64_t> lines = {};
   std::string message = {};  ///< Empty if there are none.

@@ -282,6 +282,8 @@ class OpenBankLines(PayoutTest):
         self.assertRegex(self.typed(statement("-180.00,WEISS,Proceeds")), r"only the amount .*\n.*bank line 4: .*WEISS, Proceeds")
         self.assertRegex(str(warnings()), "S0001': 'dismissed debit.*S0002': 'held.*S0004': 'held")
         self.assertEqual({row["id"]: row["equals"] for row in self.data("ledger bank lines --closed")}, {1: ["may-S0001"], 2: [], 5: []})
+        self.assertIn("another consignor: bank line 4 (180.00 EUR", self.typed("ledger payouts create --new-accounts", REJECTED))
+        self.typed("ledger bank advance 4 person:2")
         self.typed("ledger payouts create --new-accounts")
         self.assertEqual(self.transfers(1), {iban(3): 270})
 
@@ -300,6 +302,23 @@ class OpenBankLines(PayoutTest):
         self.typed("ledger payouts create --new-accounts --include may-S0006")
         self.assertEqual({row["id"]: row["equals"] for row in self.data("ledger bank lines --closed")}[1], ["may-S0006"])
         self.assertEqual(self.transfers(2), {iban(1): 900, iban(2): 180, iban(4): 277})
+
+    def test_advance_of_another_amount(self) -> None:
+        """an advance without a name that equals another consignor's settlement stops every run until it is finished"""
+        self.typed(HOUSE)
+        self.add_people(2, 1)
+        self.hold_sale("may", [(1, 3, 1000), (2, 3, 200)])
+        self.typed("sale paid may-0001 --by cash")
+        self.typed("ledger payouts create --new-accounts --only may-S0001")
+        today = datetime.datetime.now(datetime.timezone.utc).date()
+        statement = self.write("bank.csv", "Date,Amount,Text", [f"{today},-180.00,Cheque 1"])
+        self.typed(f"ledger bank import {statement} --dismiss-unmatched-debits")
+        self.assertIn("bank line 1 (180.00 EUR", self.typed("ledger payouts export 1 --force", REJECTED))
+        self.typed("ledger payouts cancel 1")
+        self.assertIn("gavel ledger bank advance", self.typed("ledger payouts create --new-accounts", REJECTED))
+        self.typed("ledger bank book 1 may-S0001 --as payout")
+        self.typed("ledger payouts create --new-accounts")
+        self.assertEqual(self.transfers(2), {iban(1): 720, iban(2): 180})
 
     def test_single_payouts(self) -> None:
         """a later fee ends no hold, a script does not repeat what a debit has paid, and the advice on a debit works"""

@@ -242,8 +242,8 @@ void show_unmatched_debits(Context& context, const std::vector<bank::Proposal>& 
       std::cerr << "gavel: " << heading << list << '\n';
   };
   show(
-      "These debits fit only the amount of a settlement, and stay open. If one is an advance to another person, run "
-      "gavel ledger bank advance ID PERSON:",
+      "These debits fit only the amount of a settlement, and stop payout runs while they are open. If one is an "
+      "advance to another person, run gavel ledger bank advance ID PERSON:",
       by_amount);
   show("These debits fit nothing in the books. No payout run is possible while they are open:", unmatched);
 }

@@ -271,8 +271,8 @@ export default {
     'Auch Rechnungen ersetzen, deren Sätze oder Eigentumsangaben sich geändert haben',
   'Amount': 'Betrag',
   'Amount before tax': 'Nettobetrag',
-  'An open debit fits nothing and may have paid a consignor already. Book it, mark it as an advance or dismiss it. Until then, no run can be created or downloaded.':
-    'Ein offener Ausgang ohne Zuordnung kann einen Einlieferer bereits bezahlt haben. Buchen Sie ihn, markieren Sie ihn als Vorschuss oder verwerfen Sie ihn. Bis dahin lässt sich kein Lauf erstellen oder herunterladen.',
+  'An open debit fits nothing, or only an amount, and may have paid a consignor already. Book it, mark it as an advance or dismiss it. Until then, no run can be created or downloaded.':
+    'Ein offener Ausgang ohne eindeutige Zuordnung kann einen Einlieferer bereits bezahlt haben. Buchen Sie ihn, markieren Sie ihn als Vorschuss oder verwerfen Sie ihn. Bis dahin lässt sich kein Lauf erstellen oder herunterladen.',
   'An xlsx, ods or CSV file. Nothing changes until you confirm.':
     'Eine xlsx-, ods- oder CSV-Datei. Bis Sie bestätigen, ändert sich nichts.',
   'Another account already uses this address. Log in to that account, or reset its password.':

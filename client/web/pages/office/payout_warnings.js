@@ -19,12 +19,12 @@ export function describeLots({ risk, document, lots, since_run }) {
   return `${lots.length === 1 ? t('Lot') : t('Lots')} ${lots.join(', ')}: ${reason}`;
 }
 
-/** @param {{lines: number[]}} debits those that fit nothing @returns {string} empty if there are none */
+/** @param {{lines: number[]}} debits those that stop all runs @returns {string} empty if there are none */
 export function describeDebits({ lines }) {
   if (!lines.length) return '';
   const listed = lines.slice(0, 10).map(line => t('Bank line {0}', line));
   const why = t(
-    'An open debit fits nothing and may have paid a consignor already. Book it, mark it as an advance or dismiss it. Until then, no run can be created or downloaded.',
+    'An open debit fits nothing, or only an amount, and may have paid a consignor already. Book it, mark it as an advance or dismiss it. Until then, no run can be created or downloaded.',
   );
   return `${why} (${listed.join(', ')}${lines.length > listed.length ? ', …' : ''})`;
 }
