@@ -223,6 +223,33 @@ class Networks(MachinesTest):
         restart_with("172.17.0.1", "192.168.78.2")
         self.machines.wait_for_log(1, "this machine has several addresses")
 
+    def test_docker_before_dhcp(self) -> None:
+        """a node on 0.0.0.0 waits for its last network, unless a default route or --advertise shows that the machine has moved"""
+        options, namespace = ("--listen", f"0.0.0.0:{PORT}"), self.machines.namespace(1)
+        self.found(*options)
+
+        def stop_and_move_to(address: str) -> None:
+            self.machines.nodes[1].end(PATIENCE)
+            self.machines.take_address(1)
+            ip("-n", namespace, "addr", "add", f"{address}/24", "dev", "eth0")
+
+        stop_and_move_to("172.17.0.1")
+        self.machines.start(1, *options)
+        self.machines.wait_for_log(1, "--advertise 172.17.0.1")
+        self.machines.give_address(1)
+        self.assertIn(self.at(1), self.machines.wait_for_log(1, "ready", times=2))
+
+        stop_and_move_to("192.168.78.2")
+        ip("-n", namespace, "route", "add", "default", "via", "192.168.78.1")
+        self.machines.start(1, *options)
+        self.assertIn(f"192.168.78.2:{PORT}", self.machines.wait_for_log(1, "ready", times=3))
+
+        stop_and_move_to("192.168.79.2")
+        for starts, advertise in enumerate((("--advertise", "192.168.79.2"), ()), 4):
+            self.machines.start(1, *options, *advertise)
+            self.assertIn(f"192.168.79.2:{PORT}", self.machines.wait_for_log(1, "ready", times=starts))
+            self.machines.nodes[1].end(PATIENCE)
+
     def test_old_kernel(self) -> None:
         """a node serves where the kernel has no epoll_pwait2"""
         refuse = pathlib.Path(__file__).with_name("without_call.py")

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <fstream>
 #include <map>
 #include <memory>
 #include <vector>
@@ -50,6 +51,20 @@ std::vector<std::string> candidates_among(std::vector<bus::Interface> all, const
   std::erase_if(all, [&](const bus::Interface& each) { return !is_in_subnet(last_address, each.subnet); });
   auto nearby = outside_of(all);
   return nearby.empty() ? outside : nearby;
+}
+
+bool has_default_route() {
+  std::ifstream routes("/proc/net/route");
+  for (std::string name, destination, rest; routes >> name >> destination && std::getline(routes, rest);)
+    if (destination == "00000000") return true;
+  return false;
+}
+
+/// At boot, Docker's bridge can get its address long before DHCP responds. A machine that has really moved to another
+/// network normally has a default route, which such a bridge does not add.
+bool awaits_last_network(const std::vector<bus::Interface>& all, const std::string& last_address) {
+  const auto has_it = [&](const bus::Interface& each) { return is_in_subnet(last_address, each.subnet); };
+  return !last_address.empty() && std::ranges::none_of(all, has_it) && !has_default_route();
 }
 
 /// Beacons go by IPv4, whatever they tell.
@@ -142,6 +157,10 @@ Result<Look> Search::look_everywhere(const std::vector<bus::Interface>& all) con
   } else if (outside.size() > 1 && advertise_.host.empty()) {
     return fail("--listen 0.0.0.0: this machine has several addresses (" + joined(outside) +
                 "); use --advertise to choose the one at which other nodes reach it");
+  } else if (advertise_.host.empty() && awaits_last_network(all, last_address_)) {
+    out.missing = "this machine has neither its last address, " + last_address_ + ", nor a default route yet (if " +
+                  outside.front() + " is its new address, start the node once with --advertise " + outside.front() +
+                  ")";
   } else {
     out.found.own = outside.front();
     out.found.advertise = outside.front();
