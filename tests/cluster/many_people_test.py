@@ -92,3 +92,14 @@ class ManyPeople(CountedRequests):
         self.assertIn("has moved", self.gavel("office", assign, REJECTED))
         self.assertEqual([(row["lot"], row["title"]) for row in self.data("office", "lot list winter")],
                          [("5", "Jug"), *((str(6 + i), f"Vase {n}") for i, n in enumerate(numbers))])
+
+    def test_assigning_stops(self) -> None:
+        """if a lot of a later batch cannot leave, the error says where to continue, and that keeps the order"""
+        self.path("lots.csv").write_text("Lot,Title,Start\n" + "".join(f"{n},Vase {n},10\n" for n in range(1, 68)))
+        for line in ("sale add stock Stock", "sale import stock lots.csv --yes", "person add --name Bo --sale stock --paddle 1",
+                     "lot sell stock/66 --paddle 1 --price 10 --reason Sheet"):
+            self.gavel("office", line)
+        refusal = self.gavel("office", f"lot assign stock {' '.join(map(str, range(1, 68)))} --to winter", REJECTED)
+        self.assertRegex(refusal, r"64 of 67 lots moved.*Continue from lot 65\b")
+        self.gavel("office", "lot assign stock 65 67 --to winter")
+        self.assertEqual([row["title"] for row in self.data("office", "lot list winter")], [f"Vase {n}" for n in (*range(1, 66), 67)])

@@ -23,8 +23,9 @@ class ScriptedGateway final : private bus::Sink {
   /// Returns the body of the response, or nothing to let the request time out. Runs on the gateway's thread.
   using Script = std::function<std::optional<Bytes>(const wire::Call& call, const std::string& own_endpoint)>;
 
-  explicit ScriptedGateway(Script script, wire::StatusReport report = {})
-      : script_(std::move(script)), report_(std::move(report)) {
+  /// `level` is that of the gateway's program.
+  explicit ScriptedGateway(Script script, wire::StatusReport report = {}, Level level = kLevel)
+      : script_(std::move(script)), report_(std::move(report)), level_(level) {
     auto opened = opened_.get_future();
     thread_ = std::thread([this] { run(); });
     endpoint_ = opened.get();
@@ -72,7 +73,7 @@ class ScriptedGateway final : private bus::Sink {
     const auto message = opened->body<wire::FromClient>();
     if (!message) return;
     if (std::holds_alternative<wire::Hello>(*message))
-      send(client, wire::Welcome{kUid, "n1", {bus_->endpoints().client}, kLevel, {5}});
+      send(client, wire::Welcome{kUid, "n1", {bus_->endpoints().client}, level_, {5}});
     if (const auto* ping = std::get_if<wire::Ping>(&*message)) send(client, wire::Pong{ping->id});
     if (const auto* query = std::get_if<wire::StatusQuery>(&*message)) {
       report_.id = query->id;
@@ -85,6 +86,7 @@ class ScriptedGateway final : private bus::Sink {
 
   Script script_;
   wire::StatusReport report_;
+  Level level_;
   std::unique_ptr<bus::Bus> bus_;
   std::promise<std::string> opened_;
   std::string endpoint_;

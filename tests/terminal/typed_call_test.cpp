@@ -1,8 +1,10 @@
 // Cluster::call() finds the group, returns the row's reply, and explains refusals.
 #include <catch2/catch.hpp>
 
+#include "client/files/file_client.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
+#include "client/staff/bank_accounts.hpp"
 #include "common/requests/bank.hpp"
 #include "common/requests/layouts.hpp"
 #include "tests/terminal/scripted_gateway.hpp"
@@ -17,7 +19,7 @@ constexpr Level kOlderLevel = kOldestServedLevel;
 struct House {
   using Answer = std::function<Bytes(BytesView question)>;
   House(Level level, const Answer& answer)
-      : gateway(script_for(answer), report_at(level)), cluster(*Cluster::at(settings())) {}
+      : gateway(script_for(answer), report_at(level)), cluster(*Cluster::at(settings_for(gateway))) {}
 
   static ScriptedGateway::Script script_for(const Answer& answer) {
     return [answer](const wire::Call& call, const std::string& /*endpoint*/) {
@@ -32,7 +34,7 @@ struct House {
     report.groups.emplace_back().level = level;
     return report;
   }
-  Settings settings() const {
+  static Settings settings_for(const ScriptedGateway& gateway) {
     Settings all;
     all.cluster = ScriptedGateway::kCluster;
     all.nodes = {gateway.address()};
@@ -115,6 +117,36 @@ TEST_CASE("typed call: only a request that is too new for the cluster needs an u
 
   House upgraded(kLevel, refuse);
   CHECK(upgraded.cluster.call(ledger::AskStatementLines{.only_unexplained = true}).error().message == "no");
+}
+
+TEST_CASE("typed call: payouts wait for the whole cluster, even if the gateway is upgraded") {
+  House mixed(kOlderLevel, refuse);
+  const auto refused = staff::read_bank_accounts(mixed.cluster, {1});
+  REQUIRE_FALSE(refused);
+  CHECK(refused.error().code == "needs_upgrade");
+  CHECK(staff::read_bank_accounts(mixed.cluster, {}));
+
+  House upgraded(kLevel, refuse);
+  CHECK(staff::read_bank_accounts(upgraded.cluster, {1}));
+}
+
+TEST_CASE("typed call: a batch of files is restored only if a node that knows batches confirms it") {
+  const auto restore = [](Level level, const Bytes& response) {
+    const auto script = [&response](const wire::Call& call, const std::string& /*endpoint*/) {
+      const auto kind = wire::claimed_kind(call.body);
+      if (kind == directory::AskNodes::kKind) return wire::encode_as<directory::Answer>(directory::Nodes{});
+      return kind == files::FinishRestoreBatch::kKind ? response : wire::encode_as<files::Response>(files::Done{true});
+    };
+    const ScriptedGateway gateway(script, {}, level);
+    return FileClient(House::settings_for(gateway)).restore_batch("onetwo", {3, 3});
+  };
+  // An older node passes the unknown request to the metadata group.
+  const Bytes of_metadata = wire::encode_as<directory::Answer>(directory::Nodes{});
+  const auto refused = restore(kOlderLevel, of_metadata);
+  REQUIRE_FALSE(refused);
+  CHECK(refused.error().code == "needs_upgrade");
+  CHECK_FALSE(restore(kLevel, of_metadata));
+  CHECK(restore(kLevel, wire::encode_as<files::Response>(files::Done{true})));
 }
 
 }  // namespace gavel::cli::typed_call
