@@ -228,7 +228,7 @@ class ReleasedTables(ClusterTest):
         today = tables_in(self.cluster.node(1).data)
         self.assertIn("bank_lines", today)
         before = {samples: tables_in(released.unpack("data.tar.xz", self.directory / samples.name, samples) / "n1")
-                  for samples in (released.FORMAT_7, released.FORMAT_8, released.FORMAT_9)}
+                  for samples in (released.FORMAT_7, released.FORMAT_8, released.FORMAT_9, released.FORMAT_10)}
         for tables in before.values():
             self.assertEqual([name for name in today.keys() & tables.keys() if not today[name] <= tables[name]], [])
         sources = "".join(file.read_text() for file in (ROOT / "node").rglob("*.?pp"))

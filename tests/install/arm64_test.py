@@ -8,7 +8,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "tests/released"), str(ROOT / "tests/cluster"), str(ROOT / "tools/cluster")]
-import format_9_test  # noqa: E402
+import format_10_test  # noqa: E402
 from local_cluster import LocalCluster  # noqa: E402
 from tmux import Tmux  # noqa: E402
 
@@ -16,7 +16,7 @@ PATIENCE = 120
 SLOW_TIMERS = ["--heartbeat", "2s", "--suspect", "10s"]
 
 
-class Arm64(format_9_test.Format9):
+class Arm64(format_10_test.Format10):
     def emulated(self, program: str) -> pathlib.Path:
         command = ["qemu-aarch64", "-cpu", "cortex-a72", "-L", f"{ROOT}/build/arm64-sysroot", f"{ROOT}/build/arm64/bin/{program}"]
         script = self.directory / program

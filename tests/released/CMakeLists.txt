@@ -42,7 +42,12 @@ add_test(NAME "released: the data of version 1.7.0 opens unchanged"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_9_test.py)
 set_tests_properties("released: the data of version 1.7.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
                      RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-gavel_add_test(released_library LABEL unit SOURCES library_test.cpp ../install/hosts_file.cpp LIBRARIES gavel_group gavel_keys)
-target_compile_definitions(released_library PRIVATE GAVEL_LIBRARY_SAMPLE="${CMAKE_CURRENT_SOURCE_DIR}/format-9-library/data.tar.xz")
+add_test(NAME "released: the data of version 2.0.0 opens unchanged"
+         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_10_test.py)
+set_tests_properties("released: the data of version 2.0.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 480
+                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+gavel_add_test(released_library LABEL unit SOURCES library_test.cpp ../install/hosts_file.cpp
+               LIBRARIES gavel_group gavel_group_client gavel_keys)
+target_compile_definitions(released_library PRIVATE GAVEL_RELEASED_SAMPLES="${CMAKE_CURRENT_SOURCE_DIR}")
 gavel_allow_for_slow_programs()
 gavel_label_areas(released/)

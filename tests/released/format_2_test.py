@@ -39,11 +39,14 @@ class Format2(unittest.TestCase):
         self.cluster.operators_key = self.directory / "ops.key"
         self.addCleanup(self.cluster.kill_all)
 
-    def gavel(self, *words: object, typed: str = "correct horse\n") -> Any:
+    def output_of(self, *words: object, typed: str) -> str:
         done = subprocess.run(self.cluster.client().command("-o", "json", "--timeout", PATIENCE, *words), input=typed, text=True,
                               capture_output=True, env={"HOME": str(self.directory)}, timeout=COMMAND_LIMIT, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
-        return json.loads(done.stdout)
+        return done.stdout
+
+    def gavel(self, *words: object, typed: str = "correct horse\n") -> Any:
+        return json.loads(self.output_of(*words, typed=typed))
 
     def answer_to(self, command: str) -> Any:
         answer = self.gavel(*command.split())

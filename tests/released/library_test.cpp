@@ -1,6 +1,7 @@
-// Today's library on the data that the example service of version 1.8.0 wrote (README.md).
+// Today's library on the data that the examples of released versions wrote (README.md).
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <catch2/catch.hpp>
 #include <cstdlib>
@@ -9,6 +10,7 @@
 #include <optional>
 #include <sstream>
 
+#include "client/library/client.hpp"
 #include "common/base/digest.hpp"
 #include "common/group/host.hpp"
 #include "common/keys/key_file.hpp"
@@ -62,6 +64,24 @@ class Store final : public order::StateMachine {
   Values values_;
 };
 
+/// Takes the place of the example `locks`, whose log starts from an empty state.
+class Recorder final : public order::StateMachine {
+ public:
+  std::uint16_t kind() const override { return 1002; }
+  Bytes apply(const order::CommandContext& context, BytesView command, Events& /*events*/) override {
+    commands.emplace_back(command);
+    contexts.push_back(context);
+    return "ok";
+  }
+  Bytes query(BytesView /*question*/) const override { return {}; }
+  Rope snapshot() const override { return Bytes(); }
+  Result<void> restore(BytesView /*snapshot*/) override { return {}; }
+  Digest digest() const override { return digest_of_rope(snapshot()); }
+
+  std::vector<Bytes> commands;
+  std::vector<order::CommandContext> contexts;
+};
+
 /// What write_compacted_samples.py has stored.
 Values written() {
   Values values{{"large", "small"}};
@@ -72,9 +92,9 @@ Values written() {
 
 class Sample {
  public:
-  Sample() {
-    const std::string unpack = "tar -xf '" GAVEL_LIBRARY_SAMPLE "' -C '" + directory_.path() + "'";
-    REQUIRE(std::system(unpack.c_str()) == 0);
+  void unpack(int format) const {
+    const std::string archive = GAVEL_RELEASED_SAMPLES "/format-" + std::to_string(format) + "-library/data.tar.xz";
+    REQUIRE(std::system(("tar -xf '" + archive + "' -C '" + directory_.path() + "'").c_str()) == 0);
     // The data names fixed ports. Each process gets its own address, so that concurrent runs stay apart.
     const auto process = static_cast<unsigned>(::getpid());
     std::ofstream(path("hosts")) << "localhost 127." << 1 + (process >> 16U) << '.' << (process >> 8U) % 256 << '.'
@@ -92,10 +112,11 @@ class Sample {
             .keys = {keys::read_lock(path("key")).value()}};
   }
 
-  const Store& start(const Settings& settings) {
-    auto store = std::make_unique<Store>();
-    const Store& started = *store;
-    auto host = Host::open(settings, std::move(store));
+  template <class Machine = Store>
+  const Machine& start(const Settings& settings) {
+    auto machine = std::make_unique<Machine>();
+    const Machine& started = *machine;
+    auto host = Host::open(settings, std::move(machine));
     INFO((host ? "" : host.error().message));
     REQUIRE(host);
     hosts_.push_back(*std::move(host));
@@ -108,10 +129,13 @@ class Sample {
     const Then then = [&reply](const Result<Bytes>& result) { reply = result ? *result : result.error().message; };
     Host& asked = *hosts_.at(member);
     command.empty() ? asked.query_within(2min, {}, then) : asked.command_within(2min, command, then);
-    while (!reply)
-      for (const auto& host : hosts_)
-        if (const auto polled = host->poll(1ms); !polled) FAIL(polled.error().message);
+    while (!reply) poll();
     return *reply;
+  }
+
+  void poll() {
+    for (const auto& host : hosts_)
+      if (const auto polled = host->poll(1ms); !polled) FAIL(polled.error().message);
   }
 
  private:
@@ -119,7 +143,8 @@ class Sample {
   std::vector<std::unique_ptr<Host>> hosts_;
 };
 
-TEST_CASE_METHOD(Sample, "library members of 1.8.0 continue from their snapshots and log tails") {
+TEST_CASE_METHOD(Sample, "released library members continue from their snapshots and log tails") {
+  unpack(GENERATE(9, 10));
   const std::array stores{&start(settings_of(0)), &start(settings_of(1)), &start(settings_of(2))};
   Values values = written();
   for (std::size_t member = 0; member < stores.size(); ++member) {
@@ -133,14 +158,16 @@ TEST_CASE_METHOD(Sample, "library members of 1.8.0 continue from their snapshots
   CHECK(ask(0) == lines_of(values));
 }
 
-TEST_CASE_METHOD(Sample, "a stopped library member of 1.8.0 can be backed up") {
+TEST_CASE_METHOD(Sample, "a stopped library member of a released version can be backed up") {
+  unpack(GENERATE(9, 10));
   const auto backup = backup_stopped_member(settings_of(GENERATE(0U, 1U, 2U)), std::make_unique<Store>());
   REQUIRE(backup);
   const auto state = wire::decode<order::AppliedState>(*backup->snapshot.state.joined()).value();
   CHECK(*state.machine.joined() == lines_of(written()));
 }
 
-TEST_CASE_METHOD(Sample, "a library backup of 1.8.0 starts a new group") {
+TEST_CASE_METHOD(Sample, "a library backup of a released version starts a new group") {
+  unpack(GENERATE(9, 10));
   Settings settings = settings_of(0);
   settings.data = path("restored");
   settings.name = "restored";
@@ -148,6 +175,42 @@ TEST_CASE_METHOD(Sample, "a library backup of 1.8.0 starts a new group") {
   REQUIRE(restore_backup(path("group.backup"), settings, std::make_unique<Store>()));
   start(settings);
   CHECK(ask(0) == lines_of(written()));
+}
+
+TEST_CASE_METHOD(Sample, "a library member of 2.0.0 keeps the owners and replies of its clients' sessions") {
+  unpack(10);
+  const Backup backup = backup_stopped_member(settings_of(2), std::make_unique<Store>()).value();
+  const auto state = wire::decode<order::AppliedState>(*backup.snapshot.state.joined()).value();
+  const auto is_clients = [](const order::Session& session) {
+    return !session.owner.empty() && session.replies.size() == 1 && session.replies.front().body == "ok";
+  };
+  CHECK(std::ranges::count_if(state.sessions.sessions, is_clients) == 451);  // One for each command.
+}
+
+TEST_CASE_METHOD(Sample, "the client key of 2.0.0 reaches the members") {
+  unpack(10);
+  for (std::size_t member = 0; member < 3; ++member) {
+    Settings settings = settings_of(member);
+    settings.clients.emplace();
+    start(settings);
+  }
+  const auto key = keys::read_client_key(path("client.key")).value();
+  const auto client = Client::open({.members = settings_of(0).members, .key = key, .timeout = 2min}).value();
+  std::optional<Bytes> reply;
+  client->query("all",
+                [&reply](const Result<Reply>& result) { reply = result ? result->body : result.error().message; });
+  for (; !reply; poll()) client->poll(1ms);
+  CHECK(*reply == lines_of(written()));
+}
+
+TEST_CASE_METHOD(Sample, "a timer of 2.0.0 is replayed at its time, and without a session") {
+  unpack(10);
+  const auto& log = start<Recorder>({.data = path("locks"), .members = {"localhost:7410"}, .self = "localhost:7410"});
+  ask(0);
+  REQUIRE(log.commands == std::vector<Bytes>{"lock door ann 1", "tick", "lock door bob 3600"});
+  CHECK(log.contexts[0].session != SessionId{});
+  CHECK(log.contexts[1].session == SessionId{});
+  CHECK(log.contexts[1].time >= log.contexts[0].time + 1s);
 }
 
 }  // namespace

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Writes the two fixtures whose groups have a later snapshot and a log tail. README.md describes the files.
 
-    write_compacted_samples.py PROGRAMS tests/released
+    write_compacted_samples.py build/release/bin build/quick/tests tests/released
 
-PROGRAMS has gavel, gavel-node and the example `service` of version 1.8.0.
+First run write_samples.py.
 """
 
 import argparse
@@ -14,7 +14,6 @@ import pathlib
 import re
 import subprocess
 import tempfile
-from typing import Any
 
 import released
 from write_samples import Failure, House, pack, wait_until
@@ -42,8 +41,8 @@ MEMBERS = [f"localhost:{port}" for port in (7410, 7420, 7430)]
 
 
 def write_node_sample(directory: pathlib.Path, samples: pathlib.Path) -> None:
-    """Continues the house of format-9, so that the snapshots have every kind of record."""
-    released.unpack("data.tar.xz", directory, released.FORMAT_9)
+    """Continues the house of the newest format, so that the snapshots have every kind of record."""
+    released.unpack("data.tar.xz", directory, released.NEWEST)
     for key in directory.glob("*.key"):
         key.chmod(0o600)
     house = House(directory)
@@ -70,8 +69,8 @@ def write_node_sample(directory: pathlib.Path, samples: pathlib.Path) -> None:
         for name in ("ann", "sue", "office"):
             house.gavel(f"login {name} --remember")
         house.run_lines(TAIL)
-        queries = [*json.loads((released.FORMAT_9 / "answers.json").read_text()), *TAIL_QUERIES]
-        answers = {query: house.gavel(query) for query in map(released.current_spelling, queries)}
+        queries = [*json.loads((released.NEWEST / "answers.json").read_text()), *TAIL_QUERIES]
+        answers = {query: house.gavel(query) for query in queries}
     finally:
         house.stop()
     samples.mkdir()
@@ -79,53 +78,81 @@ def write_node_sample(directory: pathlib.Path, samples: pathlib.Path) -> None:
     pack(samples / "data.tar.xz", directory, ["n1", "n2", "n3"])
 
 
-def write_library_sample(service: pathlib.Path, directory: pathlib.Path, samples: pathlib.Path) -> None:
-    """library_test.cpp expects the result of these commands."""
+def send(service: pathlib.Path, key: pathlib.Path | str, member: str, request: str) -> str:
+    """Each request comes from a new network client, so each command has its own session."""
+    return subprocess.run([service, "send", key, request, member], capture_output=True, text=True, timeout=60, check=False).stdout.strip()
+
+
+def command(service: pathlib.Path, key: pathlib.Path | str, member: str, request: str) -> None:
+    if send(service, key, member, request) != "ok":
+        raise Failure(f"the command {request[:40]} failed")
+
+
+def write_stores(service: pathlib.Path, directory: pathlib.Path) -> None:
+    key = directory / "client.key"
     subprocess.run([service, "keygen", "key"], cwd=directory, check=True)
-    members: list[Any] = [subprocess.Popen([service, "key", f"m{number}", address, *MEMBERS], cwd=directory, text=True,
-                                           stdin=subprocess.PIPE, stdout=subprocess.PIPE) for number, address in enumerate(MEMBERS)]
-
-    def ask(member: Any, request: str) -> str:
-        print(1, request, file=member.stdin, flush=True)
-        return str(member.stdout.readline().removeprefix("1 ").rstrip("\n"))
-
-    def command(number: int, request: str) -> None:
-        if (response := ask(members[number % 3], request)) != "ok":
-            raise Failure(f"{request[:40]} failed: {response}")
+    subprocess.run([service, "keygen", "key", key], cwd=directory, check=True)
+    members = [subprocess.Popen([service, "key", f"m{number}", address, *MEMBERS], cwd=directory, text=True,
+                                stdin=subprocess.PIPE, stdout=subprocess.PIPE) for number, address in enumerate(MEMBERS)]
+    requests = [*(f"set key{number} value{number}" for number in range(100)),
+                *[f"set large {'x' * 60_000}"] * 300,  # A member takes a snapshot after 16 MiB of entries.
+                *(f"append key{number} +tail" for number in range(50)), "set large small"]
     try:
-        wait_until("the group has a leader", lambda: ask(members[0], "get key0") == "(none)", 60)
-        for number in range(100):
-            command(number, f"set key{number} value{number}")
-        for number in range(300):  # A member takes a snapshot after 16 MiB of entries.
-            command(number, f"set large {'x' * 60_000}")
-        for number in range(50):
-            command(number, f"append key{number} +tail")
-        command(0, "set large small")
-        command(0, "backup group.backup")
-        for member in members:
-            ask(member, "get large")  # Each member has applied everything.
+        wait_until("the group has a leader", lambda: all(send(service, key, member, "get key0") for member in MEMBERS), 60)
+        for number, request in enumerate(requests):
+            command(service, key, MEMBERS[number % 3], request)
+        print("backup group.backup", file=members[0].stdin, flush=True)
+        assert members[0].stdout
+        if (response := members[0].stdout.readline()) != "ok\n":
+            raise Failure(f"the backup failed: {response}")
+        for member in MEMBERS:
+            send(service, key, member, "get large")  # Each member has applied everything.
         members[2].kill()
     finally:
-        for member in members:
-            member.terminate()
-            member.communicate(timeout=60)
+        for process in members:
+            process.terminate()
+            process.communicate(timeout=60)
+
+
+def write_locks(examples: pathlib.Path, directory: pathlib.Path) -> None:
+    """A timer ends the first lease."""
+    service, address = examples / "example_service", MEMBERS[0]
+    member = subprocess.Popen([examples / "example_locks", directory / "locks", address, address])
+    try:
+        wait_until("the member leads", lambda: send(service, "-", address, "get door") == "free", 60)
+        command(service, "-", address, "lock door ann 1")
+        wait_until("the lease ends", lambda: send(service, "-", address, "get door") == "free", 60)
+        command(service, "-", address, "lock door bob 3600")
+    finally:
+        member.terminate()
+        member.wait(60)
+
+
+def write_library_sample(examples: pathlib.Path, directory: pathlib.Path, samples: pathlib.Path) -> None:
+    """library_test.cpp expects the result of these commands."""
+    (directory / "hosts").write_text("localhost 127.0.0.1\n")
+    os.environ["GAVEL_TEST_HOSTS"] = str(directory / "hosts")  # example_service resolves only the names in this file.
+    write_stores(examples / "example_service", directory)
+    write_locks(examples, directory)
     samples.mkdir()
-    pack(samples / "data.tar.xz", directory, ["key", "group.backup", "m0", "m1", "m2"])
+    pack(samples / "data.tar.xz", directory, ["key", "client.key", "group.backup", "m0", "m1", "m2", "locks"])
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("programs", type=pathlib.Path)
+    parser.add_argument("programs", type=pathlib.Path, help="the directory with all programs of the release")
+    parser.add_argument("examples", type=pathlib.Path, help="the directory with its example_service and example_locks")
     parser.add_argument("samples", type=pathlib.Path, help="the directory in which to create the fixtures that it lacks")
     arguments = parser.parse_args()
     programs, samples = arguments.programs.resolve(), arguments.samples.resolve()
     os.environ["GAVEL_BIN"] = str(programs)
-    if not (samples / "format-9-compacted").exists():
+    compacted, library = (samples / f"{released.NEWEST.name}-{kind}" for kind in ("compacted", "library"))
+    if not compacted.exists():
         with tempfile.TemporaryDirectory(prefix="gavel-samples-") as name:
-            write_node_sample(pathlib.Path(name), samples / "format-9-compacted")
-    if not (samples / "format-9-library").exists():
+            write_node_sample(pathlib.Path(name), compacted)
+    if not library.exists():
         with tempfile.TemporaryDirectory(prefix="gavel-samples-") as name:
-            write_library_sample(programs / "service", pathlib.Path(name), samples / "format-9-library")
+            write_library_sample(arguments.examples.resolve(), pathlib.Path(name), library)
 
 
 if __name__ == "__main__":

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Writes the fixtures of a release with that release's programs. README.md describes the files.
 
-    write_samples.py build/release/bin tests/released/format-9
+    write_samples.py build/release/bin tests/released/format-10
 """
 
 import argparse
+import contextlib
 import datetime
 import email
 import email.policy
@@ -22,6 +23,7 @@ import sys
 import tempfile
 import time
 import urllib.request
+from collections.abc import Callable, Iterator
 from typing import Any
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -32,7 +34,8 @@ from local_cluster import LocalCluster  # noqa: E402
 from processes import Failure, Process, wait_until  # noqa: E402
 
 PASSWORD = "correct horse"
-ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier", "gina": "bidder"}
+GUEST = "bidder-000000016"  # The site generates such names for guests.
+ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier", "gina": "bidder", GUEST: "bidder"}
 DATA = ["n1", "n2", "n3", "payment", "house.key", "house.pub", "ops.key", "pay.key", "web.key"]
 FAKE_CLOCK = ["env", "LD_PRELOAD=/usr/$LIB/faketime/libfaketime.so.1", "FAKETIME_DONT_FAKE_MONOTONIC=1"]
 CLOSING_DATE = datetime.date.today() - datetime.timedelta(days=4)  # The next day has also ended in every time zone.
@@ -48,11 +51,22 @@ SHEETS = {
         "148.75,EUR,Bo Berg,harvest-0001", "297.50,EUR,Cy Cole,harvest-0002", "-82.15,EUR,Jon Pike,harvest-S0001",
         "-164.30,EUR,Kim Rose,harvest-S0002", "12.00,EUR,Lea Stein,Catalogue", "7.00,EUR,Bank,Interest", "-900.00,EUR,Landlord,Rent")),
     "costs.csv": f"Date,Amount,Currency,Name,Text\n{datetime.date.today()},-45.00,EUR,Stadtwerke,Electricity\n",
+    "payees.csv": "Name,Commission,Account holder,IBAN\nNils Brandt,10%,Nils Brandt,AT611904300234573201\n",
+    "salon.csv": "Lot,Title,Start,Reserve,Picture\n1,Harp,100,500,scans/harp.jpg\n",
+    "advances.csv": "Date,Amount,Currency,Name,Text\n" + "".join(f"{datetime.date.today()},{line}\n" for line in (
+        "-61.00,EUR,Cash,Cheque 7", "-62.00,EUR,Nils Brandt,Transport")),
 }
 
 # Each line is a command of the admin, unless it has --as. The e-mail of SETUP is sent, and later e-mail stays queued.
-TWO_WEEKS_AGO = """
+LAST_YEAR = """
 cluster settings --accounts required --zone Europe/Berlin
+sale add relic "Forgotten sale"
+lot add relic/1 --title Sundial --start 10 --ownership own
+sale start relic --duration 1h
+"""
+
+TWO_WEEKS_AGO = """
+sale pause relic --reason Repairs
 account details --name "Ann Lee" --email ann@example.org --street "Kai 1" --city Bremen --country DE --as ann
 person add --name "Jörg Weiß" --email weiss@example.org
 person add --name "Mei Chen" --email mei@example.org
@@ -65,6 +79,8 @@ person add --name "Ida Voss"
 person add --name "Jon Pike"
 person add --name "Kim Rose"
 person add --name "Una Lind" --email una@example.org
+person import payees.csv
+person add --name "Ola Dahl" --email ola@example.org
 sale add viewing "Private viewing"
 lot add viewing/1 --title Easel --start 10 --ownership own
 sale register viewing --person 14 --paddle 1
@@ -100,6 +116,9 @@ sale publish gala
 sale start gala --duration 1h
 person import guests.csv --sale gala
 sale invite gala 101 102 --yes
+sale add salon "Live salon"
+sale register salon --person 16 --paddle 2
+sale invite salon 2 --yes
 """
 
 HOUSE = """
@@ -219,7 +238,7 @@ AFTER_OUTAGE = """
 sale end ball --timed --reason Dinner
 sale raise ball 100 1 --yes
 sale end ball --reason over
-person merge 10 9
+person merge 10 9 --take name
 sale bill ball
 sale pledges ball --cancel 1 --reason Misheard --yes
 
@@ -274,6 +293,19 @@ sale register dawn --person 5 --paddle 1
 sale invite dawn 1 --yes
 """
 
+SALON = """
+person set 16 --email dahl@example.org --unlink-changed
+account details --name "Gina Ash" --email gina@example.org --as sue
+sale import salon salon.csv --no-pictures --yes
+lot correct salon/1 --seller person:15
+sale add stock Stock --draft
+lot add stock/7 --title Flute --start 30 --ownership own
+lot add stock/9 --title Drum --start 20 --ownership own
+lot assign stock 9 7 --to salon
+sale start salon --live
+ledger bank import advances.csv --yes
+"""
+
 # The pauses keep the lots open on any later date.
 LAST_BIDS = """
 sale register storm --bidder person:9 --limit 500
@@ -293,6 +325,8 @@ QUERIES = [
     "lot show fair/1", "ledger close", "ledger bank layouts", "person terms 11", "sale export estate payments",
     "ledger bank lines", "sale export harvest payments", "sale bidders dawn", "sale show dawn", "lot show dawn/1",
     "ledger bank lines --closed", "sale bidders viewing",
+    "sale show relic", "sale show salon", "sale bidders salon", "sale moves stock", "lot show salon/1", "lot bids salon/1",
+    "person show 9", "person terms 15", "person bank 15", "person show 16",
     *(f"ledger payouts {what}" for what in ("address", "list", "show 1", "show 2", "show 3")),
     *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
                                     "pickup winter --all", "shop", "summary", "tax show")),
@@ -321,12 +355,15 @@ class House:
                                 env={"HOME": str(self.directory), "PATH": os.environ["PATH"]}, text=True,
                                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
 
-    def gavel(self, line: str) -> Any:
+    def output_of(self, line: str, typed: str) -> str:
         process = self.launch(line)
-        output, errors = process.communicate(f"{PASSWORD}\n", timeout=180)
+        output, errors = process.communicate(typed, timeout=180)
         if process.returncode != 0:
             raise Failure(f"gavel {line} exited with code {process.returncode}: {errors}")
-        return json.loads(output or "null", object_hook=without_restores)
+        return output
+
+    def gavel(self, line: str) -> Any:
+        return json.loads(self.output_of(line, f"{PASSWORD}\n") or "null", object_hook=without_restores)
 
     def start(self) -> None:
         self.gavel("cluster keygen house.key --operator ops.key --web web.key --payment pay.key")
@@ -337,7 +374,7 @@ class House:
                                      self.directory / "payment.log", tied=True)
         wait_until("the payment service listens", card.exists, 30)
         self.cluster.options = [*map(str, self.cluster.options), "--payment", json.loads(card.read_text())["endpoint"][len("tcp://"):]]
-        self.cluster.prefix = lambda node: [*FAKE_CLOCK, "FAKETIME=-15d"]
+        self.cluster.prefix = lambda node: [*FAKE_CLOCK, "FAKETIME=-400d"]
         self.cluster.start(3)
         self.cluster.wait_joined(60)
 
@@ -345,8 +382,8 @@ class House:
         for line in filter(None, lines.splitlines()):
             self.gavel(line)
 
-    def send_mail(self) -> str:
-        """Sends the queued e-mail to a folder, and returns the link in Gina's message."""
+    def send_mail(self) -> dict[str, str]:
+        """Sends the queued e-mail to a folder, and returns each recipient's link."""
         folder = pathlib.Path(tempfile.mkdtemp(dir=self.directory))
         _, *options = self.cluster.client().command("--site", "http://localhost", "--folder", folder)
         sender = Process.start([str(self.cluster.programs / "gavel-mail"), *options], self.directory / "mail.log", tied=True)
@@ -355,25 +392,48 @@ class House:
         finally:
             sender.end(30)
         messages = (email.message_from_bytes(file.read_bytes(), policy=email.policy.default) for file in folder.glob("*.eml"))
-        text = next(part.get_payload(decode=True) for message in messages if "gina@" in message["To"]
-                    for part in message.walk() if part.get_content_type() == "text/plain")
-        return str(re.findall(r"http://\S+token=\S+", text.decode())[0])
+        return {message["To"].addresses[0].username: link for message in messages
+                for link in re.findall(r"http://\S+token=\S+", message.get_body(("plain",)).get_content())}
 
-    def log_in_by_link(self) -> None:
+    @contextlib.contextmanager
+    def web_site(self) -> Iterator[Callable[..., Any]]:
+        """Runs gavel-web, and yields a function that posts to its API."""
         log = self.directory / "web.log"
+        log.unlink(missing_ok=True)
         options = ["--key", str(self.directory / "web.key"), "--listen", "127.0.0.1:0"]
         server = Process.start([*web_server.command(self.cluster, picture=False), *options], log, tied=True)
 
-        def post(path: str, **fields: str) -> None:
-            request = urllib.request.Request(f"{site.rstrip('/')}/api/{path}", json.dumps(fields).encode(),
-                                             {"Content-Type": "application/json"})
-            urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60).close()
+        def post(path: str, login: str = "", **fields: Any) -> Any:
+            headers = {"Content-Type": "application/json", "Gavel-Token": "1", **({"Authorization": f"Bearer {login}"} if login else {})}
+            request = urllib.request.Request(f"{site.rstrip('/')}/api/{path}", json.dumps(fields).encode(), headers)
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as response:
+                return json.load(response)
         try:
             site = wait_until("gavel-web listens", lambda: web_server.address_of(self.cluster), 30)
-            post("person/reset", email="gina@example.org")
-            post("account/sign-in/reset-link", token=self.send_mail().partition("token=")[2])
+            yield post
         finally:
             server.end(30)
+
+    def accept_invitations(self) -> None:
+        links = self.send_mail()
+        self.gavel(f"account accept {links['ola']} --same-person --as {GUEST}")
+        self.gavel(f"account accept {links['gina']} --same-person --as gina")
+        with self.web_site() as post:
+            post("person/reset", email="gina@example.org")
+            post("account/sign-in/reset-link", token=self.send_mail()["gina"].partition("token=")[2])
+
+    def sell_below_reserve(self) -> None:
+        """Leaves steps that a clerk can undo: a floor bid of 120, asking prices of 140 and 150, and the sale to a walk-in."""
+        self.output_of("sale clerk salon", typed="n120af140a150a160auq")
+        with self.web_site() as post:
+            login = post("account/sign-in", name="office", password=PASSWORD)["token"]
+            post("sales/salon/paddles", login, person=9, paddle=1, seen={"paddle": 0})
+            post("sales/salon/lots/1/knock-down", login, leading=1)
+            post("sales/salon/desk", login, call="hammer", lot="1", paddle=1, leading=1, below_reserve="Agreed")
+
+    def mark_advance(self) -> None:
+        (cheque,) = (line for line in self.gavel("ledger bank lines") if line["amount"] == "-61.00 EUR")
+        self.gavel(f"ledger bank advance {cheque['id']} person:15")
 
     def reconcile(self) -> None:
         """Books a payout, and dismisses a credit and the two debits that fit nothing. It then reopens one of those."""
@@ -422,6 +482,9 @@ class House:
         for name, role in ROLES.items():
             self.gavel(f"account add {name} --role {role}")
         self.log_in()
+        self.run_lines(LAST_YEAR)
+        self.restart_nodes([*FAKE_CLOCK, "FAKETIME=-15d", "GAVEL_TRUST_CLOCK=1"])
+        self.log_in()
         self.run_lines(TWO_WEEKS_AGO)
         self.restart_nodes([*FAKE_CLOCK, "FAKETIME=-2h"])  # The invitation has expired by then.
         self.log_in()
@@ -429,9 +492,9 @@ class House:
         self.cause_long_outage()
         self.log_in()
         self.run_lines(SETUP)
-        self.gavel(f"account accept {self.send_mail()} --same-person --as gina")
-        self.log_in_by_link()
+        self.accept_invitations()
         self.run_lines(HOUSE)
+        self.gavel("ledger payouts export 3 --to payouts.xml")  # The debits that come later would stop this.
         self.cause_outage()
         self.run_lines(AFTER_OUTAGE)
         self.wait_for_end("fair")
@@ -442,6 +505,9 @@ class House:
         self.gavel(f"ledger bank forget {old_bank['id']} --yes")
         self.run_lines(HARVEST)
         self.reconcile()
+        self.run_lines(SALON)
+        self.sell_below_reserve()
+        self.mark_advance()
         self.run_lines(LAST_BIDS)
         wait_until("the purchase is invoiced", lambda: self.gavel("ledger list --shop"), 60, interval=0.3)
         self.gavel("ledger settle --shop")
@@ -487,9 +553,8 @@ def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
         house.fill()
         (samples / "recovery-code.txt").write_text(house.enable_second_factor() + "\n")
         (samples / "receipt.json").write_text(json.dumps(house.gavel("lot receipt get winter/1 --as ann")) + "\n")
-        for statement in ("statement.csv", "both-ways.csv"):
-            shutil.copy(directory / statement, samples)
-        house.gavel(f"ledger payouts export 3 --to {samples}/payouts.xml")
+        for name in ("statement.csv", "both-ways.csv", "payouts.xml"):
+            shutil.copy(directory / name, samples)
         queries = [*QUERIES, *(f"ledger show {row['document']}" for row in house.gavel("ledger list"))]
         answers = {query: house.gavel(query) for query in queries}
         (samples / "answers.json").write_text(json.dumps(answers, indent=1, ensure_ascii=False) + "\n")
