@@ -10,7 +10,7 @@ import unittest
 
 import sample_auction
 from harness import PATIENCE, ROOT
-from local_cluster import LocalCluster
+from local_cluster import LocalCluster, programs_directory
 from patient_cluster import COMMAND_LIMIT
 from processes import Process, stat_of, wait_until
 from tmux import Tmux
@@ -130,6 +130,23 @@ class MakeTargets(unittest.TestCase):
             processes = [Process(server, stat_of(server)[1]), *(node.process for node in self.live_nodes())]
         wait_until("they have stopped", lambda: not any(process.alive() for process in processes), PATIENCE)
         wait_until("the lab has saved that", lambda: LocalCluster.load(self.directory / "cluster").node(1).process is None, PATIENCE)
+
+    def test_web_in_a_closed_terminal(self) -> None:
+        """closing the terminal stops the server of make web, so that its port is free again"""
+        self.make("up N=1")
+        programs = self.directory / "bin"
+        programs.mkdir()
+        # This wrapper chooses a free port, because another server may use the usual one.
+        wrapper = programs / "gavel-web"
+        wrapper.write_text(f'#!/bin/sh\nexec {shlex.quote(str(programs_directory() / "gavel-web"))} "$@" --listen 127.0.0.1:0\n')
+        wrapper.chmod(0o700)
+        for program in ("gavel", "gavel-node"):
+            (programs / program).symlink_to((programs_directory() / program).resolve())
+        with Tmux([ROOT / "tools/cluster/cluster", "--dir", self.directory / "cluster", "web"], {"GAVEL_BIN": str(programs)}) as web:
+            web.wait_for("gavel-web serves", PATIENCE)
+            server = Process(web.pid(), stat_of(web.pid())[1])
+            self.addCleanup(server.kill)
+        wait_until("the server has stopped", lambda: not server.alive(), PATIENCE)
 
     def test_nodes(self) -> None:
         """make's targets accept N= and NODE=, and their advice works as printed"""

@@ -12,7 +12,7 @@ from typing import Any
 import join_code
 import network_interfaces
 from local_cluster import ROOT, LocalCluster, programs_directory
-from processes import Failure, plain_environment, stat_of
+from processes import Failure, plain_environment, stat_of, stop_with_terminal
 
 PORT = 7400
 MACHINE_BEACON_GROUP = "239.255.74.20"  # See common/bus/machine_beacons.hpp.
@@ -163,14 +163,6 @@ def describe_code(code: join_code.JoinCode, first: bool) -> str:
     return (f"\n    Join code: {shown}\n\n"
             "The others type it into `make node` or `gavel cluster use`. It makes them operators, so give it only to your team.\n"
             f"{where}\n")
-
-
-def stop_with_terminal() -> None:
-    """The node ignores SIGHUP, so a shell passes it on as SIGTERM, except under nohup. The pipe closes when the node exits."""
-    reader, writer = os.pipe()
-    os.set_inheritable(writer, True)
-    subprocess.Popen(["sh", "-c", "trap 'kill $PPID' HUP; read -r line"], stdin=reader,
-                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
 
 def check_settings(command: list[str], key: str) -> None:

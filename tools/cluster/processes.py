@@ -56,6 +56,16 @@ def stat_of(pid):
     return ("R" if state in "ZX" and threads > 1 else state), started
 
 
+def stop_with_terminal() -> None:
+    """Call this before you exec a server. Servers survive SIGHUP, so a shell passes it on as SIGTERM, except under nohup.
+
+    The pipe closes when the server exits."""
+    reader, writer = os.pipe()
+    os.set_inheritable(writer, True)
+    subprocess.Popen(["sh", "-c", "trap 'kill $PPID' HUP; read -r line"], stdin=reader,
+                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+
 def _die_with(parent):
     """In the child: to be killed when `parent` dies, however it dies."""
     _libc.prctl(PR_SET_PDEATHSIG, signal.SIGKILL, 0, 0, 0)
