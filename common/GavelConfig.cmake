@@ -13,7 +13,8 @@ if(NOT GAVEL_ZMQ OR NOT GAVEL_URING)
 endif()
 
 include(${CMAKE_CURRENT_LIST_DIR}/GavelTargets.cmake)
-target_link_libraries(gavel::base INTERFACE tl::expected)
+# target_link_libraries() would refuse a target that a parent directory has imported.
+set_property(TARGET gavel::base APPEND PROPERTY INTERFACE_LINK_LIBRARIES tl::expected)
 cmake_path(GET GAVEL_ZMQ PARENT_PATH directory)
 target_link_directories(gavel::bus INTERFACE ${directory})
 cmake_path(GET GAVEL_URING PARENT_PATH directory)

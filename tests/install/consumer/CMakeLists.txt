@@ -1,6 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(Consumer LANGUAGES CXX)
 find_package(Gavel 0.1 REQUIRED)
+add_subdirectory(part)
 
 # The one piece of C++ in the document that is installed beside the library.
 file(READ ${PROTOCOL} protocol)
