@@ -175,6 +175,15 @@ class GatheringBucket(AwkwardBucket):
         return super().respond(method, target, authorization, body)
 
 
+class CrowdedBucket(GatheringBucket):
+    """The requests that it has gathered fail, as they would on a slow link."""
+
+    def respond(self, method: str, target: str, authorization: str, body: bytes) -> tuple[int, bytes]:
+        is_early = target.startswith("/photos/files/") and not self.gathered.is_set()
+        response = super().respond(method, target, authorization, body)
+        return (400, b"<Error><Code>Crowded</Code></Error>") if is_early and self.gathered.is_set() else response
+
+
 class AwkwardS3(FileStoreTest):
     NODES = 1
 
@@ -196,17 +205,39 @@ class AwkwardS3(FileStoreTest):
         self.gavel("files status")
         self.assertIn(f"intact: {SIZES} of {SIZES}", self.gavel("files verify"))
 
+    def write_photographs(self, numbers: range) -> None:
+        (self.directory / "photos").mkdir()
+        for lot in numbers:
+            noise = self.directory / "noise.pgm"
+            noise.write_bytes(b"P5 20 20 255\n" + random.Random(lot).randbytes(400))
+            subprocess.run(["vips", "copy", noise, self.directory / f"photos/{lot}.jpg"], check=True, timeout=COMMAND_LIMIT)
+
+    def test_crowded_link(self) -> None:
+        """photographs and a backup continue one file at a time after concurrent transfers have failed"""
+        bucket = CrowdedBucket(9)
+        self.addCleanup(bucket.server_close)
+        self.addCleanup(bucket.shutdown)
+        numbers = range(1, 15)
+        self.write_photographs(numbers)
+        (self.directory / "lots.csv").write_text("lot,title,start\n" + "".join(f"{lot},Lamp,10\n" for lot in numbers))
+        for line in ("sale add winter Winter", f"sale import winter {self.directory}/lots.csv --yes",
+                     f"files move {bucket.url} --region {REGION}"):
+            self.gavel(line)
+        for line in (f"sale photos winter {self.directory}/photos", f"cluster backup --separate-files --to {self.directory}/backup.gavel"):
+            bucket.start_again()
+            self.gavel(line)
+            self.assertTrue(bucket.gathered.is_set(), line)
+        stored = {data for key, data in bucket.objects.items() if key.startswith("files/")}
+        self.assertGreaterEqual(len(stored), len(numbers))
+        self.assertEqual({file.read_bytes() for file in (self.directory / "backup.gavel.files").iterdir()} & stored, stored)
+
     def test_requests_in_flight(self) -> None:
         """photographs, invoices, a move, a check and a backup each keep more than eight requests to a bucket in flight"""
         bucket = GatheringBucket(9)
         self.addCleanup(bucket.server_close)
         self.addCleanup(bucket.shutdown)
         numbers = range(1, 13)
-        (self.directory / "photos").mkdir()
-        for lot in numbers:
-            noise = self.directory / "noise.pgm"
-            noise.write_bytes(b"P5 20 20 255\n" + random.Random(lot).randbytes(400))
-            subprocess.run(["vips", "copy", noise, self.directory / f"photos/{lot}.jpg"], check=True, timeout=COMMAND_LIMIT)
+        self.write_photographs(numbers)
         buyers = range(1, 97)
         for name, header, row in (("lots", "lot,title,start", "{0},Lamp,10"), ("buyers", "name,email", "Buyer {0},b{0}@example.org"),
                                   ("results", "lot,paddle,price", "{0},{0},10")):

@@ -35,21 +35,32 @@ class StoreReader::ReadAhead {
   explicit ReadAhead(Settings settings) : settings_(std::move(settings)) {}
 
   void expect(std::deque<files::Hash> hashes) {
+    stop();
     started_.clear();
     waiting_ = std::move(hashes);
     start_more();
   }
 
-  /// Returns nothing unless this file is being read ahead.
+  /// Returns nothing if the caller must read this file itself.
   std::optional<ClusterResult<Bytes>> take(const files::Hash& hash) {
     auto read = started_.extract(hash);
     if (!read) return {};
     auto contents = read.mapped().get();
     if (contents || is_bad_file(contents.error())) start_more();
-    return contents;
+    if (contents || contents.error().kind != ErrorKind::unavailable) return contents;
+    // On a slow link, the reads delay each other until they time out. The remaining files get the link to themselves.
+    stop();
+    return {};
   }
 
  private:
+  /// Also closes the connections, because responses to abandoned requests would continue to arrive.
+  void stop() {
+    waiting_.clear();
+    for (const auto& [hash, read] : started_) read.wait();
+    clients_ = {};
+  }
+
   void start_more() {
     for (; !waiting_.empty() && started_.size() < kFilesInFlight; waiting_.pop_front()) {
       const auto task = std::make_shared<std::packaged_task<ClusterResult<Bytes>()>>([this, hash = waiting_.front()] {

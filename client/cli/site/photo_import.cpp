@@ -10,6 +10,8 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
+#include <shared_mutex>
 
 #include "client/files/in_flight.hpp"
 #include "client/office/import/photo_names.hpp"
@@ -115,6 +117,23 @@ class PhotoQueue {
     return recent_[hash] = std::make_shared<const photo::Scaled>(*std::move(scaled));
   }
 
+  /// On a slow link, the uploads delay each other until they time out. After that, they run one at a time.
+  ClusterResult<Photo> upload(FileClient& files, const photo::Scaled& scaled, const std::string& name,
+                              std::vector<files::Receipt>& receipts) {
+    if (const std::shared_lock together(link_mutex_); !is_link_slow_) {
+      auto stored = photo::store(files, scaled, name, receipts);
+      if (stored || stored.error().kind != ErrorKind::unavailable) return stored;
+      is_link_slow_ = true;
+      receipts.clear();
+    }
+    const std::lock_guard alone(link_mutex_);
+    if (stopped_) return fail(ErrorKind::interrupted, "the import was interrupted");
+    if (outage_) return fail(*outage_);
+    auto stored = photo::store(files, scaled, name, receipts);
+    if (!stored) outage_ = stored.error();
+    return stored;
+  }
+
   FileResult process(const FileTask& task, FileClient& files) {
     using Kind = FileResult::Kind;
     const std::string name = task.file.string();
@@ -130,7 +149,7 @@ class PhotoQueue {
     const auto scaled = scale(task.file, *hash);
     if (!scaled) return unreadable(scaled.error());
     FileResult result{Kind::stored};
-    auto stored = photo::store(files, **scaled, name, result.receipts);
+    auto stored = upload(files, **scaled, name, result.receipts);
     if (!stored) return {.error = stored.error()};
     result.photo = *std::move(stored);
     return result;
@@ -141,6 +160,9 @@ class PhotoQueue {
   std::deque<std::future<FileResult>> results_;
   std::size_t queued_ = 0;
   std::atomic<bool> stopped_ = false;
+  std::shared_mutex link_mutex_;
+  std::atomic<bool> is_link_slow_ = false;
+  std::optional<ClusterError> outage_;  ///< Why an upload failed alone. Guarded by `link_mutex_`.
   std::mutex recent_mutex_;
   std::map<Bytes, ScaledCopy> recent_;
   WorkerPool scalers_{usable_cores()};  ///< Outlives `pool_`, whose tasks wait for it.
