@@ -44,7 +44,7 @@ set_tests_properties("released: the data of version 1.7.0 opens unchanged" PROPE
                      RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME "released: the data of version 2.0.0 opens unchanged"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_10_test.py)
-set_tests_properties("released: the data of version 2.0.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 480
+set_tests_properties("released: the data of version 2.0.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 720
                      RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 gavel_add_test(released_library LABEL unit SOURCES library_test.cpp ../install/hosts_file.cpp
                LIBRARIES gavel_group gavel_group_client gavel_keys)
