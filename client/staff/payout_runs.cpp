@@ -201,10 +201,18 @@ ClusterResult<Bytes> payout_file(cli::Cluster& cluster, const payouts::PayoutRun
   if (format == "xml" &&
       !(run.sepa && std::ranges::all_of(run.transfers, office::is_sepa_account, &payouts::Payout::bank_account)))
     return cli::fail("payout_run_invalid"_code, ErrorKind::rejected, "this run has no SEPA file. Export it as CSV");
-  if (run.state == payouts::RunState::open)
-    if (const auto explained = require_explained_debits(cluster, "export payout run " + std::to_string(run.run));
-        !explained)
+  if (run.state == payouts::RunState::open) {
+    const std::string action = "export payout run " + std::to_string(run.run);
+    const auto status = cluster.call(payouts::CheckRestore{});
+    if (!status) return cli::fail(status.error());
+    if (status->restored)
+      return cli::fail("restore_unchecked"_code, ErrorKind::rejected,
+                       "cannot " + action +
+                           ", because the books were restored, and your bank may already have paid it. If your bank "
+                           "statement shows the run, confirm it. Then run gavel ledger payouts mark-checked");
+    if (const auto explained = require_explained_debits(cluster, action); !explained)
       return cli::fail(explained.error());
+  }
   auto checked = check_payout_run(cluster, run, !force);
   if (!checked && !(force && checked.error().kind == ErrorKind::unavailable)) return cli::fail(checked.error());
   findings = checked ? *std::move(checked)

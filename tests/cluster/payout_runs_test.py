@@ -574,11 +574,23 @@ class PayoutRuns(PayoutTest):
         [lost] = csv.DictReader(self.bank_file(1).decode("utf-8-sig").splitlines())
         self.assertEqual(list(lost.values())[:5], ["'=Sue", "01234567", "20-00-00", "900.00", "GBP"])
 
-        [node] = self.cluster.nodes
-        self.kill(node)
-        shutil.rmtree(node.data)
-        self.cluster.launch(node, ["--restore", str(self.directory / "before.gavel")])
-        self.cluster.wait_serving([node])
+        def restore(backup: str) -> None:
+            [node] = self.cluster.nodes
+            self.kill(node)
+            shutil.rmtree(node.data)
+            self.cluster.launch(node, ["--restore", str(self.directory / backup)])
+            self.cluster.wait_serving([node])
+
+        self.typed("cluster backup --to open.gavel")
+        sent = self.bank_file(1)
+        restore("open.gavel")
+        for line in ("ledger payouts export 1 --to again.csv", "ledger payouts export 1 --to again.csv --force"):
+            self.assertIn("your bank may already have paid it", self.typed(line, REJECTED))
+        self.assertFalse((self.directory / "again.csv").exists())
+        self.typed("ledger payouts mark-checked")
+        self.assertEqual(self.bank_file(1), sent)
+
+        restore("before.gavel")
         self.assertIn("may already have left", self.typed("ledger payouts due"))
         self.assertIn("mark-checked", self.typed("ledger payouts create --new-accounts", REJECTED))
         self.typed("ledger payouts mark-checked")

@@ -219,6 +219,7 @@ class UpgradeTest(ServeTest):
         shutil.rmtree(self.directory / "shared")
         spare = Machine(self, "spare", new).start(f"--restore {self.directory}/saved")
         spare.ask("login office", "office")
+        spare.ask("ledger payouts mark-checked", "office")
         self.check_upgraded(spare, books, first_bids)
 
 

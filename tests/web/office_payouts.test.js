@@ -66,6 +66,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'office-payout-run');
   });
 
+  await claim('after a restore, the file of an open run waits for a check of the bank statement', async () => {
+    await page.route('**/api/ledger/restore-check', route => route.fulfill({ json: { restored: true } }));
+    await page.getByRole('link', { name: 'SEPA file' }).click();
+    await shows(page, '#notice', 'Check your bank statement first.');
+    await look(page, 'office-payout-run-restored');
+    await page.unroute('**/api/ledger/restore-check');
+  });
+
   await claim('a settlement in an open run says so, and offers no payout by hand', async () => {
     const runsIn = (/** @type {{payout_run: number}[]} */ rows) => rows.map(row => row.payout_run).filter(Boolean);
     for (const rows of [await house.gavel('ledger list may'), [await house.gavel('ledger show may-S0001')],

@@ -383,6 +383,7 @@ function runActions({ run, sepa, total, state }) {
 
 /** The books may have changed since the page was drawn. @param {number} run @param {string} href */
 async function downloadChecked(run, href) {
+  if ((await wasRestored()) && (await readRun(run)).state === 'open') throw new Error(restoreText());
   const { findings } = await gavel.get(`/api/ledger/payout-runs/${run}/outdated`, { latest: true });
   const debits = findings.find(one => one.problem === 'open_debits');
   if (debits) throw new Error(describeFinding(debits));
