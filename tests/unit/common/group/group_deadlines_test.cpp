@@ -92,7 +92,9 @@ std::string violation_in(std::uint64_t seed) {
   group.pipe.heal();
   for (const auto uid : kUids)
     if (!group.pipe[uid].replica) group.pipe.start(uid);
-  group.run(4s);  // The preferred leader takes over.
+  // A leadership transfer writes entries and delays timers. After failures, it can wait for 16 hold-down times.
+  for (int i = 0; i < 300 && group.pipe.leader() != kUids.back(); ++i) group.run(200ms);
+  if (group.pipe.leader() != kUids.back()) return "the preferred leader never takes over";
   if (!group.drain()) return "a lease never expires";
   if (expires_twice(group) || group.state().expired != group.state().granted) return "a lease expires twice";
   if (group.state().early_proposals > 0) return "a command is early";
@@ -121,7 +123,9 @@ struct Stuck : Leases {
 TEST_CASE("timers fire once, on time and never early, through crashes and partitions under each policy") {
   for (std::uint64_t seed = 1; seed <= random_cases(72); ++seed) {
     CAPTURE(seed);
-    REQUIRE(violation_in(seed).empty());
+    const std::string violation = violation_in(seed);
+    INFO(violation);
+    REQUIRE(violation.empty());
   }
 }
 
