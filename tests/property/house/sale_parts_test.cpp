@@ -137,6 +137,15 @@ class RandomStaff {
     count("the sale is divided", index && index->is_divided());
   }
 
+  void count_payments() {
+    for (const ledger::Statement& one : books_.store().documents().of_sale(sale_.stamp.sale))
+      for (const ledger::Payment& payment : one.payments) {
+        count("money is offset", payment.method == ledger::Method::offset && !payment.is_rebooking());
+        count("a lot is rebooked", payment.is_rebooking());
+        count("an invoice is netted", payment.method == ledger::Method::netting);
+      }
+  }
+
  private:
   static constexpr Paddle kBuyers = 12;
   static constexpr int kSellers = 8;
@@ -216,11 +225,6 @@ class RandomStaff {
     const ledger::Amount excess = random_.chance(0.3) ? ledger::balance_of(*one) + 500 : 0;
     sale_.send<ledger::Command>(
         ledger::RecordPayment{.document = one->document.number, .amount = excess, .allow_excess = excess > 0});
-    for (const ledger::Payment& payment : one->payments) {
-      count("money is offset", payment.method == ledger::Method::offset && !payment.is_rebooking());
-      count("a lot is rebooked", payment.is_rebooking());
-      count("an invoice is netted", payment.method == ledger::Method::netting);
-    }
   }
   void credit() {
     if (const auto one = any_document())
@@ -351,6 +355,7 @@ TEST_CASE("reading parts of a sale decides as reading all of it, whatever staff 
       CAPTURE(seed, step);
       REQUIRE_NOTHROW(staff.step());
     }
+    staff.count_payments();
   }
   for (const auto& [what, times] : seen) {
     INFO(what);
