@@ -23,6 +23,7 @@ class Format5(format_4_test.Format4):
 
     def test_a_cluster_is_founded_from_the_backup(self) -> None:
         super().test_a_cluster_is_founded_from_the_backup()
+        self.answer_to("ledger payouts mark-checked")
         self.continue_the_books()
 
     def continue_the_books(self) -> None:

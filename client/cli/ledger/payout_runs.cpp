@@ -202,7 +202,7 @@ void show_payout_run(Context& context, const TypedWords& typed) {
 }
 
 void export_payout_run(Context& context, const TypedWords& typed) {
-  const payouts::PayoutRun run = typed_payout_run(context, typed);
+  const payouts::PayoutRun run = need(staff::find_payout_run(context.cluster(), typed.number("RUN")));
   const std::string file = typed.has("--to") ? typed["--to"] : run.reference + (run.sepa ? ".xml" : ".csv");
   if (!file.ends_with(".xml") && !file.ends_with(".csv"))
     fail_with(Exit::usage, "--to: end the name with .xml or .csv");
