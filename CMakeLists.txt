@@ -1,7 +1,7 @@
 # Gavel. Presets (quick, release, dev, asan, tsan, fuzz) are in CMakePresets.json; the everyday commands are in the Makefile.
 # common/ is a library of its own, exported as gavel::base, gavel::wire, gavel::order, ...; whoever adds this directory to a
 # project of theirs (FetchContent) gets nothing else.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 file(STRINGS common/base/version.hpp version REGEX "kVersion = ")
 string(REGEX REPLACE ".*\"(.*)\".*" "\\1" version "${version}")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS common/base/version.hpp)
@@ -29,9 +29,11 @@ option(GAVEL_MUTANTS "Compile the injected bugs that tests turn on. Such a build
 option(GAVEL_RELATIVE_PATHS "Keep the paths of the source and build directories out of the programs" OFF)
 option(GAVEL_BENCH "Build the measuring programs" OFF)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # Gavel has no modules, and the scan would preprocess each file twice.
+include(tools/cmake/compiler.cmake)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
@@ -54,8 +56,8 @@ endif()
 # flags of their own. (Fuzzing is by clang, which words its warnings differently, as other people's compilers may.)
 add_compile_options(-Wall -Wextra)
 if(PROJECT_IS_TOP_LEVEL AND NOT GAVEL_FUZZ)
-  # By default, warnings are errors only with the compiler that CI uses (Debian 12's), which is known to print none.
-  string(COMPARE EQUAL "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION} ${CMAKE_SYSTEM_PROCESSOR}" "GNU 12.2.0 x86_64" as_in_ci)
+  # By default, warnings are errors only with the compiler that is known to print none.
+  string(COMPARE EQUAL "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION} ${CMAKE_SYSTEM_PROCESSOR}" "GNU 16.2.0 x86_64" as_in_ci)
   if(GAVEL_SANITIZE)  # A sanitizer's instrumentation makes GCC warn about paths that cannot run.
     set(as_in_ci OFF)
   endif()
@@ -63,10 +65,6 @@ if(PROJECT_IS_TOP_LEVEL AND NOT GAVEL_FUZZ)
   # In C++, only clang's -Wconversion includes sign conversions. Both compilers get GCC's meaning.
   add_compile_options(-Wpedantic -Wshadow -Wconversion $<$<CXX_COMPILER_ID:Clang>:-Wno-sign-conversion>
                       -Wnon-virtual-dtor $<$<BOOL:${GAVEL_WERROR}>:-Werror>)
-endif()
-
-if(NOT PROJECT_IS_TOP_LEVEL)  # At -O3, GCC 12 prints false warnings about std::string.
-  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
 endif()
 
 if(GAVEL_FUZZ)
@@ -77,11 +75,7 @@ if(GAVEL_FUZZ)
 elseif(GAVEL_SANITIZE STREQUAL "asan")
   set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    add_compile_definitions(__SANITIZE_ADDRESS__=1)  # GCC defines this itself.
     add_compile_options(-fsanitize-ignorelist=${PROJECT_SOURCE_DIR}/tests/ubsan.ignorelist)
-    if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15)  # These versions compile this check, but leave it off at run time.
-      add_compile_options(-fsanitize-address-use-after-return=never)
-    endif()
   endif()
 elseif(GAVEL_SANITIZE STREQUAL "tsan")
   set(sanitizers -fsanitize=thread)
@@ -106,9 +100,9 @@ add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp
 if(GAVEL_QUICK)
   add_compile_definitions(GAVEL_QUICK)
   string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")  # Otherwise, each start relocates every pointer, and UBSan adds millions.
-  find_program(GAVEL_LINKER NAMES ld.lld ld.gold)
-  if(GAVEL_LINKER MATCHES "ld\\.(lld|gold)$")
-    add_link_options(-fuse-ld=${CMAKE_MATCH_1})
+  find_program(GAVEL_LINKER ld.lld-22)
+  if(GAVEL_LINKER AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    add_link_options(--ld-path=${GAVEL_LINKER})
   endif()
 endif()
 

@@ -35,7 +35,7 @@ endif
 # The quick build prefers clang, which is faster without optimization. Each build directory remembers its compiler, WERROR and UNITS.
 chosen_cxx     = $(filter-out default undefined,$(origin CXX))
 quick_compiler = $(if $(chosen_cxx),,quick-compiler)
-compiler_quick = $(if $(chosen_cxx),,CXX=$$(command -v clang++ || echo c++))
+compiler_quick = $(if $(chosen_cxx),,CXX=$$(command -v clang++-22 || echo c++))
 
 # Builds other than the quick one need more memory for each compiler. A JOBS that the user sets applies to all of them.
 compilers = $(if $(filter-out file,$(origin JOBS))$(filter quick,$(1)),$(JOBS),$(shell tools/cmake/default-jobs 2500))
@@ -44,7 +44,7 @@ compilers = $(if $(filter-out file,$(origin JOBS))$(filter quick,$(1)),$(JOBS),$
 configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) \
             -D GAVEL_WHOLE_UNITS=$(if $(filter-out 0,$(WHOLE_UNITS)),ON,OFF) \
             $(if $(and $(OPTIMIZE_CORE),$(filter quick,$(1))),-D GAVEL_OPTIMIZE_CORE=$(OPTIMIZE_CORE)) >/dev/null \
-            || { echo 'If this system lacks what Gavel needs, add CONTAINER=1 to "make demo" or "make lab", or run "make image". See tools/docs/how-to/install.md.' >&2; exit 1; }
+            || { echo 'Gavel needs GCC 16, CMake 4.4 and the packages in tools/packages.txt. If this system lacks them, add CONTAINER=1 to "make demo" or "make lab", or run "make image". See tools/docs/how-to/install.md.' >&2; exit 1; }
 compile   = $(configure) && $(progress) cmake --build --preset $(1) -j $(compilers)
 
 # $(call targets,PRESET,TARGETS,OPTIONS) builds in build/PRESET, and links the programs among TARGETS into build/bin.
@@ -78,7 +78,7 @@ deps-tests:
 # What the tests of the pages and of client/js need from npm.
 modules = client/js/node_modules tests/web/node_modules
 $(modules): %/node_modules: %/package-lock.json | deps-tests
-	@cd $* && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && touch node_modules
+	@cd $* && npm ci --engine-strict --ignore-scripts --no-audit --no-fund --loglevel=error && touch node_modules
 modules: $(modules)
 
 deps-peers: ## install the systems that bench-peers compares
@@ -355,7 +355,7 @@ lint: slow_checks = clang-analyzer-*,performance-unnecessary-value-param
 lint: tidy ## check format, layers and new files (LINT_TIDY=1: all files)
 	@clang-format --dry-run -Werror $(sources)
 	@python3 tests/lint/architecture.py
-	@$(if $(LINT_TIDY),$(call compile,dev) && run-clang-tidy -quiet -p build/dev \
+	@$(if $(LINT_TIDY),$(call compile,dev) && run-clang-tidy-22 -quiet -p build/dev \
 	  -checks='$(slow_checks)' '$(CURDIR)/(common|node|client|tools)/')
 
 tidy: deps modules ## run the linters on new files (ONLY="common/wire node")

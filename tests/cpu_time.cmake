@@ -1,5 +1,5 @@
 # If the environment variable GAVEL_CPU_LOG names a file, each test appends its CPU time to it. .ci/run sets it.
-# CMake 3.29 could do this with CMAKE_TEST_LAUNCHER, but only for tests whose command is a target.
+# CMAKE_TEST_LAUNCHER could do this, but only for tests whose command is a target.
 if("$ENV{GAVEL_CPU_LOG}" STREQUAL "")
   return()
 endif()

@@ -1,6 +1,5 @@
 # The program `gavel-web`, with its pages inside.
 find_package(OpenSSL REQUIRED)
-find_package(SQLiteCpp REQUIRED)
 find_package(ZLIB REQUIRED)
 
 file(GLOB_RECURSE embedded CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} pages/* api/*.json ../js/src/*.js

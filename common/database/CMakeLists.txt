@@ -1,4 +1,6 @@
-find_package(SQLiteCpp REQUIRED)
+# Debian's SQLiteCpp links SQLite by a name that CMake has deprecated.
+cmake_diagnostic(SET CMD_AUTHOR IGNORE)
+find_package(SQLiteCpp REQUIRED GLOBAL)
 find_package(Threads REQUIRED)
 
 gavel_library(gavel_database .)

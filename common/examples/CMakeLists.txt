@@ -1,5 +1,6 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(GavelExamples LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 find_package(Gavel REQUIRED)
 add_executable(kv kv.cpp)
 target_link_libraries(kv PRIVATE gavel::group)

@@ -15,7 +15,7 @@ namespace gavel {
 class WorkerPool {
  public:
   /// A long task checks its token regularly.
-  using Task = std::function<void(const std::stop_token&)>;
+  using Task = std::move_only_function<void(const std::stop_token&)>;
 
   WorkerPool() : WorkerPool(1) {}
   explicit WorkerPool(std::size_t max_threads);

@@ -225,7 +225,7 @@ class Gateway {
   Guard guard_;
   Desk desk_;
   PasswordRequests passwords_{replicas_, placement_, passing_, front_.gathered};
-  StaffLog staff_log_{replicas_, placement_, passing_, front_.gathered, log_ins_};
+  StaffLog staff_log_{placement_, passing_, front_.gathered, log_ins_};
   ArchiveCache archives_{setup_, placement_};
   FileRequests files_{setup_, replicas_, placement_, guard_, front_.gathered, staff_log_, archives_};
   Archiver archiver_{setup_, replicas_, placement_, front_.gathered, files_.default_store()};

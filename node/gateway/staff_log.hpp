@@ -37,9 +37,8 @@ class StaffLog {
     std::vector<std::string> row_subjects = {};  ///< As in requests::LogEntry.
   };
 
-  StaffLog(const host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered,
-           LogIns& log_ins)
-      : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered), log_ins_(log_ins) {}
+  StaffLog(host::Placement& placement, Passing& passing, Gathered& gathered, LogIns& log_ins)
+      : placement_(placement), passing_(passing), gathered_(gathered), log_ins_(log_ins) {}
 
   /// The entry for a call to a group, if it needs one.
   std::optional<Entry> entry_for(Now now, const Actor& actor, const wire::Call& call, host::NodeEffects& effects);
@@ -76,7 +75,6 @@ class StaffLog {
   void add(Bytes command);
   std::optional<GroupId> accounts_group() const;
 
-  const host::Replicas& replicas_;
   host::Placement& placement_;
   Passing& passing_;
   Gathered& gathered_;

@@ -104,14 +104,14 @@ class BuildScripts(unittest.TestCase):
         self.write_program("docker", '[ $1 != buildx ] && echo Docker $DOCKER_BUILDKIT "$@"')
         self.assertRegex(self.make("demo"), "Docker 0 build .*--target lab-without-buildx")
 
-    def test_the_lab_is_built_only_after_a_change_and_pulls_its_base_once(self) -> None:
+    def test_the_lab_is_built_only_after_a_change_and_pulls_its_bases_once(self) -> None:
         shutil.copytree(ROOT / "tools/package", self.folder / "tools/package")
         self.write_program("engine", """\
 case "$*" in
   --version) echo "Docker version $VERSION" ;;
-  pull*) echo "$*" | tee base ;;
+  pull*) echo "$*" | tee -a bases ;;
   *inspect*gavel-lab) cat label ;;
-  *inspect*) test -e base ;;
+  *inspect*) grep -qF "$3" bases ;;
   build\\ *) echo "$*"; echo "${3#gavel.source=}" >label ;;
   run*) echo run ;;
 esac""")
@@ -121,7 +121,7 @@ esac""")
                                "tools/package/run-in-container demo 2>&1")
         for name in ("CMakeLists.txt", "CMakePresets.json", "Makefile", "common/a", "node/a", "client/a"):
             self.write(name)
-        self.assertRegex(run_demo(), r"\npull \S+/debian:\S+\nbuild .* --load .*\nrun\n$")
+        self.assertRegex(run_demo(), r"\npull \S+/debian:\S+\npull \S+/micromamba:\S+\nbuild .* --load .*\nrun\n$")
         self.write("tools/__pycache__/a.pyc")
         self.assertEqual(run_demo(), "run\n")
         self.write("node/a", "edited")

@@ -13,7 +13,6 @@ import os
 import pathlib
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -28,7 +27,6 @@ APART = ("tests/install/",)  # projects of their own, which include the installe
 ALONE = ("common/requests/table.cpp", "client/screen/terminal.cpp",  # Their macros change other headers.
          # The constants of sniffer_frames.hpp are ambiguous beside those of sniffer_bus.hpp.
          "tests/unit/tools/sniffer/sniffer_keeping_test.cpp", "tests/unit/tools/sniffer/sniffer_services_test.cpp")
-CLANG_TIDY = shutil.which("clang-tidy-22") or "clang-tidy"  # Version 22 is faster, because it skips system headers.
 HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
 MODULES = f"{ROOT}/tools/cluster:{ROOT}/tests/cluster"  # where Python programs have their modules
 
@@ -59,7 +57,7 @@ def new_files(below: list[str]) -> list[str]:
 
 def flags_of(commands: list[str]) -> list[str]:
     """The language, the definitions and the folders of headers of all that is compiled: every file can do with them."""
-    options = re.findall(r"-isystem \S+|-[DI]\S+|-std=\S+", " ".join(commands))
+    options = re.findall(r"-isystem \S+|-[DI]\S+|-std=\S+|--gcc-install-dir=\S+", " ".join(commands))
     return shlex.split(" ".join(dict.fromkeys(options)))
 
 
@@ -109,7 +107,7 @@ def tidy(files: list[str], flags: list[str]) -> str:
         source.write("".join(f'#include "{ROOT / name}"\n' for name in files))
         source.flush()
         only = json.dumps([{"name": name} for name in files])
-        said = subprocess.run([CLANG_TIDY, "--quiet", f"--config-file={ROOT / '.clang-tidy'}",
+        said = subprocess.run(["clang-tidy-22", "--quiet", f"--config-file={ROOT / '.clang-tidy'}",
                                "--header-filter=.*", f"--line-filter={only}", source.name, "--", *flags],
                               capture_output=True, text=True, check=False)
     if said.returncode == 0:

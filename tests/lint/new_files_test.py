@@ -9,7 +9,7 @@ import new_files
 
 BASE = "struct Base {\n  virtual ~Base() = default;\n  virtual void act() {}\n};\n"
 FAULT = "struct {name} : Base {{\n  virtual void act() {{}}\n}};\n"  # without "override"
-FLAGS = ["-std=c++20"]
+FLAGS = ["-std=c++23"]
 
 
 class NewFilesTest(unittest.TestCase):
@@ -54,8 +54,8 @@ class NewFilesTest(unittest.TestCase):
         self.assertEqual(new_files.check_python([self.write("good.py", "def act(x: int) -> int:\n    return x\n")]), "")
 
     def test_files_are_read_with_what_any_command_defines_or_includes(self) -> None:
-        commands = ["/usr/bin/c++ -DX -I/a -O2 -std=c++20 -o c.o -c /a/c.cpp", "/usr/bin/c++ -I/a -isystem /s -o d.o -c /a/d.cpp"]
-        self.assertEqual(new_files.flags_of(commands), ["-DX", "-I/a", "-std=c++20", "-isystem", "/s"])
+        commands = ["/usr/bin/c++ -DX -I/a -O2 -std=c++23 -o c.o -c /a/c.cpp", "/usr/bin/c++ -I/a -isystem /s -o d.o -c /a/d.cpp"]
+        self.assertEqual(new_files.flags_of(commands), ["-DX", "-I/a", "-std=c++23", "-isystem", "/s"])
 
 
 if __name__ == "__main__":

@@ -53,8 +53,8 @@ function(gavel_optimize_less target level)
     return()
   endif()
   target_compile_options(${target} PRIVATE ${level})
-  # GCC 13 and later imply these flags at -O2, and reject a precompiled header in a unit that lacks them.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  # GCC implies these flags at -O2, and rejects a precompiled header in a unit that lacks them.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     target_compile_options(${target} PRIVATE -munroll-only-small-loops -mvzeroupper)
   endif()
 endfunction()

@@ -1,10 +1,21 @@
 # `make image` builds this file, with the root of the source tree as its context. BASE is an image of Debian 12 or 13.
 ARG BASE=docker.io/library/debian:13-slim
+ARG MICROMAMBA=docker.io/mambaorg/micromamba:2
 
-# `make demo` and `make lab` use the first three stages, which hold the quick build of the bus.
-FROM $BASE AS lab-source
+FROM $MICROMAMBA AS toolchain
+USER root
+COPY tools/package/install-toolchain /
+RUN /install-toolchain /opt/toolchain && rm -rf "${MAMBA_ROOT_PREFIX:?}/pkgs"
+
+FROM $BASE AS builder
+COPY --from=toolchain /opt/toolchain /opt/toolchain
+RUN echo /opt/toolchain/gcc/lib >/etc/ld.so.conf.d/00-toolchain.conf && ldconfig
+ENV PATH=/opt/toolchain/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 WORKDIR /usr/src/gavel
 COPY tools/install-packages tools/packages.txt tools/
+
+# `make demo` and `make lab` use the next three stages, which hold the quick build of the bus.
+FROM builder AS lab-source
 RUN tools/install-packages tools/packages.txt programs quick-compiler lab lab-image && apt-get clean && rm -rf /var/lib/apt/lists/*
 COPY CMakeLists.txt CMakePresets.json Makefile ./
 COPY common common
@@ -26,9 +37,7 @@ RUN --mount=type=cache,id=gavel-ccache,target=/var/cache/ccache \
 ENV LANG=C.UTF-8 IN_LAB_IMAGE=1
 
 # A build context named "packages" replaces this stage with a folder of prebuilt packages.
-FROM $BASE AS packages
-WORKDIR /usr/src/gavel
-COPY tools/install-packages tools/packages.txt tools/
+FROM builder AS packages
 RUN tools/install-packages tools/packages.txt programs documents package
 COPY . .
 # A desktop's virtual machine often has many cores and little memory, so by default each compiler gets 2.5 GB.

@@ -1,5 +1,4 @@
 # The program `gavel-payment`. Everything but main() is a library, so that its parts can be tested without a process.
-find_package(SQLiteCpp REQUIRED)
 find_package(CURL REQUIRED)
 
 gavel_library(gavel_payment . stripe)

@@ -63,13 +63,13 @@ class StoreReader::ReadAhead {
 
   void start_more() {
     for (; !waiting_.empty() && started_.size() < kFilesInFlight; waiting_.pop_front()) {
-      const auto task = std::make_shared<std::packaged_task<ClusterResult<Bytes>()>>([this, hash = waiting_.front()] {
+      std::packaged_task task([this, hash = waiting_.front()](const std::stop_token& /*stop*/) {
         auto& client = clients_.at(WorkerPool::thread_index());
         if (!client) client = std::make_unique<FileClient>(settings_);
         return read_whole_file(*client, hash);
       });
-      started_[waiting_.front()] = task->get_future();
-      pool_.give([task](const std::stop_token& /*stop*/) { (*task)(); });
+      started_[waiting_.front()] = task.get_future();
+      pool_.give(std::move(task));
     }
   }
 

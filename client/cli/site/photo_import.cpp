@@ -79,11 +79,10 @@ class PhotoQueue {
 
   void queue_more() {
     while (queued_ < tasks_.size() && results_.size() < kMostAhead) {
-      const auto result = std::make_shared<std::promise<FileResult>>();
-      results_.push_back(result->get_future());
-      pool_.give([this, result, index = queued_++](const std::stop_token& /*stop*/) {
-        result->set_value(work(tasks_[index]));
-      });
+      std::packaged_task task(
+          [this, index = queued_++](const std::stop_token& /*stop*/) { return work(tasks_[index]); });
+      results_.push_back(task.get_future());
+      pool_.give(std::move(task));
     }
   }
 
@@ -100,9 +99,9 @@ class PhotoQueue {
   }
 
   Result<ScaledCopy> scale(const fs::path& file, const Bytes& hash) {
-    const auto task = std::make_shared<std::packaged_task<Result<ScaledCopy>()>>([&] { return scale_now(file, hash); });
-    auto scaled = task->get_future();
-    scalers_.give([task](const std::stop_token& /*stop*/) { (*task)(); });
+    std::packaged_task task([&](const std::stop_token& /*stop*/) { return scale_now(file, hash); });
+    auto scaled = task.get_future();
+    scalers_.give(std::move(task));
     return scaled.get();
   }
 

@@ -24,7 +24,7 @@ export class Gavel {
      * @param {string} [options.token] of an earlier log-in
      * @param {boolean} [options.cookie] for pages of the server itself: the log-in is a cookie, which no script sees
      * @param {boolean} [options.ordered] try the servers in the given order; implied by `cookie`, which is valid for one host only
-     * @param {any} [options.WebSocket] before Node 22: that of the package `ws`
+     * @param {any} [options.WebSocket] replaces the global class, for example with that of the package `ws`
      * @param {number} [options.patience] for how many milliseconds a call is tried again (15,000)
      */
     constructor(servers: string | string[], options?: {

@@ -58,15 +58,15 @@ void TimeNote::end(WallTime time) {
 
 void TimeNote::write(WallTime time) {
   if (writing_.valid() && writing_.wait_for(0s) != std::future_status::ready) return;
-  const auto task = std::make_shared<std::packaged_task<void()>>([this, text = text_of(time)] {
+  std::packaged_task task([this, text = text_of(time)](const std::stop_token& /*stop*/) {
     const int fd = ::open(file_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
     if (fd < 0) return;
     static_cast<void>(!::pwrite(fd, text.data(), text.size(), 0));
     ::close(fd);
   });
   try {
-    auto done = task->get_future();
-    worker_.give([task](const std::stop_token&) { (*task)(); });
+    auto done = task.get_future();
+    worker_.give(std::move(task));
     writing_ = std::move(done);
     kept_ = time;
   } catch (const std::system_error&) {  // no more threads: the next time, perhaps

@@ -94,6 +94,7 @@ async function unlinkAndSave(person, change) {
       t(
         'A colleague has just changed this address, and the old account is still linked. To unlink it, clear the user name under “Link an account”.',
       ),
+      { cause: error },
     );
   }
 }

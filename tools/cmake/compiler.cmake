@@ -1,0 +1,22 @@
+# Gavel needs GCC 16, or clang 22 with the standard library of GCC 16.
+
+# By itself, clang takes the standard library of the newest GCC in /usr, which need not be the default compiler.
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT CMAKE_CROSSCOMPILING)
+  execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc OUTPUT_STRIP_TRAILING_WHITESPACE)
+  cmake_path(GET libgcc PARENT_PATH gcc_folder)
+  string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${gcc_folder}")
+endif()
+
+block()
+  set(source [[
+    #include <version>
+    #if _GLIBCXX_RELEASE < 16 || (defined(__clang__) && __clang_major__ < 22)
+    #error
+    #endif
+    int main() {}]])
+  try_compile(is_recent SOURCE_FROM_VAR compiler.cpp source NO_CACHE)
+  if(NOT is_recent)
+    message(FATAL_ERROR "Cannot build Gavel with ${CMAKE_CXX_COMPILER} (${CMAKE_CXX_COMPILER_VERSION}). It needs GCC 16, or clang 22 "
+                        "with the standard library of GCC 16. Make GCC 16 the default g++, and delete the build directory.")
+  endif()
+endblock()
