@@ -56,12 +56,8 @@ endif()
 # flags of their own. (Fuzzing is by clang, which words its warnings differently, as other people's compilers may.)
 add_compile_options(-Wall -Wextra)
 if(PROJECT_IS_TOP_LEVEL AND NOT GAVEL_FUZZ)
-  # By default, warnings are errors only with the compiler that is known to print none.
-  string(COMPARE EQUAL "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION} ${CMAKE_SYSTEM_PROCESSOR}" "GNU 16.2.0 x86_64" as_in_ci)
-  if(GAVEL_SANITIZE)  # A sanitizer's instrumentation makes GCC warn about paths that cannot run.
-    set(as_in_ci OFF)
-  endif()
-  option(GAVEL_WERROR "Treat warnings as errors" ${as_in_ci})
+  # Off by default, because GCC's warnings depend on what it inlines, and so on the size of the translation units.
+  option(GAVEL_WERROR "Treat warnings as errors" OFF)
   # In C++, only clang's -Wconversion includes sign conversions. Both compilers get GCC's meaning.
   add_compile_options(-Wpedantic -Wshadow -Wconversion $<$<CXX_COMPILER_ID:Clang>:-Wno-sign-conversion>
                       -Wnon-virtual-dtor $<$<BOOL:${GAVEL_WERROR}>:-Werror>)
@@ -100,10 +96,7 @@ add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp
 if(GAVEL_QUICK)
   add_compile_definitions(GAVEL_QUICK)
   string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")  # Otherwise, each start relocates every pointer, and UBSan adds millions.
-  find_program(GAVEL_LINKER ld.lld-22)
-  if(GAVEL_LINKER AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    add_link_options(--ld-path=${GAVEL_LINKER})
-  endif()
+  add_link_options(${link_with_lld})
 endif()
 
 if(GAVEL_RELATIVE_PATHS)

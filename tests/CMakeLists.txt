@@ -50,9 +50,8 @@ gavel_add_precompiled(gavel_test_headers <filesystem> <fstream> <thread> <catch2
 target_link_libraries(gavel_test_headers PRIVATE gavel_catch2)
 target_compile_definitions(gavel_test_headers PRIVATE CATCH_CONFIG_FAST_COMPILE)
 
-find_program(GAVEL_LINKER NAMES ld.lld ld.gold)
-if(GAVEL_LINKER MATCHES "ld\\.(lld|gold)$" AND NOT GAVEL_SANITIZE)
-  add_link_options(-fuse-ld=${CMAKE_MATCH_1})
+if(NOT GAVEL_SANITIZE)
+  add_link_options(${link_with_lld})
 endif()
 
 function(gavel_use_catch name)
@@ -60,6 +59,7 @@ function(gavel_use_catch name)
   target_precompile_headers(${name} REUSE_FROM gavel_test_headers)
   target_compile_definitions(${name} PRIVATE CATCH_CONFIG_FAST_COMPILE)
   target_compile_options(${name} PRIVATE -Wno-parentheses)  # Catch2 turns it off, but GCC forgets that in a precompiled header
+  target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>)  # Catch2's macros use __COUNTER__.
   gavel_optimize_less(${name} -Og)
   gavel_unity(${name})
 endfunction()

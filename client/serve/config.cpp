@@ -103,12 +103,12 @@ constexpr auto kSettings = std::to_array<Setting>({
     {"users.caddy", Type::text, "", "caddy", true},
 });
 
-const Setting& setting_named(const std::string& name, const std::string& place = {}) {
+const Setting& setting_named(const std::string& name, std::string_view place = {}) {
   for (const Setting& setting : kSettings)
     if (setting.name == name) return setting;
   const std::string meant = nearest(name, Config::names());
-  fail_with(Exit::usage,
-            place + "unknown setting " + cli::harmless(name) + (meant.empty() ? "" : "; did you mean " + meant + "?"));
+  fail_with(Exit::usage, std::string(place) + "unknown setting " + cli::harmless(name) +
+                             (meant.empty() ? "" : "; did you mean " + meant + "?"));
 }
 
 /// Returns what the type expects, or nothing if the value fits. Errors never repeat a value, which may be a secret.

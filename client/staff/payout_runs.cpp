@@ -215,8 +215,10 @@ ClusterResult<Bytes> payout_file(cli::Cluster& cluster, const payouts::PayoutRun
   }
   auto checked = check_payout_run(cluster, run, !force);
   if (!checked && !(force && checked.error().kind == ErrorKind::unavailable)) return cli::fail(checked.error());
-  findings = checked ? *std::move(checked)
-                     : RunFindings{{"unchecked", true, 0, "the run was not checked: " + checked.error().message}};
+  if (checked)
+    findings = *std::move(checked);
+  else
+    findings = {{"unchecked", true, 0, "the run was not checked: " + checked.error().message}};
   if (const auto stop = std::ranges::find_if(findings, &RunFinding::stops); stop != findings.end() && !force) {
     const std::string subject = "cannot export payout run " + std::to_string(run.run);
     if (stop->problem == "unchecked")

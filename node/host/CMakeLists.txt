@@ -20,3 +20,4 @@ target_include_directories(gavel_host PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/genera
 target_link_libraries(gavel_host PUBLIC gavel_requests gavel_hosting gavel_order gavel_outbox gavel_sale_service gavel_services
                                         gavel_people gavel_ledger gavel_shop gavel_database gavel_store gavel_wire gavel_base
                                  PRIVATE gavel_totp gavel_unicode sodium icui18n icuuc)
+gavel_ignore_empty_optionals(gavel_host)

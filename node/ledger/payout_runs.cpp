@@ -44,7 +44,7 @@ WallTime time_of_payment(const PayoutRun& run, WallTime now) {
 class PayoutBook::Runs {
  public:
   Runs(SQLite::Database& database, shop::RowSum& sum, Store& store, Transfers& transfers, const Office& office,
-       ProceedsBook& proceeds, const PayoutBook& book)
+       ProceedsBook& proceeds, PayoutBook& book)
       : book_(book),
         store_(store),
         transfers_(transfers),

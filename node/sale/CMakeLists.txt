@@ -4,3 +4,4 @@ gavel_units(gavel_sale_service "billing|questions|obligations|ledger_link|[a-z]+
 add_library(gavel::sale_service ALIAS gavel_sale_service)
 target_link_libraries(gavel_sale_service PUBLIC gavel_accounting gavel_outbox gavel_auction)
 target_link_libraries(gavel_sale_service PUBLIC gavel_directory)
+gavel_ignore_empty_optionals(gavel_sale_service)

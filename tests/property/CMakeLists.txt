@@ -1,4 +1,9 @@
-gavel_add_tests_by_layer(property rapidcheck)
+add_library(gavel_rapidcheck INTERFACE)
+target_link_libraries(gavel_rapidcheck INTERFACE rapidcheck)
+# RapidCheck's templates use std::aligned_storage, and clang reports that despite their system header.
+target_compile_options(gavel_rapidcheck INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
+
+gavel_add_tests_by_layer(property gavel_rapidcheck)
 # Each instantiates code for many messages, which is enough for one translation unit.
 set_source_files_properties(wire_messages.cpp wire_service_messages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_link_libraries(property_wire PRIVATE sodium)

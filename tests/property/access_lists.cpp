@@ -34,7 +34,7 @@ class ListedHouse : public GuardedHouse {
   }
 
   void pause(GroupId group) {
-    tell(staff_, group, sale::Intervene{.action = sale::Action::pause, .reason = "a storm"});
+    tell(staff_, group, sale::Intervene{.lot = {}, .action = sale::Action::pause, .until = {}, .reason = "a storm"});
   }
 
   template <class Question>

@@ -20,3 +20,10 @@ block()
                         "with the standard library of GCC 16. Make GCC 16 the default g++, and delete the build directory.")
   endif()
 endblock()
+
+# The options that select lld, or none if it is missing. It links faster than GCC's linker.
+find_path(GAVEL_LLD_FOLDER ld.lld PATHS /usr/lib/llvm-22/bin NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
+set(link_with_lld "")
+if(GAVEL_LLD_FOLDER)
+  set(link_with_lld -B${GAVEL_LLD_FOLDER} -fuse-ld=lld)
+endif()

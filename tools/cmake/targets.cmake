@@ -131,3 +131,8 @@ function(gavel_precompile directory)
     gavel_precompile(${below})
   endforeach()
 endfunction()
+
+# After inlining, GCC 16 wrongly reports that an empty std::optional in these targets destroys an uninitialized value.
+function(gavel_ignore_empty_optionals target)
+  target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+endfunction()

@@ -197,7 +197,9 @@ class RandomStaff {
     }
   }
   std::uint32_t any_limit() { return static_cast<std::uint32_t>(random_.between(0, 3)); }
-  void bill() { run_batches(sale::IssueInvoices{.limit = any_limit(), .reissue = random_.chance(0.1)}, "billing"); }
+  void bill() {
+    run_batches(sale::IssueInvoices{.bidder = {}, .limit = any_limit(), .reissue = random_.chance(0.1)}, "billing");
+  }
   void settle() {
     run_batches(sale::IssueSettlements{.consignor = random_.chance(0.2) ? any_seller().name : "",
                                        .paid_only = random_.chance(0.4),
@@ -328,7 +330,7 @@ RowsRead rows_read_among(Paddle buyers) {
     for (Paddle left = buyers; left > 0; left -= 5) REQUIRE(passed.run(command).remaining == left - 5);
     return (books.rows_read() - before) / buyers;
   };
-  RowsRead rows{.per_invoice = rows_for_batches(sale::IssueInvoices{.limit = 5}),
+  RowsRead rows{.per_invoice = rows_for_batches(sale::IssueInvoices{.bidder = {}, .limit = 5}),
                 .per_settlement = rows_for_batches(sale::IssueSettlements{.net = true, .limit = 5})};
 
   const std::uint64_t before = books.rows_read();

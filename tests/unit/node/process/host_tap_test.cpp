@@ -68,7 +68,7 @@ TEST_CASE("the explanation of a malformed call names the field, and never a valu
   using namespace std::string_literals;
   const auto explained = [](const Bytes& body, wire::CallKind kind = wire::CallKind::command) {
     return gateway::explain_malformed_call(
-        {.kind = kind, .session = SessionId{1}, .number = RequestNumber{1}, .body = body});
+        {.group = {}, .kind = kind, .session = SessionId{1}, .number = RequestNumber{1}, .body = body});
   };
   const Bytes bid = "\x92\xcc\x98\x92\xc4\x01z";
   CHECK(explained(bid + "\x92\x4d\xc4\x03" + "EUR").empty());
@@ -85,7 +85,8 @@ TEST_CASE("the explanation of a malformed call names the field, and never a valu
 }
 
 TEST_CASE("every corruption of a frame that the gateway refuses has an explanation") {
-  const Bytes valid = wire::seal({.cluster = "lab"}, wire::Call{.id = 7, .group = GroupId{9}, .body = "body"});
+  const Bytes valid = wire::seal({.cluster = "lab", .group = {}, .from = {}, .incarnation = {}},
+                                 wire::Call{.id = 7, .group = GroupId{9}, .session = {}, .number = {}, .body = "body"});
   std::size_t refused = 0;
   for (std::size_t at = 0; at < valid.size(); ++at)
     for (int byte = 0; byte < 256; ++byte) {

@@ -44,7 +44,8 @@ void check_pages_against_single_lots(const Saleroom& room, PageReader reader) {
     INFO("lot " << lot.number);
     CHECK((wire::encode(lot.story.value()) == wire::encode(reply_of(remote.call(AskStory{lot.number})))));
     const Bids history = reply_of(remote.bids(lot.number, false));
-    CHECK((wire::encode(lot.bids) == wire::encode(history.at_prices ? Bids{.at_prices = true} : history)));
+    CHECK((wire::encode(lot.bids) ==
+           wire::encode(history.at_prices ? Bids{.bids = {}, .voided = {}, .at_prices = true} : history)));
     if (Bids book = reply_of(remote.bids(lot.number, true)); !book.bids.empty())
       books.push_back(wire::encode(LotOnPage{.number = lot.number, .bids = std::move(book)}));
   }
