@@ -39,19 +39,19 @@ constexpr std::array kPolledEvents{"refund.created",         "refund.updated",  
 
 /// The words of a file, each of which must start with one of the prefixes. No message repeats a secret.
 Result<std::vector<std::string>> read_words(const std::string& option, const std::string& path,
-                                            const std::vector<std::string>& prefixes) {
+                                            std::initializer_list<std::string_view> prefixes) {
   const auto bytes = read_bounded_file(path);
   if (!bytes) return fail(option + ": " + bytes.error().message);
   std::istringstream file(*bytes);
   std::vector<std::string> words;
   const auto invalid = [&] {
-    return fail(option + " " + path + ": the file must contain only a secret that starts with " + prefixes.front() +
-                ". Copy it from the Stripe dashboard");
+    return fail(option + " " + path + ": the file must contain only a secret that starts with " +
+                std::string(*prefixes.begin()) + ". Copy it from the Stripe dashboard");
   };
   for (std::string word; file.width(1024), file >> word;) {
     if (words.empty() && word.starts_with("\xef\xbb\xbf")) word.erase(0, 3);
     const bool is_visible = std::ranges::all_of(word, [](char c) { return c > ' ' && c < '\x7f'; });
-    const auto starts = [&word](const std::string& one) { return word.starts_with(one) && word.size() > one.size(); };
+    const auto starts = [&word](std::string_view one) { return word.starts_with(one) && word.size() > one.size(); };
     if (!is_visible || std::ranges::none_of(prefixes, starts)) return invalid();
     words.push_back(word);
   }
