@@ -296,6 +296,7 @@ class Rehearsal(HouseBackupTest):
         real = self.directory / "real"
         self.open_house(f"--set files.store={real}/store --set backups.folder={real}/backups --set backups.keep=1")
         self.wait_for_store(real / "store")
+        until("the node has recorded that it reads the store", lambda: any(real.glob("store/readers/*")))
         self.back_up()
         before = contents_of(real)
         self.house = house = Served(self, "south")
