@@ -104,11 +104,13 @@ class ServiceTest(MembersTest):
             self.assertEqual(self.members[name].ask("members " + " ".join(self.addresses("abcde"))), "ok")
         for name in "abcde":
             self.matching(name, "status", r"^term \d+(?:; \S+ (?:leader|follower) up lag \d+){5}$")
-        for name in "ab":
+        # A client learns addresses only when it connects, so the first clients need a member that has not moved.
+        *stopped, survivor = leader + "abc".replace(leader, "")
+        for name in stopped:
             self.members[name].end()
-        serve("cde")
-        self.matching("e", "status", r"a\.test:\d+ follower down")
-        for name in "ab":
+        serve(survivor + "de")
+        self.matching("e", "status", rf"{leader}\.test:\d+ follower down")
+        for name in stopped:
             self.start(name, "abcde")
         serve("abcde")
 
