@@ -9,8 +9,10 @@ endif()
 
 block()
   set(source [[
+    #if __has_include(<version>)
     #include <version>
-    #if _GLIBCXX_RELEASE < 16 || (defined(__clang__) && __clang_major__ < 22)
+    #endif
+    #if (defined(_GLIBCXX_RELEASE) && _GLIBCXX_RELEASE < 16) || (defined(__clang__) && __clang_major__ < 22)
     #error
     #endif
     int main() {}]])
