@@ -104,6 +104,7 @@ def units(new: list[str]) -> list[list[str]]:
 def tidy(files: list[str], flags: list[str]) -> str:
     """What clang-tidy says of these files, and of no other."""
     with tempfile.NamedTemporaryFile("w", suffix=".cpp") as source:
+        source.write("#include <cstdint>\n")  # Debian 12's SQLiteCpp omits it. The build has it in the precompiled headers.
         source.write("".join(f'#include "{ROOT / name}"\n' for name in files))
         source.flush()
         only = json.dumps([{"name": name} for name in files])
