@@ -1,9 +1,13 @@
 # Somebody else's projects build on the library, with flags of their own: on the installed one, and on these sources.
+set(flags ${sanitizers} ${use_default_gcc})
+if(use_default_gcc)
+  list(APPEND flags -Wl,-rpath,${gcc_folder} -Wno-unused-command-line-argument)
+endif()
 function(gavel_add_install_test name script label)
   add_test(NAME ${name}
            COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D BUILD=${PROJECT_BINARY_DIR}
                    -D SCRATCH=${CMAKE_CURRENT_BINARY_DIR}/${script} -D COMPILER=${CMAKE_CXX_COMPILER}
-                   -D "FLAGS=${sanitizers}" -P ${CMAKE_CURRENT_SOURCE_DIR}/${script}.cmake)
+                   -D "FLAGS=${flags}" -P ${CMAKE_CURRENT_SOURCE_DIR}/${script}.cmake)
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 300)
 endfunction()
 

@@ -4,7 +4,9 @@
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT CMAKE_CROSSCOMPILING)
   execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc OUTPUT_STRIP_TRAILING_WHITESPACE)
   cmake_path(GET libgcc PARENT_PATH gcc_folder)
-  string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${gcc_folder}")
+  set(use_default_gcc --gcc-install-dir=${gcc_folder})
+  string(APPEND CMAKE_CXX_FLAGS " ${use_default_gcc}")
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -Wl,-rpath,${gcc_folder}")
 endif()
 
 block()
