@@ -1,4 +1,4 @@
-// Since C++20, each translation unit compiles its own copy of std::string. The quick build's tests would spend a third of
+// Each translation unit compiles its own copy of std::string. The quick build's tests would spend a third of
 // their time in those unoptimized copies, so its precompiled headers refer to the optimized one in strings.cpp.
 #pragma once
 

@@ -54,7 +54,7 @@ function(gavel_optimize_less target level)
   endif()
   target_compile_options(${target} PRIVATE ${level})
   # GCC implies these flags at -O2, and rejects a precompiled header in a unit that lacks them.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND CMAKE_CXX_FLAGS_RELWITHDEBINFO MATCHES "-O2")
     target_compile_options(${target} PRIVATE -munroll-only-small-loops -mvzeroupper)
   endif()
 endfunction()

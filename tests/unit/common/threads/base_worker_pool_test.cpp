@@ -30,6 +30,7 @@ TEST_CASE("a pool with one thread runs its tasks in order, and an urgent task fi
   pool.give_first(append('a'));
   queued.count_down();
   done.wait();
+  REQUIRE(done.try_wait());  // wait() can synchronize inside libstdc++, which ThreadSanitizer does not see.
   CHECK(order == "abc");
 }
 
