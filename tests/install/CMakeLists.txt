@@ -3,6 +3,7 @@ set(flags ${sanitizers} ${use_default_gcc})
 if(use_default_gcc)
   list(APPEND flags -Wl,-rpath,${gcc_folder} -Wno-unused-command-line-argument)
 endif()
+list(JOIN flags " " flags)  # A list would become several arguments of the test's command.
 function(gavel_add_install_test name script label)
   add_test(NAME ${name}
            COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D BUILD=${PROJECT_BINARY_DIR}

@@ -1,5 +1,4 @@
 # Builds a project that fetches the sources, and runs what comes of it.
-string(REPLACE ";" " " FLAGS "${FLAGS}")
 file(REMOVE_RECURSE ${SCRATCH})
 foreach(step IN ITEMS
         "-S;${SOURCE}/tests/install/fetched;-B;${SCRATCH};-G;Ninja;-DGAVEL=${SOURCE};-DCMAKE_CXX_COMPILER=${COMPILER};-DCMAKE_CXX_FLAGS=${FLAGS}"

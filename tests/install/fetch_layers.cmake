@@ -1,5 +1,4 @@
 # Builds a service on the fetched sources without the auction house's messages, and then a program that needs them.
-string(REPLACE ";" " " FLAGS "${FLAGS}")
 file(REMOVE_RECURSE ${SCRATCH})
 
 function(run)

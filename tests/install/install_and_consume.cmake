@@ -1,5 +1,4 @@
 # Installs the library of BUILD into a new prefix, then builds a consumer and the examples against it, and runs the consumer.
-string(REPLACE ";" " " FLAGS "${FLAGS}")
 file(REMOVE_RECURSE ${SCRATCH})
 set(options -G Ninja -DCMAKE_PREFIX_PATH=${SCRATCH}/prefix -DCMAKE_CXX_COMPILER=${COMPILER} "-DCMAKE_CXX_FLAGS=${FLAGS}")
 
