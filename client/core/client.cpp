@@ -625,6 +625,7 @@ void Client::on(TimePoint now, const wire::Welcome& welcome) {
   if (former_clusters_.contains(welcome.cluster))
     return on_refusal(now, welcome.name + " belongs to the old cluster, which was replaced by a restore from a backup");
   learn_cluster(welcome.cluster);
+  if (!options_.only_given) gateways_.set_members(welcome.gateways);
   if (link_ != Link::connecting) return;
   link_ = Link::welcomed;
   gateway_uid_ = welcome.node;
@@ -634,7 +635,6 @@ void Client::on(TimePoint now, const wire::Welcome& welcome) {
   sent_on_to_.clear();
   redirected_ = 0;
   all_full_.clear();
-  if (!options_.only_given) gateways_.set_members(welcome.gateways);
   note(NoteKind::welcomed, gateway_name_ + " at " + endpoint_);
   pinged_ = now;
   send_credential();

@@ -628,12 +628,16 @@ class Client:
             self._leave("it belongs to another cluster, or the cluster was restored from a backup", quietly=True)
             return Refused(self._problem + (f". {_CHOOSE_AGAIN}" if cluster.is_saved else ""))
         cluster.id, self.gateway, self._was_welcomed, self._redirects = cluster_id, _text(name) or address, True, 0
-        # Known gateways keep their order, so that two faulty ones cannot pass the client back and forth.
-        others = [_address(_text(gateway)) for gateway in gateways]
-        cluster.prefer([address, *(other for other in others if other not in cluster.addresses)])
+        self._add_gateways(gateways)
         self._send_credential()
         self._note(f"connected to {self.gateway}")
         return None
+
+    def _add_gateways(self, gateways: list[bytes]) -> None:
+        """Known gateways keep their order, so that two faulty ones cannot pass the client back and forth. The connected one is first."""
+        known = self._cluster.addresses
+        others = [_address(_text(gateway)) for gateway in gateways]
+        self._cluster.prefer([known[0], *(other for other in others if other not in known)])
 
     def _ask_for_key(self, address: str) -> tuple[bool, _Key | None]:
         """Returns whether the node responded, and the public key that it requires. Anyone could send that, so it is not trusted."""
@@ -677,6 +681,8 @@ class Client:
             self._cluster.prefer([_address(_text(gateway)) for gateway in fields[0]])
             time.sleep(min(max(fields[1] / 1e6, 0.05), 1))
             return None
+        if kind == _WELCOME and self.gateway:  # A node has joined or moved.
+            self._add_gateways(fields[2])
         if kind == _PUSHED and (watch := self._watches.get((fields[0], fields[4]))) and fields[1:3] > watch.place and not watch.has_gap:
             watch.place = fields[1:3]
             watch.events.append(Reply(fields[1], fields[3]))

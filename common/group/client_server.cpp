@@ -108,18 +108,21 @@ void ClientServer::greet(TimePoint at, BytesView routing_id, const wire::Hello& 
   if (hello.for_visitors) return refuse(routing_id, not_understood("a library group serves no web server"), level);
   if (level < wire::kUnavailableSince)
     return refuse(routing_id, not_understood("a client must announce feature level 3 or higher"), level);
+  front_.update_clients(welcome(), Out{*this});
   if (front_.clients.welcome(at, routing_id, hello, level) == nullptr)
     return refuse(routing_id, Front::too_many_clients(), level);
+  front_.send(routing_id, welcome(), level, Out{*this});
+}
+
+wire::Welcome ClientServer::welcome() const {
   std::vector<std::string> members{attendance_.seats().own().at.client};
   for (const Seat& seat : attendance_.seats().all())
     if (seat.resolved() && seat.at.client != members.front()) members.push_back(seat.at.client);
-  front_.send(routing_id,
-              wire::Welcome{.node = self_,
-                            .name = settings_.self,
-                            .gateways = std::move(members),
-                            .level = kLevel,
-                            .cluster = ClusterId{attendance_.group().value}},
-              level, Out{*this});
+  return {.node = self_,
+          .name = settings_.self,
+          .gateways = std::move(members),
+          .level = kLevel,
+          .cluster = ClusterId{attendance_.group().value}};
 }
 
 // The owner ID omits the key, so that sessions survive a key rotation.
@@ -290,6 +293,7 @@ void ClientServer::send() {
   if (at >= upkeep_at_) {
     upkeep_at_ = at + gateway::kDelayReportInterval;
     front_.forget_idle(at);
+    front_.update_clients(welcome(), Out{*this});
     front_.release_waiters(
         at, [&](GroupId) { return unavailability(at); },
         [this](const Client&, BytesView routing_id, wire::Answer&& response) {

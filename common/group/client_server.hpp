@@ -60,6 +60,7 @@ class ClientServer {
 
   const bus::Lock* lock_for(BytesView key) const;
   void greet(TimePoint at, BytesView routing_id, const wire::Hello& hello, Level level);
+  wire::Welcome welcome() const;
   void on(const Sender& sender, const wire::Credential& credential);
   void on(const Sender& sender, const wire::Watch& watch);
   void take(const Sender& sender, std::span<wire::Call> calls);

@@ -5,6 +5,7 @@
 // Nothing here is replicated. If the process dies, its clients continue elsewhere under the same request numbers.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -226,6 +227,18 @@ class Front {
     out(routing_id, wire::seal(envelope_, message, level));
   }
 
+  /// Repeats Welcome if it names a new host or identity, so that connected clients can fail over to a host that has
+  /// joined or moved. Call it regularly, and before a new client gets `welcome`.
+  template <class Out>
+  void update_clients(const wire::Welcome& welcome, const Out& out) {
+    if (welcome.cluster == welcome_.cluster && welcome.gateways == welcome_.gateways) return;
+    const wire::Welcome previous = std::exchange(welcome_, welcome);
+    const auto is_known = [&](const std::string& host) { return std::ranges::contains(previous.gateways, host); };
+    if (welcome.cluster == previous.cluster && std::ranges::all_of(welcome.gateways, is_known)) return;
+    for (const auto& [routing_id, client] : clients.all())
+      if (client.level > kFirstLevel) send(routing_id, welcome, client.level, out);
+  }
+
   /// Sends a frame from `gathered`, whose responses already fit their client's level.
   template <class Out>
   void send_answers(BytesView routing_id, const wire::ToClient& answers, const Out& out) const {
@@ -241,6 +254,7 @@ class Front {
 
  private:
   wire::Envelope envelope_;
+  wire::Welcome welcome_;  ///< Every client above level 1 knows these hosts and this identity.
 };
 
 }  // namespace gavel::gateway

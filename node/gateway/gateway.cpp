@@ -163,6 +163,7 @@ void Gateway::greet(Now now, BytesView routing_id, const wire::Hello& hello, Lev
       return send(routing_id, *elsewhere, effects);
     }
   }
+  greet_again(now, effects);
   auto* client = front_.clients.welcome(now.at, routing_id, hello, level);
   if (!client) return refuse(routing_id, Front::too_many_clients(), effects, level);
   if (is_new) guard_.identify(*client);
@@ -177,8 +178,7 @@ wire::Welcome Gateway::welcome(Now now) const {
 }
 
 void Gateway::greet_again(Now now, host::NodeEffects& effects) {
-  for (const auto& [routing_id, client] : front_.clients.all())
-    if (client.level > kFirstLevel) send(routing_id, welcome(now), effects, client.level);
+  front_.update_clients(welcome(now), ClientOutlet{effects, counters_});
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects) {
@@ -755,6 +755,7 @@ void Gateway::on_unreachable(BytesView routing_id) {
 
 void Gateway::run(Now now, host::NodeEffects& effects) {
   if (placement_.settled(now.at)) led_ = now.at;
+  greet_again(now, effects);
   end_watches(effects);
   report_delays(now, effects);
   passing_.run(now.at);

@@ -64,7 +64,7 @@ class Gateway {
   /// Brings observed groups back for watchers, forgets idle clients, and sends those who stay away, a few at a time,
   /// while the directory wants this node drained or others have fewer.
   void run(Now now, host::NodeEffects& effects);
-  /// The node has learned of which cluster it is, and its clients are to know.
+  /// Sends Welcome again if the node has learned its cluster's identity, or the address of another node.
   void greet_again(Now now, host::NodeEffects& effects);
   /// The node is about to end: sends all who stay to other gateways.
   void leave(Now now, host::NodeEffects& effects);

@@ -104,13 +104,11 @@ class ServiceTest(MembersTest):
             self.assertEqual(self.members[name].ask("members " + " ".join(self.addresses("abcde"))), "ok")
         for name in "abcde":
             self.matching(name, "status", r"^term \d+(?:; \S+ (?:leader|follower) up lag \d+){5}$")
-        # A client learns addresses only when it connects, so the first clients need a member that has not moved.
-        *stopped, survivor = leader + "abc".replace(leader, "")
-        for name in stopped:
+        for name in "ab":
             self.members[name].end()
-        serve(survivor + "de")
-        self.matching("e", "status", rf"{leader}\.test:\d+ follower down")
-        for name in stopped:
+        serve("cde")
+        self.matching("e", "status", r"a\.test:\d+ follower down")
+        for name in "ab":
             self.start(name, "abcde")
         serve("abcde")
 

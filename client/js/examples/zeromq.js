@@ -85,8 +85,6 @@ class Client {
       if (!welcome) continue;
       this.wasWelcomed = true;
       this.roundTrip = (Date.now() - began) / 3;
-      // Known gateways keep their order, so that two faulty ones cannot pass the client back and forth.
-      this.gateways.splice(1, 0, ...welcome[2].map(text).filter((/** @type {string} */ one) => !this.gateways.includes(one)));
       if (welcome[3] >= 2) await this.send(Kind.Credential, [this.secret]);
       await this.repeatWatch();
       return;
@@ -100,7 +98,11 @@ class Client {
       const [, , , , , kind, fields] = unpack(frame);
       const answers = kind === Kind.Answer ? [fields] : kind === Kind.Answers ? fields[0] : [];
       for (const answer of answers) this.waiting.get(Number(answer[0]))?.(answer);
-      if (kind === Kind.Welcome) this.waiting.get(0)?.(fields);
+      if (kind === Kind.Welcome) {
+        // Known gateways keep their order, so that two faulty ones cannot pass the client back and forth.
+        this.gateways.splice(1, 0, ...fields[2].map(text).filter((/** @type {string} */ one) => !this.gateways.includes(one)));
+        this.waiting.get(0)?.(fields);
+      }
       if (kind === Kind.Refused) this.refusal = text(fields[0]);
       if (kind === Kind.Refused || kind === Kind.Redirect) for (const resolve of this.waiting.values()) resolve();
       if (kind === Kind.Pong) this.hasPong = true;

@@ -103,6 +103,16 @@ TEST_CASE("client: only the chosen cluster receives the login and the requests")
   CHECK(s.probes > 0);
 }
 
+TEST_CASE("client: it fails over to a gateway that only a repeated Welcome has named") {
+  Script s({kA});
+  s.client.query(s.now, kGroup, "show", 5s);
+  s.welcome({kA});
+  s.say(wire::Welcome{Uid{1}, "one", {kA, kB}, kLevel});
+  s.lose();
+  s.pass(10ms);
+  CHECK(s.connects.back() == kB);
+}
+
 TEST_CASE("client: a node of a release before 1.7.0 gets no request, and the error says to upgrade it") {
   Script s({kA});
   const CallId ask = s.client.query(s.now, kGroup, "show", 100ms);
