@@ -265,8 +265,6 @@ std::string Gateway::slow_disk_suffix(Now now, GroupId group) const {
 }
 
 void Gateway::report_delays(Now now, host::NodeEffects& effects) {
-  if (now.at < next_delay_report_) return;
-  next_delay_report_ = now.at + kDelayReportInterval;
   if (!cluster::broken(cluster::Mistake::holds_waiting_clients)) release_waiting_clients(now);
   if (mesh_.any_disk_is_slow(now.at)) report_slow_disks(now, effects);
 }
@@ -755,9 +753,12 @@ void Gateway::on_unreachable(BytesView routing_id) {
 
 void Gateway::run(Now now, host::NodeEffects& effects) {
   if (placement_.settled(now.at)) led_ = now.at;
-  greet_again(now, effects);
   end_watches(effects);
-  report_delays(now, effects);
+  if (now.at >= next_report_) {
+    next_report_ = now.at + kDelayReportInterval;
+    greet_again(now, effects);
+    report_delays(now, effects);
+  }
   passing_.run(now.at);
   accounts_watch_.run(now, site_reports_.all_down(now.at), effects);
   ledger_.tick();

@@ -234,7 +234,7 @@ class Gateway {
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader
-  TimePoint next_delay_report_ = kLongAgo;
+  TimePoint next_report_ = kLongAgo;
   /// A call counts as waited for as long as one who made it is here.
   Calls::IsHere is_here_ = [this](const Bytes& routing_id) { return find(routing_id) != nullptr; };
 };
