@@ -206,6 +206,8 @@ class DroppedBroadcasts(LaptopsTest):
             self.machines.filter(laptop, "iifname eth0 udp dport 7420 drop")
         self.start(1, "make node FIRST=1")
         self.assertIn("has another one", self.run_on(2, f"make node JOIN={self.at(1)}", code=2, typed=self.unused_join_code()))
+        self.assertIn(f"run `make node CLUSTER=gavel JOIN={self.at(1)}`",
+                      self.run_on(2, f"make node CLUSTER=red JOIN={self.at(1)}", code=2, typed=self.join_code()))
         second = self.start(2, f"make node JOIN={self.at(1)}", typed=self.join_code())
         self.run_on(2, "gavel health --wait 60s --expect 2")
         self.assertIn("--node", self.run_on(CLIENT, "gavel cluster use --duration 1.2s", code=5))

@@ -20,6 +20,7 @@ from processes import Failure, plain_environment
 
 BEACON, PROBE, KEY_SHOWN = 50, 51, 54
 BEACON_PORT = 7420
+CLUSTER_NAME = rb"[\w.-]+"
 LISTEN_SECONDS = 2.5  # Each node sends a beacon every second.
 
 
@@ -54,10 +55,12 @@ def clusters_by_key(wanted: str, cluster: str, join: str) -> dict[str, str]:
     found = {}
     for node in filter(None, join.split(",")):
         with contextlib.suppress(OSError, ValueError, LookupError, struct.error), zmtp.Peer(node, timeout=1) as peer:
-            peer.send(zmtp.sealed(PROBE, [], cluster.encode()))
-            *_, kind, fields = zmtp.unpack(peer.receive()[-1])
-            if kind == KEY_SHOWN:
-                found[re.findall(r"(?m)^fingerprint (\S+)", fields[0].decode())[0]] = cluster
+            name = cluster.encode()
+            for _ in range(2):  # A node of another cluster refuses the first probe, and its refusal has the right name.
+                peer.send(zmtp.sealed(PROBE, [], name))
+                _, name, _, _, _, kind, fields = zmtp.unpack(peer.receive()[-1])
+            if kind == KEY_SHOWN and re.fullmatch(CLUSTER_NAME, name):
+                found[re.findall(r"(?m)^fingerprint (\S+)", fields[0].decode())[0]] = name.decode()
     with contextlib.suppress(OSError), socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as udp:
         udp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         udp.bind(("", BEACON_PORT))
@@ -65,7 +68,7 @@ def clusters_by_key(wanted: str, cluster: str, join: str) -> dict[str, str]:
         while wanted not in found and (left := deadline - time.monotonic()) > 0 and select.select([udp], [], [], left)[0]:
             with contextlib.suppress(ValueError, TypeError, LookupError, AttributeError, RecursionError, struct.error):
                 _, name, _, _, _, kind, fields = zmtp.unpack(udp.recv(1024))
-                if kind == BEACON and fields[6] and re.fullmatch(rb"[\w.-]+", name):
+                if kind == BEACON and fields[6] and re.fullmatch(CLUSTER_NAME, name):
                     found.update({key.decode(): name.decode() for key, _ in zmtp.unpack(fields[8])[3]})
     return found
 
@@ -75,7 +78,8 @@ def check_against_network(code: JoinCode, cluster: str, join: str) -> None:
     found = clusters_by_key(code.fingerprint, cluster, join)
     name = found.get(code.fingerprint)
     if name and name != cluster:
-        raise Failure(f"that join code belongs to the cluster '{name}', and not to '{cluster}'. To join it, run `make node CLUSTER={name}`")
+        command = f"make node CLUSTER={name}" + (f" JOIN={join}" if join else "")
+        raise Failure(f"that join code belongs to the cluster '{name}', and not to '{cluster}'. To join it, run `{command}`")
     if not name and cluster in found.values():
         raise Failure(f"that join code is valid, but the cluster '{cluster}' on this network has another one. "
                       "Check that your first node is running, and use the code that it printed last")
