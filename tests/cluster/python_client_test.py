@@ -161,6 +161,31 @@ class Failover(ClientTest):
                          ["accepted: 25.50 EUR", "bid 1: 25.50 EUR by python", *(f"bid {n}: {20 * n}.00 EUR by ben" for n in (2, 3, 4))])
 
 
+class Growth(ClientTest):
+    NODES = 1
+
+    def test_fails_over_to_a_later_node(self) -> None:
+        """a Python client that knows one address fails over to the nodes that joined after it had connected"""
+        first, gone = self.cluster.node(1), self.directory / "gone"
+        program, output = self.start_program("/usr/bin/python3", "-u", "-c", textwrap.dedent(f"""
+            import bid, gavel, os, time
+            with gavel.Client(nodes=["{first.address()}"], timeout={PATIENCE}) as client:
+                while True:
+                    is_last = os.path.exists("{gone}")
+                    bid.find_auction(client, "{self.auction()}")
+                    print(client.gateway)
+                    if is_last:
+                        break
+                    time.sleep(0.2)"""))
+        wait_until("it has connected", lambda: "n1" in output.read_text(), PATIENCE)
+        self.cluster.wait_serving([self.cluster.add_node() for _ in range(2)], PATIENCE)
+        self.client.wait_for_voters("directory", ["n1", "n2", "n3"], PATIENCE)
+        self.kill(first)
+        gone.touch()
+        self.assertEqual(program.wait(PATIENCE), 0, output.read_text())
+        self.assertIn(output.read_text().split()[-1], ("n2", "n3"))
+
+
 @no_faults
 class OneNode(ClientTest):
     NODES = 1
