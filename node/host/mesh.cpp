@@ -443,7 +443,9 @@ Level Mesh::level_of(Uid uid, Incarnation incarnation) const {
 }
 
 std::vector<std::string> Mesh::gateways(TimePoint at, Level least) const {
-  std::vector<std::string> out{setup_.endpoints.client};
+  std::vector<std::string> out;
+  out.reserve(peers_.size() + 1);
+  out.push_back(setup_.endpoints.client);
   for (const bool lately : {true, false})
     for (const auto& [uid, peer] : peers_)
       if ((at <= heard(uid) + 2s) == lately && peer.member && !peer.endpoints.client.empty() && !is_behind(uid, least))
