@@ -143,6 +143,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   await claim('a repeated import keeps its consignors, stops at a missing file, and survives a network drop', async () => {
     await fillIn(page, 'Add consignors to People');
+    await shows(page, '#notice', /^Done ?$/);
     const before = await catalogue();
     await openImport();
     await chooseFolder('day1', 'IMG.png');
