@@ -24,10 +24,10 @@ if(EXISTS /sys/fs/cgroup/memory.max)
 endif()
 math(EXPR memory_per_core "${memory} / ${cores}")
 
-# The largest unit needs about 1.2 GiB with clang at -O0, and 3.2 GiB with GCC at -O2.
+# The largest unit needs about 1.8 GiB with clang at -O0, and 4.6 GiB with GCC at -O2.
 set(large_unit_memory 5000)
 if(GAVEL_QUICK AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT sanitizers)
-  set(large_unit_memory 1800)
+  set(large_unit_memory 2500)
 endif()
 set(large_units OFF)
 if(GAVEL_UNITY AND NOT GAVEL_FUZZ)
