@@ -30,8 +30,9 @@ set(threaded_cluster_tests
     # The node: log writer, scrubbers, database workers, password hashing, metrics, file store and archives
     corruption_test databases_test death_test.Death.test_auctioneer passing_faults_test.LoneNode people_test.Erasure
     sign_in_test metrics_http_test file_store_test archived_sales_test
-    # The adapters, and the command line's workers
-    cards_test stripe_test mail_test mail_backlog_test documents_test photographs_test
+    # The adapters, and the command line's workers. The other tests of mail_test run nodes under libfaketime. It replaces
+    # pthread_cond_timedwait, so the sanitizer misses the unlock and reports races between holders of one mutex.
+    cards_test stripe_test mail_test.Notices mail_backlog_test documents_test photographs_test
     # Clients that follow host names
     host_names_test
     # gavel serve and the screens
