@@ -1,2 +1,3 @@
 # What takes longest to compile begins first.
-gavel_add_directories(cli web serve staff remote files print screen office documents pdf photo sheet)
+gavel_add_directories(cli web house/serve house/staff remote house/files print screen house/office house/documents house/pdf
+                      house/photo house/sheet)

@@ -1,4 +1,5 @@
-gavel_add_directories(host services outbox directory auction rooms likes sale shop people ledger files survivor process)
+gavel_add_directories(host services outbox directory auction rooms likes house/sale shop house/people house/ledger
+                      house/files survivor process)
 add_library(gavel_services INTERFACE)
 target_link_libraries(gavel_services INTERFACE gavel_directory gavel_auction gavel_rooms gavel_likes)
 

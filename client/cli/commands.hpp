@@ -14,8 +14,8 @@
 #include "client/print/output.hpp"
 #include "client/remote/cluster.hpp"
 #include "client/remote/follower.hpp"
+#include "client/remote/house/sale_notices.hpp"
 #include "client/remote/joined_rooms.hpp"
-#include "client/remote/sale_notices.hpp"
 #include "common/args/args.hpp"
 
 namespace gavel::cli {

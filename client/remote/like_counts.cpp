@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "client/remote/auction_ids.hpp"
+#include "client/remote/house/remote_sale.hpp"
 #include "client/remote/pages.hpp"
-#include "client/remote/remote_sale.hpp"
 #include "common/base/nearest.hpp"
 #include "common/text/text.hpp"
 

@@ -16,7 +16,7 @@ target_compile_options(gavel_pages PRIVATE -Wno-overlength-strings)
 gavel_library(gavel_http http)
 target_link_libraries(gavel_http PRIVATE gavel_bus gavel_web OpenSSL::SSL ZLIB::ZLIB)
 
-gavel_library(gavel_web . api feed house storefront search photos customer office)
+gavel_library(gavel_web . api feed cluster_page storefront search photos customer office)
 gavel_units(gavel_web "api" "search" "storefront" "photos" "customer" "office")
 target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer_core gavel_remote gavel_requests sodium
                                 PRIVATE gavel_documents gavel_pages gavel_photo gavel_staff gavel_threads gavel_totp gavel_unicode curl qrencode

@@ -1,12 +1,12 @@
 // The list of all routes, with those of the server itself, the live feeds and the cluster page.
-#include "client/office/lot_fields.hpp"
+#include "client/house/office/lot_fields.hpp"
 #include "client/web/api/calls.hpp"
 #include "client/web/api/documents.hpp"
 #include "client/web/api/openapi.hpp"
+#include "client/web/cluster_page/cluster_page.hpp"
 #include "client/web/customer/routes.hpp"
 #include "client/web/feed/sales.hpp"
 #include "client/web/health.hpp"
-#include "client/web/house/house.hpp"
 #include "client/web/office/tasks.hpp"
 #include "client/web/options.hpp"
 #include "client/web/photos/photo_routes.hpp"
@@ -114,8 +114,8 @@ void add_sale_routes(Routes& routes) {
 }
 
 /// The option --house decides who may use the cluster page, so the router cannot check the role.
-void serve_house(const Call& call, void (House::*answer)(const Visit&)) {
-  House* const house = call.services.house;
+void serve_house(const Call& call, void (ClusterPage::*answer)(const Visit&)) {
+  ClusterPage* const house = call.services.house;
   if (!house)
     return call.visit->answer(refusal(404, "not_found",
                                       "the cluster page is disabled; restart gavel-web with --house staff",
@@ -130,7 +130,7 @@ void add_house_routes(Routes& routes) {
                     .path = "/api/house",
                     .access = Access::login,
                     .summary = "Get the cluster's state, or stream its changes over a WebSocket",
-                    .handle = [](const Call& call) { serve_house(call, &House::board); },
+                    .handle = [](const Call& call) { serve_house(call, &ClusterPage::board); },
                     .reply = json_body("HouseBoard"),
                     .weight = kWeightOfBoard,
                     .needs_cluster = false});
@@ -138,7 +138,7 @@ void add_house_routes(Routes& routes) {
                     .path = "/api/house/faults",
                     .access = Access::login,
                     .summary = "Inject a fault into a node, or clear its faults",
-                    .handle = [](const Call& call) { serve_house(call, &House::fault); },
+                    .handle = [](const Call& call) { serve_house(call, &ClusterPage::fault); },
                     .request = json_body("Fault"),
                     .reply = json_body("FaultResult"),
                     .needs_cluster = false});

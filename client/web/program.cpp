@@ -70,7 +70,7 @@ void run(WebOptions options) {
       live ? std::make_unique<Link>(loop, cli::connect_service(cli::Connection::to_any, for_visitors(options.settings)))
            : nullptr;
   const auto house =
-      shows_house ? std::make_unique<House>(loop, operators, options.recording, options.allows_faults) : nullptr;
+      shows_house ? std::make_unique<ClusterPage>(loop, operators, options.recording, options.allows_faults) : nullptr;
   Door door(options);
   Site site(options, loop, door, link.get(), house.get());
   const auto address = serve(loop, {options.listen, options.certificate, options.certificate_key,

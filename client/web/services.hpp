@@ -10,7 +10,7 @@
 namespace gavel::web {
 
 class Door;
-class House;
+class ClusterPage;
 class Link;
 class Loop;
 class Pages;
@@ -22,8 +22,8 @@ struct Services {
   const cli::Settings settings;  ///< For the connections of worker threads, which act for visitors.
   Loop& loop;
   Door& door;
-  Link* link;    ///< Null while the server shows a recording.
-  House* house;  ///< Null if the cluster page is disabled.
+  Link* link;          ///< Null while the server shows a recording.
+  ClusterPage* house;  ///< Null if the cluster page is disabled.
   ProfileCache& profile;
   Pages& pages;
   std::map<std::type_index, std::shared_ptr<void>> states = {};

@@ -15,7 +15,7 @@ std::optional<Response> charge_for_route(Door& door, TimePoint now, const Reques
 
 }  // namespace
 
-Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House* house)
+Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, ClusterPage* house)
     : door_(door),
       base_(options.base_path),
       files_(options.pages),

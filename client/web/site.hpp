@@ -1,8 +1,8 @@
 // Which address is answered by whom.
 #pragma once
 
+#include "client/web/cluster_page/cluster_page.hpp"
 #include "client/web/door.hpp"
-#include "client/web/house/house.hpp"
 #include "client/web/storefront/pages.hpp"
 
 namespace gavel::web {
@@ -10,7 +10,7 @@ namespace gavel::web {
 class Site {
  public:
   /// `link`: null with a recording. `house`: null if nobody sees it. All of them outlive this.
-  Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House* house);
+  Site(const WebOptions& options, Loop& loop, Door& door, Link* link, ClusterPage* house);
   void handle(const Visit& visit);
   /// Whether the request is for a route that reads its own body.
   bool streams(const Request& request) const;

@@ -55,7 +55,7 @@ enum class Role : std::uint8_t {
   bidder,
   seller,
   house,      ///< An admin.
-  cashier,    ///< As `house`, or a clerk who may use the cashier's desk. See node/access/clerk_limits.cpp.
+  cashier,    ///< As `house`, or a clerk who may use the cashier's desk. See node/access/house/clerk_limits.cpp.
   clerk,      ///< As `house`, or a clerk.
   staff,      ///< As `managers`, or a clerk.
   managers,   ///< As `owners`, or an admin.

@@ -1,9 +1,9 @@
 // The gateway's rules for the metadata group: sellers offer only their own items, and no client knows a sale's secret.
 #include <variant>
 
-#include "common/sale/proof.hpp"
-#include "common/sale/receipt.hpp"
-#include "common/sale/terms.hpp"
+#include "common/house/sale/proof.hpp"
+#include "common/house/sale/receipt.hpp"
+#include "common/house/sale/terms.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/services/directory.hpp"
 #include "node/access/rules.hpp"

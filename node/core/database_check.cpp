@@ -4,8 +4,8 @@
 #include "common/order/applier.hpp"
 #include "node/accounts/customers.hpp"
 #include "node/host/database_machine.hpp"
-#include "node/ledger/ledger_service.hpp"
-#include "node/people/people_service.hpp"
+#include "node/house/ledger/ledger_service.hpp"
+#include "node/house/people/people_service.hpp"
 #include "node/shop/products.hpp"
 
 namespace gavel::host {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "common/sale/terms.hpp"
+#include "common/house/sale/terms.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/directory/directory_staff.hpp"

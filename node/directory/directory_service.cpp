@@ -5,8 +5,8 @@
 
 #include "common/base/check.hpp"
 #include "common/base/digest.hpp"
-#include "common/sale/terms.hpp"
-#include "common/text/photo_rules.hpp"
+#include "common/house/sale/terms.hpp"
+#include "common/text/house/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/directory/archives.hpp"

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
-#include "common/sale/terms.hpp"
+#include "common/house/sale/terms.hpp"
 #include "common/text/text.hpp"
 #include "node/services/file_setting.hpp"
 #include "node/services/mistakes.hpp"

@@ -10,8 +10,8 @@
 #include "node/access/name_matcher.hpp"
 #include "node/access/permissions.hpp"
 #include "node/gateway/clients.hpp"
+#include "node/gateway/house/party_lookups.hpp"
 #include "node/gateway/log_ins.hpp"
-#include "node/gateway/party_lookups.hpp"
 #include "node/gateway/staff_log.hpp"
 
 namespace gavel::gateway {

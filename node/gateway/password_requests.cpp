@@ -6,7 +6,7 @@
 
 #include "common/base/digest.hpp"
 #include "common/hosting/calls.hpp"
-#include "common/text/link_keys.hpp"
+#include "common/text/house/link_keys.hpp"
 #include "common/totp/codes.hpp"
 #include "common/totp/totp.hpp"
 #include "common/unicode/unicode.hpp"

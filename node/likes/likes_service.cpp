@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "common/base/features.hpp"
-#include "common/sale/lot_number.hpp"
+#include "common/house/sale/lot_number.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/likes/legacy/released_words.hpp"

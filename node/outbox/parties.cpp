@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "common/base/features.hpp"
-#include "common/text/tax_ids.hpp"
+#include "common/text/house/tax_ids.hpp"
 #include "common/unicode/country.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/office.hpp"

@@ -16,7 +16,7 @@
 #include "common/bus/interfaces.hpp"
 #include "common/bus/sleep_meter.hpp"
 #include "common/bus/watchdog.hpp"
-#include "common/text/link_keys.hpp"
+#include "common/text/house/link_keys.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
 #include "common/wire/limits.hpp"

@@ -13,7 +13,7 @@
 #include "common/store/storage.hpp"
 #include "node/core/metrics.hpp"
 #include "node/core/node.hpp"
-#include "node/files/file_service.hpp"
+#include "node/house/files/file_service.hpp"
 #include "node/process/console.hpp"
 #include "node/process/disk/data_directory.hpp"
 #include "node/process/disk/disk_recovery.hpp"

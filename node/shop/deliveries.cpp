@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "common/text/person_details.hpp"
+#include "common/text/house/person_details.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::shop {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/text/photo_rules.hpp"
+#include "common/text/house/photo_rules.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/consigned.hpp"
 #include "common/wire/shop/lot_category.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "common/base/features.hpp"
-#include "common/text/photo_rules.hpp"
+#include "common/text/house/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/family.hpp"

@@ -1,7 +1,7 @@
 #include "node/survivor/ledger_copy.hpp"
 
 #include "node/core/database_check.hpp"
-#include "node/ledger/ledger_service.hpp"
+#include "node/house/ledger/ledger_service.hpp"
 
 namespace gavel::survivor {
 

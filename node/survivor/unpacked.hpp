@@ -11,7 +11,7 @@
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/stored_archives.hpp"
-#include "node/sale/sale_service.hpp"
+#include "node/house/sale/sale_service.hpp"
 
 namespace gavel::survivor {
 

@@ -44,9 +44,9 @@ foreach(part IN ITEMS common/keys/key common/keys/key_text node/access/likeness 
 endforeach()
 target_link_libraries(reader_fuzz PRIVATE gavel_requests sodium icui18n icuuc)
 if(GAVEL_FUZZ)
-  file(GLOB importer CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/office/import/*.cpp ${PROJECT_SOURCE_DIR}/client/sheet/*.cpp)
+  file(GLOB importer CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/house/office/import/*.cpp ${PROJECT_SOURCE_DIR}/client/house/sheet/*.cpp)
   target_sources(text_fuzz PRIVATE ${importer})
-  foreach(part IN ITEMS client/office/lot_fields client/office/rates client/office/books/sale_row common/unicode/unicode
+  foreach(part IN ITEMS client/house/office/lot_fields client/house/office/rates client/house/office/books/sale_row common/unicode/unicode
           common/unicode/decoding common/unicode/names client/print/glyphs client/print/output client/print/paint client/print/times client/print/zones
           client/web/route client/web/api/request_routes client/web/api/shape client/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <sstream>
 
-#include "client/office/import/catalogue.hpp"
+#include "client/house/office/import/catalogue.hpp"
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
 #include "client/web/route.hpp"

@@ -140,7 +140,7 @@ esac""")
         names = (".git/config", "build/bin/gavel", ".node/data/log", ".env", "tools/package/house/.env", "tools/ops.key",
                  "tools/package/kubernetes/backups.tar", "tools/package/kubernetes/s3.env", "tools/package/house/backups/a/house.toml",
                  "node/before.gavel", "node/before.gavel.files/ab", "client/house.invite", "tools/backups-20270105T030000.tar")
-        source = ["Makefile", "node/main.cpp", "client/serve/backups.cpp", "tools/package/kubernetes/backups/pod.yaml"]
+        source = ["Makefile", "node/main.cpp", "client/house/serve/backups.cpp", "tools/package/kubernetes/backups/pod.yaml"]
         self.assertEqual([name for name in (*names, *source) if is_sent(name)], source)
 
     def test_no_image_is_built_beside_a_secret_with_an_unusual_name(self) -> None:

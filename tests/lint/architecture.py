@@ -22,10 +22,10 @@ EXAMPLES = "common/examples"  # built against the installed library
 MESSAGES = "common/wire/services"  # what clients say to services: bytes to everything that orders and carries it
 SHOP_MESSAGES, SHOP = "common/wire/shop", "node/shop"  # the marketplace, whose services keep their state in a database
 SERVICES, HOST, GATEWAY, WHOLE, MAIN = "node/services", "node/host", "node/gateway", "node/core", "node"
-SALE_MESSAGES, SHEET = "common/wire/sale", "client/sheet"  # what is said to a sale; and spreadsheet formats
-OFFICE = "client/office"  # import plans, books and documents, as functions over plain data
-PHOTO = "client/photo"  # scales photographs with libvips, and stores the copies
-SALE_RULES, SALE = "common/sale", "node/sale"  # what a sale is, for all who show or verify one; and the service
+SALE_MESSAGES, SHEET = "common/wire/sale", "client/house/sheet"  # what is said to a sale; and spreadsheet formats
+OFFICE = "client/house/office"  # import plans, books and documents, as functions over plain data
+PHOTO = "client/house/photo"  # scales photographs with libvips, and stores the copies
+SALE_RULES, SALE = "common/house/sale", "node/house/sale"  # what a sale is, for all who show or verify one; and the service
 ACCOUNTS = "node/accounts"  # accounts, logins, second factors, watchlists and the staff log
 ACCESS = "node/access"  # who may send which message, and under which name
 OUTBOX = "node/outbox"  # jobs with an effect outside their group
@@ -35,15 +35,16 @@ SIM, TOOLS, WEB = "tools/sim", "tools", "client/web"
 ARGS = "common/args"  # command-line parsing: CLI11
 TEXT = "common/text"  # rules for text and rooms, which clients check too
 DIRECTORY, AUCTION, ROOMS, LIKES = "node/directory", "node/auction", "node/rooms", "node/likes"
-FILE_STORE, FILE_CLIENT = "node/files", "client/files"  # photographs and documents, outside the log
-PEOPLE_MESSAGES, PEOPLE = "common/wire/people", "node/people"  # bidders and consignors, their links and their mail
-LEDGER_MESSAGES, LEDGER = "common/wire/ledger", "node/ledger"  # invoices, payments and settlements
-ACCOUNTING = "common/ledger"  # the arithmetic of tax, invoices and the journal
+FILE_STORE, FILE_CLIENT = "node/house/files", "client/house/files"  # photographs and documents, outside the log
+PEOPLE_MESSAGES, PEOPLE = "common/wire/people", "node/house/people"  # bidders and consignors, their links and their mail
+LEDGER_MESSAGES, LEDGER = "common/wire/ledger", "node/house/ledger"  # invoices, payments and settlements
+ACCOUNTING = "common/house/ledger"  # the arithmetic of tax, invoices and the journal
 UNICODE, TOTP = "common/unicode", "common/totp"  # ICU, which no state machine may use; and one-time codes
-DOCUMENTS, PDF = "client/documents", "client/pdf"  # stores issued documents; and gavel-pdf, which renders them
-STAFF = "client/staff"  # tasks of several requests, for the CLI and the web server
+DOCUMENTS, PDF = "client/house/documents", "client/house/pdf"  # stores issued documents; and gavel-pdf, which renders them
+STAFF = "client/house/staff"  # tasks of several requests, for the CLI and the web server
+HEALTH = "client/health"  # the cluster's health check
 REQUESTS = "common/requests"  # one row for each request: its reply, role, log entry, secrets and route
-SERVE = "client/serve"  # runs the programs of a whole house
+SERVE = "client/house/serve"  # runs the programs of a whole house
 SCREEN = "client/screen"  # full-screen terminal programs: ncurses
 MAIL = "tools/mail"
 GROUP_CLIENT = "client/library"  # the installed client of a library group
@@ -101,7 +102,7 @@ MAY_INCLUDE = {
     PRINT: [ARGS, BASE, WIRE, MESSAGES],
     SCREEN: [BASE, PRINT, REMOTE],
     SHEET: [BASE],
-    PHOTO: [BASE, MESSAGES, "client/files"],
+    PHOTO: [BASE, MESSAGES, "client/house/files"],
     OFFICE: [BASE, SALE_MESSAGES, SALE_RULES, TEXT, PRINT, SHEET, WIRE, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE],
     REMOTE: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, BUS, KEYS, TEXT, CORE, PRINT, PEOPLE_MESSAGES,
              LEDGER_MESSAGES, ACCOUNTING],
@@ -111,6 +112,7 @@ MAY_INCLUDE = {
     SERVE: [BASE, WIRE, MESSAGES, REQUESTS, BUS, KEYS, STORE, PRINT, REMOTE, STAFF, SURVIVOR],
     STAFF: [BASE, PRINT, SHEET, UNICODE, WIRE, DOCUMENTS, PEOPLE_MESSAGES, SHOP_MESSAGES, LEDGER_MESSAGES, SALE_RULES, ACCOUNTING, TEXT, BUS, REMOTE,
             OFFICE, FILE_CLIENT],
+    HEALTH: [BASE, WIRE, BUS, PRINT, REMOTE, STAFF, FILE_CLIENT],
     WEB: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, OFFICE, PHOTO,
           BUS, KEYS, TOOLS, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE, TOTP, DOCUMENTS, THREADS, STAFF, SHEET],
     PEOPLE_MESSAGES: [BASE, WIRE, MESSAGES],
@@ -141,6 +143,8 @@ for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB,
     MAY_INCLUDE[reader].append(REQUESTS)
 for reader in (REMOTE, EXAMPLES, "tests"):
     MAY_INCLUDE[reader].append(GROUP_CLIENT)
+for reader in (CLI, SERVE, WEB, "tests"):
+    MAY_INCLUDE[reader].append(HEALTH)
 MAY_INCLUDE[GATEWAY].append(KEYS)
 MAY_INCLUDE[SERVE] += [FILE_CLIENT, UNICODE]
 for reader in (CLI, TOOLS, "tests"):

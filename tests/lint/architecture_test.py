@@ -12,8 +12,8 @@ HEAD = "// What it owns.\n#pragma once\n"
 # rule: (path, text that breaks it, text that does not)
 EXAMPLES = {
     "include-direction": [
-        ("node/ledger/a.cpp", '#include "node/shop/shelf.hpp"', '#include "node/services/sql/table.hpp"'),
-        ("node/people/a.cpp", '#include "node/accounts/sessions.hpp"', '#include "node/services/sql/table.hpp"'),
+        ("node/house/ledger/a.cpp", '#include "node/shop/shelf.hpp"', '#include "node/services/sql/table.hpp"'),
+        ("node/house/people/a.cpp", '#include "node/accounts/sessions.hpp"', '#include "node/services/sql/table.hpp"'),
         ("common/order/a.cpp", '#include "node/services/auction.hpp"', '#include "common/wire/codec.hpp"'),
         ("common/order/a.cpp", '#include "common/wire/services/auction.hpp"', '#include "common/base/ids.hpp"'),
         ("common/wire/a.cpp", '#include "common/order/replica.hpp"', '#include "common/base/ids.hpp"'),
@@ -63,8 +63,8 @@ EXAMPLES = {
          '#include "common/order/kept.hpp"\nfor (auto& [k, v] : held_) use(v);'),
     ],
     "literal-level": [
-        ("node/sale/a.cpp", "if (context.level < 4) return;", "if (!has(context.level, Feature::party_ids)) return;"),
-        ("node/sale/a.cpp", "return scope_level() > 3;", "return scope_level() >= 3;"),
+        ("node/house/sale/a.cpp", "if (context.level < 4) return;", "if (!has(context.level, Feature::party_ids)) return;"),
+        ("node/house/sale/a.cpp", "return scope_level() > 3;", "return scope_level() >= 3;"),
         ("common/wire/a.cpp", "constexpr Level kSince = 4;", "constexpr Level kLevel = 4;"),
     ],
     "header-comment": [("common/base/a.hpp", "#pragma once\n", HEAD)],

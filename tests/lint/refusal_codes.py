@@ -20,14 +20,14 @@ OTHER_SUCCESSES = {"outbid"}
 
 # Where each pattern builds a refusal that is too general to go without a code.
 NEEDS_CODE = [
-    (r"node/(ledger|sale)/", r"(?<![\w:])(?!chat::)(\w+::)?\w*Refused\{|Verdict::refused[,)}]|\bFinished\{\""),
-    (r"node/(accounts|shop|people|gateway|access)/", r"(?<!directory::)Refusal::(conflict|forbidden),|\bdeclined\([^;]*::forbidden"),
-    (r"node/(ledger|sale)/|common/(ledger/|sale/terms|text/photo_rules)", r"\bfail\("),
+    (r"node/house/(ledger|sale)/", r"(?<![\w:])(?!chat::)(\w+::)?\w*Refused\{|Verdict::refused[,)}]|\bFinished\{\""),
+    (r"node/(accounts|shop|house/people|gateway|access)/", r"(?<!directory::)Refusal::(conflict|forbidden),|\bdeclined\([^;]*::forbidden"),
+    (r"node/house/(ledger|sale)/|common/(house/ledger/|house/sale/terms|text/house/photo_rules)", r"\bfail\("),
     (r"client/web/", r'\brefusal\(\d+, "(refused|forbidden)"'),
 ]
 HAS_CODE = re.compile(r"_code\b|_code_in\(|\bcode\b|\.refusal\b")
 # These check snapshots, or serve only feature levels that have no codes.
-EXEMPT_FILES = re.compile(r"/legacy/|node/sale/(lot|sale_book|notice_board)\.cpp")
+EXEMPT_FILES = re.compile(r"/legacy/|node/house/sale/(lot|sale_book|notice_board)\.cpp")
 EXEMPT_STATEMENTS = re.compile(r'fail\("the snapshot|fail\(head\.error')
 
 # The payment protocol documents the prefix kNoCheckout, and kLength is an HTTP header.

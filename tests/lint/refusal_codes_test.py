@@ -18,17 +18,17 @@ class RefusalCodes(unittest.TestCase):
         self.assertEqual(violations_in_tree(), [])
 
     def test_a_listed_code_passes(self) -> None:
-        self.assertEqual(list(violations({"node/ledger/a.cpp": CODED}, ROW)), [])
+        self.assertEqual(list(violations({"node/house/ledger/a.cpp": CODED}, ROW)), [])
 
     def test_each_code_of_a_shared_row_is_checked(self) -> None:
-        found = list(violations({"node/ledger/a.cpp": CODED}, "| `gone`, `nothing_due` | Nothing is left. |\n"))
+        found = list(violations({"node/house/ledger/a.cpp": CODED}, "| `gone`, `nothing_due` | Nothing is left. |\n"))
         self.assertEqual(len(found), 1)
         self.assertIn("nothing sends the code gone", found[0])
 
     def test_a_refusal_without_a_code_is_found(self) -> None:
-        for path, source in [("common/ledger/a.cpp", 'return fail("the tax code is wrong");'),
-                             ("node/ledger/a.cpp", "return OfficeRefused{checked.error().message};"),
-                             ("node/sale/a.cpp", 'return refused("no", Verdict::refused);'),
+        for path, source in [("common/house/ledger/a.cpp", 'return fail("the tax code is wrong");'),
+                             ("node/house/ledger/a.cpp", "return OfficeRefused{checked.error().message};"),
+                             ("node/house/sale/a.cpp", 'return refused("no", Verdict::refused);'),
                              ("node/shop/a.cpp", 'return {Refusal::conflict, "no"};'),
                              ("node/gateway/a.cpp", 'return declined(call, wire::AnswerStatus::forbidden, "no");'),
                              ("client/web/a.cpp", 'return refusal(409, "refused", "no");')]:

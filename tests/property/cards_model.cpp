@@ -10,8 +10,8 @@
 #include <set>
 
 #include "common/base/random.hpp"
-#include "node/ledger/card_jobs.hpp"
-#include "node/ledger/card_payments.hpp"
+#include "node/house/ledger/card_jobs.hpp"
+#include "node/house/ledger/card_payments.hpp"
 #include "node/outbox/outbox.hpp"
 #include "node/shop/jobs.hpp"
 #include "node/shop/products.hpp"

@@ -1,7 +1,7 @@
 // After a restore of the ledger, the payment service reports payments that the ledger has lost, and their keys repeat.
 #include <catch2/catch.hpp>
 
-#include "node/ledger/card_payments.hpp"
+#include "node/house/ledger/card_payments.hpp"
 #include "node/services/sql/table.hpp"
 
 namespace gavel::cards::restore {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "common/base/random.hpp"
-#include "common/sale/proof.hpp"
+#include "common/house/sale/proof.hpp"
 #include "tests/random_cases.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 

@@ -1,10 +1,10 @@
 // File requests on whole nodes in virtual time, with a real directory as their store.
 #include <deque>
 
-#include "node/access/file_seals.hpp"
+#include "node/access/house/file_seals.hpp"
 #include "node/core/services.hpp"
-#include "node/files/task_runner.hpp"
-#include "node/gateway/file_requests.hpp"
+#include "node/gateway/house/file_requests.hpp"
+#include "node/house/files/task_runner.hpp"
 #include "tests/property/access_house.hpp"
 #include "tests/unit/client/photo/photo_fixtures.hpp"
 #include "tests/unit/node/files/files_folder.hpp"

@@ -7,12 +7,12 @@
 #include <stdexcept>
 
 #include "common/base/random.hpp"
-#include "common/ledger/journal.hpp"
-#include "common/ledger/totals.hpp"
-#include "common/sale/mistakes.hpp"
+#include "common/house/ledger/journal.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
-#include "node/ledger/ledger_service.hpp"
+#include "node/house/ledger/ledger_service.hpp"
 #include "tests/random_cases.hpp"
 
 namespace gavel::ledger {

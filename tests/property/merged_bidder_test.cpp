@@ -3,9 +3,9 @@
 #include <array>
 #include <random>
 
-#include "common/sale/mistakes.hpp"
-#include "common/sale/proof.hpp"
-#include "common/sale/receipt.hpp"
+#include "common/house/sale/mistakes.hpp"
+#include "common/house/sale/proof.hpp"
+#include "common/house/sale/receipt.hpp"
 #include "common/wire/describe.hpp"
 #include "tests/random_cases.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"

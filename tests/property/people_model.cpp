@@ -9,10 +9,10 @@
 #include "common/wire/recovery.hpp"
 #include "node/accounts/customers.hpp"
 #include "node/directory/directory_state.hpp"
+#include "node/house/people/jobs.hpp"
+#include "node/house/people/mistakes.hpp"
+#include "node/house/people/people_service.hpp"
 #include "node/outbox/outbox.hpp"
-#include "node/people/jobs.hpp"
-#include "node/people/mistakes.hpp"
-#include "node/people/people_service.hpp"
 #include "tests/random_cases.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 

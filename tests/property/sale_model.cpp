@@ -4,9 +4,9 @@
 #include <string>
 
 #include "common/base/random.hpp"
-#include "common/sale/mistakes.hpp"
-#include "common/sale/proof.hpp"
-#include "node/sale/sale_service.hpp"
+#include "common/house/sale/mistakes.hpp"
+#include "common/house/sale/proof.hpp"
+#include "node/house/sale/sale_service.hpp"
 #include "tests/property/sale_paper.hpp"
 #include "tests/random_cases.hpp"
 

@@ -6,10 +6,10 @@
 #include <string>
 
 #include "common/base/random.hpp"
-#include "common/sale/proof.hpp"
+#include "common/house/sale/proof.hpp"
 #include "common/wire/ledger/handover.hpp"
 #include "common/wire/services/refusals.hpp"
-#include "node/sale/sale_service.hpp"
+#include "node/house/sale/sale_service.hpp"
 #include "tests/property/unplayed_commands.hpp"
 
 namespace gavel::sale {

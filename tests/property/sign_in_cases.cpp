@@ -1,7 +1,7 @@
 // Signing in through gateways: addresses, links, Unicode, and what released clients receive.
 #include "common/base/random.hpp"
+#include "node/access/house/people_rules.hpp"
 #include "node/access/password_rules.hpp"
-#include "node/access/people_rules.hpp"
 #include "node/services/sql/mistakes.hpp"
 #include "tests/property/sign_in_site.hpp"
 #include "tests/random_cases.hpp"

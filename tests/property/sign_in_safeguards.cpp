@@ -1,12 +1,12 @@
 // What keeps an account reachable by its owner: links, changes of address, security notices and the last admin.
 #include <algorithm>
 
-#include "common/text/link_keys.hpp"
+#include "common/text/house/link_keys.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/mail.hpp"
+#include "node/house/people/jobs.hpp"
+#include "node/house/people/people_service.hpp"
 #include "node/outbox/outbox.hpp"
-#include "node/people/jobs.hpp"
-#include "node/people/people_service.hpp"
 #include "tests/property/sign_in_site.hpp"
 #include "tests/unit/node/shop/shop_driver.hpp"
 

@@ -1,11 +1,11 @@
 // The accounts group and the links over days, played without a cluster.
-#include "common/text/link_keys.hpp"
+#include "common/text/house/link_keys.hpp"
 #include "common/totp/codes.hpp"
 #include "common/totp/totp.hpp"
 #include "common/unicode/unicode.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
-#include "node/people/people_service.hpp"
+#include "node/house/people/people_service.hpp"
 #include "tests/unit/node/shop/shop_driver.hpp"
 
 namespace gavel::shop {

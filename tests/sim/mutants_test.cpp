@@ -5,8 +5,8 @@
 #include <catch2/catch.hpp>
 
 #include "common/hosting/mistakes.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "common/order/mistakes.hpp"
-#include "common/sale/mistakes.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/sql/mistakes.hpp"
 #include "tests/sim/mutant_modes.hpp"

@@ -1,15 +1,15 @@
 // What a backup and a recovery check before they trust a copy.
-#include "client/serve/backup_checks.hpp"
+#include "client/house/serve/backup_checks.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <map>
 
+#include "client/cli/backup/house/previous_backups.hpp"
 #include "client/cli/backup/live_replicas.hpp"
-#include "client/cli/backup/previous_backups.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/terminal/shell.hpp"
-#include "client/files/file_client.hpp"
+#include "client/house/files/file_client.hpp"
 #include "common/order/applier.hpp"
 #include "common/wire/recovery.hpp"
 #include "node/process/disk/backup_file.hpp"

@@ -1,5 +1,5 @@
 // What is found to be wrong with a cluster, from what its nodes say.
-#include "client/staff/health_findings.hpp"
+#include "client/health/health_findings.hpp"
 
 #include <catch2/catch.hpp>
 #include <sstream>

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 #include <sstream>
 
-#include "client/cli/sale/rows.hpp"
+#include "client/cli/house/sale/rows.hpp"
 #include "client/cli/terminal/piped_line.hpp"
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"

@@ -1,10 +1,10 @@
 // Cluster::call() finds the group, returns the row's reply, and explains refusals.
 #include <catch2/catch.hpp>
 
-#include "client/files/file_client.hpp"
-#include "client/remote/ledger_queries.hpp"
+#include "client/house/files/file_client.hpp"
+#include "client/house/staff/bank_accounts.hpp"
+#include "client/remote/house/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
-#include "client/staff/bank_accounts.hpp"
 #include "common/requests/bank.hpp"
 #include "common/requests/layouts.hpp"
 #include "tests/terminal/scripted_gateway.hpp"

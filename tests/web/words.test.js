@@ -10,7 +10,7 @@ const inPages = readdirSync(pages).filter(page => !['house', 'languages'].includ
   file.endsWith('.html') ? inHtml(read(`${pages}/${page}/${file}`)) : [...read(`${pages}/${page}/${file}`).matchAll(/\b(?:t|phrase)\(\s*['"]((?<=')[^']+|(?<=")[^"]+)['"]/g)]));
 // The server names the details of a lot. The page has its own places for the maker and the condition.
 const lotFields = ['Category', 'Fair market value'];
-for (const label of lotFields) assert.ok(read(`${root}client/office/lot_fields.cpp`).includes(`"${label}"`), label);
+for (const label of lotFields) assert.ok(read(`${root}client/house/office/lot_fields.cpp`).includes(`"${label}"`), label);
 const used = new Set([...inPages.map(([, words]) => words.trim()).filter(words => words.length > 1), ...lotFields]);
 const languages = readdirSync(`${pages}/languages`).map(file => file.replace('.js', ''));
 assert.ok(languages.includes('de'));
@@ -84,7 +84,7 @@ for (const [kind, text, words] of [
   ['decline', 'the card has expired', 'die Karte ist abgelaufen'],
   ['obstacle', 'the payment of invoice may-0001 in sale may', 'die Zahlung der Rechnung may-0001 der Auktion may'],
 ]) assert.equal(german.fromServer(kind, text), words);
-const sources = ['node', 'tools/payment', 'common/wire', 'client/staff', 'client/cli/site', 'client/web/pages'].flatMap(folder =>
+const sources = ['node', 'tools/payment', 'common/wire', 'client/house/staff', 'client/health', 'client/cli/house/site', 'client/web/pages'].flatMap(folder =>
   readdirSync(root + folder, { recursive: true }).filter(file => /\.([ch]pp|js)$/.test(file) && !/server_words|languages/.test(file))
     .map(file => read(`${root}${folder}/${file}`))).join();
 const [stored] = read(`${pages}/all/server_words.js`).split('const meanings');
@@ -93,7 +93,7 @@ const ofOlderReleases = ["the consignor's record was linked"];
 assert.deepEqual(fixedParts.filter(part => !sources.includes(part.trim()) && !ofOlderReleases.includes(part)), []);
 
 // An import's messages are translated clause by clause. The source builds each clause from one or more literals.
-const importSource = ['client/office', 'client/sheet', 'client/staff', 'common/base', 'common/sale', 'common/text', 'common/unicode'].flatMap(folder =>
+const importSource = ['client/house/office', 'client/house/sheet', 'client/house/staff', 'common/base', 'common/house/sale', 'common/text', 'common/unicode'].flatMap(folder =>
   readdirSync(root + folder, { recursive: true }).filter(file => file.endsWith('.cpp')).map(file => read(`${root}${folder}/${file}`))).join();
 const literals = [...importSource.replace(/"\s+"/g, '').matchAll(/"((?:[^"\\\n]|\\.)*)"/g)].map(found => found[1]).join('\n') + '\n';
 const isWritten = (text, start = '') => literals.includes(start + text)

@@ -1,12 +1,13 @@
 # Functions that declare targets so that they build quickly.
 
-# gavel_library(<name> <folder>...) adds a static library of all sources in these folders, except main.cpp. GAVEL_UNITY
-# compiles them as one translation unit, because each unit instantiates its templates again.
+# gavel_library(<name> <folder>...) adds a static library of all sources in these folders and their subfolders named house,
+# except main.cpp. GAVEL_UNITY compiles them as one translation unit, because each unit instantiates its templates again.
 function(gavel_library name)
   set(sources "")
   foreach(folder IN LISTS ARGN)
     get_filename_component(folder ${folder} ABSOLUTE)
-    file(GLOB found CONFIGURE_DEPENDS ${folder}/*.cpp)
+    file(GLOB found CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/house/*.cpp)
+    list(SORT found COMPARE FILE_BASENAME)
     list(APPEND sources ${found})
   endforeach()
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
@@ -28,7 +29,7 @@ function(gavel_split target)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rest)
   foreach(names IN LISTS ARGN)
     set(matching ${sources})
-    list(FILTER matching INCLUDE REGEX "(^|/)(${names})(/[^/]+)?\\.cpp$")
+    list(FILTER matching INCLUDE REGEX "(^|/)(${names})(/house)?(/[^/]+)?\\.cpp$")
     string(REGEX MATCH "[a-z_]*[a-z]" unit ${names})
     set_source_files_properties(${matching} PROPERTIES UNITY_GROUP ${unit})
   endforeach()

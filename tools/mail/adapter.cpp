@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "client/print/advice.hpp"
-#include "client/remote/people_queries.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "client/remote/uninterrupted.hpp"
 #include "common/base/escape.hpp"
 #include "common/base/print.hpp"

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "client/documents/issued_files.hpp"
-#include "client/remote/people_queries.hpp"
+#include "client/house/documents/issued_files.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "tools/mail/content.hpp"
 #include "tools/mail/options.hpp"
 #include "tools/mail/templates.hpp"

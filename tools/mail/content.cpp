@@ -4,17 +4,17 @@
 #include <map>
 #include <utility>
 
-#include "client/office/language.hpp"
+#include "client/house/office/language.hpp"
 #include "client/print/zones.hpp"
-#include "client/remote/remote_sale.hpp"
+#include "client/remote/house/remote_sale.hpp"
 #include "common/base/escape.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/house/sale/proof.hpp"
 #include "common/requests/directory.hpp"
 #include "common/requests/people.hpp"
-#include "common/sale/proof.hpp"
 #include "common/text/generated_names.hpp"
-#include "common/text/person_details.hpp"
+#include "common/text/house/person_details.hpp"
 #include "common/wire/people/invitations.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/notices.hpp"

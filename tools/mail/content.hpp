@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "client/documents/issued_files.hpp"
-#include "client/remote/people_queries.hpp"
+#include "client/house/documents/issued_files.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "common/requests/sale.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/house_profile.hpp"

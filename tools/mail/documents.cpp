@@ -2,10 +2,10 @@
 
 #include <utility>
 
-#include "client/remote/remote_sale.hpp"
-#include "common/ledger/totals.hpp"
+#include "client/remote/house/remote_sale.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "common/house/sale/proof.hpp"
 #include "common/requests/ledger.hpp"
-#include "common/sale/proof.hpp"
 #include "common/wire/people/notices.hpp"
 
 namespace gavel::mail {

@@ -2,7 +2,7 @@
 #include <iostream>
 #include <thread>
 
-#include "client/documents/background_filer.hpp"
+#include "client/house/documents/background_filer.hpp"
 #include "client/print/advice.hpp"
 #include "client/remote/pass.hpp"
 #include "client/remote/service_start.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/documents/background_filer.hpp"
+#include "client/house/documents/background_filer.hpp"
 #include "client/print/advice.hpp"
 #include "common/bus/watchdog.hpp"
 

@@ -84,7 +84,7 @@ def current_pages(programs: pathlib.Path) -> dict[pathlib.Path, str]:
     """Returns the text that each page with a generated part should have."""
     folder = ROOT / "tools/docs/reference"
     parts = {folder / "sniffer.md": filter_table(programs / "gavel-sniff"),
-             folder / "serve.md": setting_table((ROOT / "client/serve/config.cpp").read_text())}
+             folder / "serve.md": setting_table((ROOT / "client/house/serve/config.cpp").read_text())}
     return {page: with_generated_part(page.read_text(), part) for page, part in parts.items()}
 
 

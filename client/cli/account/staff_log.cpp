@@ -1,5 +1,5 @@
 // gavel account log: which staff member changed what.
-#include "client/cli/sale/command.hpp"
+#include "client/cli/house/sale/command.hpp"
 #include "client/remote/account_queries.hpp"
 
 namespace gavel::cli {

@@ -9,7 +9,7 @@
 #include "client/cli/backup/survivor.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"
-#include "client/cli/sale/lots.hpp"
+#include "client/cli/house/sale/lots.hpp"
 #include "client/print/rows.hpp"
 
 namespace gavel::cli {

@@ -3,7 +3,7 @@
 #include <cctype>
 
 #include "client/cli/commands.hpp"
-#include "client/cli/sale/lots.hpp"
+#include "client/cli/house/sale/lots.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/account_queries.hpp"

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "client/cli/backup/archive_file.hpp"
-#include "client/cli/backup/archived_sales.hpp"
 #include "client/cli/backup/disk_room.hpp"
+#include "client/cli/backup/house/archived_sales.hpp"
+#include "client/cli/backup/house/stored_files.hpp"
 #include "client/cli/backup/live_backup.hpp"
 #include "client/cli/backup/low_priority.hpp"
-#include "client/cli/backup/stored_files.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"

@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <string>
 
+#include "client/house/serve/backup_notes.hpp"
 #include "client/print/failure.hpp"
-#include "client/serve/backup_notes.hpp"
 
 namespace gavel::cli {
 

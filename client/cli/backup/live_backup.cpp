@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
-#include "client/cli/backup/archived_sales.hpp"
 #include "client/cli/backup/group_copy.hpp"
+#include "client/cli/backup/house/archived_sales.hpp"
 #include "client/cli/backup/survey.hpp"
 #include "client/print/advice.hpp"
 #include "client/print/failure.hpp"

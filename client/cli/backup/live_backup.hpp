@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/backup/store_reader.hpp"
+#include "client/cli/backup/house/store_reader.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/remote/cluster.hpp"
 

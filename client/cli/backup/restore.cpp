@@ -4,14 +4,14 @@
 #include <set>
 
 #include "client/cli/backup/archive_file.hpp"
-#include "client/cli/backup/archived_sales.hpp"
-#include "client/cli/backup/stored_files.hpp"
+#include "client/cli/backup/house/archived_sales.hpp"
+#include "client/cli/backup/house/stored_files.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"
+#include "client/house/serve/backups.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/group_view.hpp"
-#include "client/serve/backups.hpp"
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"

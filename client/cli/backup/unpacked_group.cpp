@@ -5,7 +5,7 @@
 #include <set>
 #include <sstream>
 
-#include "client/cli/backup/stored_files.hpp"
+#include "client/cli/backup/house/stored_files.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/auction_ids.hpp"

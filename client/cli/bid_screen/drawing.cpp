@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "client/cli/sale/lot_table.hpp"
+#include "client/cli/house/sale/lot_table.hpp"
 #include "client/print/times.hpp"
 
 namespace gavel::cli::bid_screen {

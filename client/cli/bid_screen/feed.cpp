@@ -1,7 +1,7 @@
 #include "client/cli/bid_screen/feed.hpp"
 
 #include "client/cli/bid_screen/selection.hpp"
-#include "client/cli/sale/login_watch.hpp"
+#include "client/cli/house/sale/login_watch.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli::bid_screen {

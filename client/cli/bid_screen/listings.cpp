@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "client/cli/sale/command.hpp"
-#include "client/cli/sale/lot_table.hpp"
-#include "client/cli/sale/rows.hpp"
+#include "client/cli/house/sale/command.hpp"
+#include "client/cli/house/sale/lot_table.hpp"
+#include "client/cli/house/sale/rows.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli::bid_screen {

@@ -4,10 +4,10 @@
 #include <map>
 
 #include "client/cli/bid_screen/auction_prices.hpp"
-#include "client/cli/sale/own_lots.hpp"
+#include "client/cli/house/sale/own_lots.hpp"
 #include "client/remote/account_queries.hpp"
 #include "client/remote/follower.hpp"
-#include "client/remote/sale_board.hpp"
+#include "client/remote/house/sale_board.hpp"
 
 namespace gavel::cli::bid_screen {
 

@@ -3,9 +3,9 @@
 #include <sstream>
 
 #include "client/cli/bid_screen/outcome.hpp"
-#include "client/cli/sale/command.hpp"
-#include "client/cli/sale/login_watch.hpp"
-#include "client/cli/sale/lots.hpp"
+#include "client/cli/house/sale/command.hpp"
+#include "client/cli/house/sale/login_watch.hpp"
+#include "client/cli/house/sale/lots.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "common/bus/clock.hpp"
 

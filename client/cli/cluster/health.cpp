@@ -5,8 +5,8 @@
 #include "client/cli/cluster/narrow_output.hpp"
 #include "client/cli/commands.hpp"
 #include "client/cli/program/first_contact.hpp"
+#include "client/health/health_check.hpp"
 #include "client/print/rows.hpp"
-#include "client/staff/health_check.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {

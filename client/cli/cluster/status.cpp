@@ -8,8 +8,8 @@
 #include "client/cli/cluster/ring.hpp"
 #include "client/cli/cluster/status_rows.hpp"
 #include "client/cli/commands.hpp"
+#include "client/health/health_findings.hpp"
 #include "client/print/rows.hpp"
-#include "client/staff/health_findings.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {

@@ -3,7 +3,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/cli/terminal/question.hpp"
-#include "client/staff/health_clocks.hpp"
+#include "client/health/health_clocks.hpp"
 #include "common/base/features.hpp"
 #include "common/bus/clock.hpp"
 

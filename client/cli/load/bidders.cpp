@@ -1,10 +1,10 @@
 // bidders: several bidders at once, each with a connection and a session of its own, who bid each other up. Prints
 // every answer with what an auditor needs to find the bid again in the replicas. For demonstrations and tests.
 #include "client/cli/commands.hpp"
+#include "client/cli/house/sale/command.hpp"
+#include "client/cli/house/sale/lots.hpp"
+#include "client/cli/house/sale/rows.hpp"
 #include "client/cli/load/load_users.hpp"
-#include "client/cli/sale/command.hpp"
-#include "client/cli/sale/lots.hpp"
-#include "client/cli/sale/rows.hpp"
 #include "client/print/rows.hpp"
 #include "common/bus/clock.hpp"
 

@@ -1,10 +1,10 @@
 #include "client/cli/program/grammar.hpp"
 
 #include "client/cli/commands.hpp"
+#include "client/cli/house/sale/moves.hpp"
+#include "client/cli/house/sale/preparation.hpp"
 #include "client/cli/program/confirmations.hpp"
 #include "client/cli/program/help.hpp"
-#include "client/cli/sale/moves.hpp"
-#include "client/cli/sale/preparation.hpp"
 
 namespace gavel::cli {
 namespace {

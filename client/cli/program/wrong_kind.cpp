@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <set>
 
+#include "client/cli/house/sale/lots.hpp"
 #include "client/cli/program/grammar.hpp"
-#include "client/cli/sale/lots.hpp"
+#include "client/house/sheet/cancellation.hpp"
 #include "client/remote/interrupts.hpp"
-#include "client/sheet/cancellation.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {

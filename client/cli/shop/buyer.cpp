@@ -1,11 +1,11 @@
 // buyer: search, the cart, and what is said of sellers. Purchases are in purchases.cpp.
 #include <algorithm>
 
-#include "client/cli/sale/lots.hpp"
+#include "client/cli/house/sale/lots.hpp"
 #include "client/cli/shop/shopping.hpp"
+#include "client/house/sheet/text_file.hpp"
 #include "client/remote/shop_items.hpp"
 #include "client/remote/shop_rows.hpp"
-#include "client/sheet/text_file.hpp"
 
 namespace gavel::cli {
 namespace {

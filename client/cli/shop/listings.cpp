@@ -1,11 +1,11 @@
 // The commands for finding and editing items, for orders and their shipment, and for listing an unsold lot.
-#include "client/cli/sale/command.hpp"
+#include "client/cli/house/sale/command.hpp"
 #include "client/cli/shop/shopping.hpp"
+#include "client/house/sheet/text_file.hpp"
+#include "client/house/staff/unsold_lot.hpp"
 #include "client/remote/shop_items.hpp"
 #include "client/remote/shop_purchases.hpp"
 #include "client/remote/shop_rows.hpp"
-#include "client/sheet/text_file.hpp"
-#include "client/staff/unsold_lot.hpp"
 
 namespace gavel::cli {
 namespace {

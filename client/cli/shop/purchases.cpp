@@ -5,8 +5,8 @@
 
 #include "client/cli/shop/shopping.hpp"
 #include "client/remote/auction_ids.hpp"
-#include "client/remote/card_payments.hpp"
-#include "client/remote/people_queries.hpp"
+#include "client/remote/house/card_payments.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "client/remote/shop_items.hpp"
 #include "client/remote/shop_purchases.hpp"
 #include "client/remote/shop_rows.hpp"

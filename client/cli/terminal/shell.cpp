@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "client/cli/auction/amounts.hpp"
+#include "client/cli/house/sale/lots.hpp"
 #include "client/cli/program/first_contact.hpp"
 #include "client/cli/program/wrong_kind.hpp"
-#include "client/cli/sale/lots.hpp"
 #include "client/print/failure_report.hpp"
 #include "client/remote/account_queries.hpp"
 #include "client/remote/auction_ids.hpp"

@@ -3,8 +3,8 @@
 #include <sstream>
 #include <utility>
 
+#include "client/cli/house/sale/command.hpp"
 #include "client/cli/program/grammar.hpp"
-#include "client/cli/sale/command.hpp"
 #include "client/cli/terminal/shell.hpp"
 #include "common/wire/log_levels.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <array>
 
-#include "client/office/invoice.hpp"
+#include "client/house/office/invoice.hpp"
 #include "client/web/api/json.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/customer/routes.hpp"

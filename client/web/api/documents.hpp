@@ -1,4 +1,4 @@
-// Serves the printable documents of client/office.
+// Serves the printable documents of client/house/office.
 #pragma once
 
 #include "client/web/link.hpp"

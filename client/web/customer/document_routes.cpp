@@ -1,12 +1,12 @@
 // A buyer's invoices and a consignor's settlements. A file is served only after the ledger has returned its document
 // for the visitor's login, so a hash alone never gives access to it.
-#include "client/documents/issued_files.hpp"
+#include "client/house/documents/issued_files.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/customer/routes.hpp"
 #include "client/web/photos/store_access.hpp"
 #include "client/web/photos/workers.hpp"
 #include "client/web/reader.hpp"
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/totals.hpp"
 #include "common/wire/ledger/messages.hpp"
 
 namespace gavel::web {

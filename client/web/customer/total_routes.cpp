@@ -1,8 +1,8 @@
 // What a buyer pays for a lot, under the lot's own premium and tax treatment.
 #include "client/web/customer/routes.hpp"
 #include "client/web/reader.hpp"
-#include "common/ledger/lines.hpp"
-#include "common/ledger/released.hpp"
+#include "common/house/ledger/lines.hpp"
+#include "common/house/ledger/released.hpp"
 #include "common/wire/ledger/office.hpp"
 
 namespace gavel::web {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "client/web/api/json.hpp"
-#include "common/sale/lot_number.hpp"
+#include "common/house/sale/lot_number.hpp"
 
 namespace gavel::web {
 

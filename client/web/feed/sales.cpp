@@ -2,8 +2,8 @@
 
 #include "client/web/api/json.hpp"
 #include "client/web/api/log_in.hpp"
-#include "common/sale/picture_metadata.hpp"
-#include "common/sale/picture_type.hpp"
+#include "common/house/sale/picture_metadata.hpp"
+#include "common/house/sale/picture_type.hpp"
 
 namespace gavel::web {
 

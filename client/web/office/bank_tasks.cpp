@@ -1,11 +1,11 @@
 // Previews and books a bank statement, and finishes its open lines.
-#include "client/office/bank/values.hpp"
-#include "client/office/recipient_name.hpp"
-#include "client/staff/bank_dates.hpp"
-#include "client/staff/bank_import.hpp"
-#include "client/staff/bank_lines.hpp"
+#include "client/house/office/bank/values.hpp"
+#include "client/house/office/recipient_name.hpp"
+#include "client/house/staff/bank_dates.hpp"
+#include "client/house/staff/bank_import.hpp"
+#include "client/house/staff/bank_lines.hpp"
 #include "client/web/office/tasks.hpp"
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/totals.hpp"
 
 namespace gavel::web {
 namespace {

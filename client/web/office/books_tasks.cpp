@@ -1,13 +1,13 @@
 // The totals and the closing date of the books, archiving a sale, and a person's data download.
-#include "client/documents/issued_files.hpp"
-#include "client/remote/ledger_queries.hpp"
-#include "client/remote/people_queries.hpp"
-#include "client/staff/archiving.hpp"
-#include "client/staff/closing.hpp"
-#include "client/staff/open_work.hpp"
-#include "client/staff/person_data.hpp"
+#include "client/house/documents/issued_files.hpp"
+#include "client/house/staff/archiving.hpp"
+#include "client/house/staff/closing.hpp"
+#include "client/house/staff/open_work.hpp"
+#include "client/house/staff/person_data.hpp"
+#include "client/remote/house/ledger_queries.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "client/web/office/tasks.hpp"
-#include "common/ledger/journal.hpp"
+#include "common/house/ledger/journal.hpp"
 
 namespace gavel::web {
 namespace {

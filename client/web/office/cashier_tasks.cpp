@@ -1,10 +1,10 @@
 // The cashier's desk. The router admits every clerk, and the cluster refuses those who are not cashiers.
 #include <set>
 
-#include "client/office/bank/matcher.hpp"
-#include "client/staff/cashier.hpp"
+#include "client/house/office/bank/matcher.hpp"
+#include "client/house/staff/cashier.hpp"
 #include "client/web/office/tasks.hpp"
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/totals.hpp"
 
 namespace gavel::web {
 namespace {

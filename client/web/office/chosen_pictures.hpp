@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "client/office/import/picture_match.hpp"
+#include "client/house/office/import/picture_match.hpp"
 
 namespace gavel::web {
 

@@ -1,6 +1,6 @@
 // Reports the cluster's health for the settings page.
-#include "client/staff/health_check.hpp"
-#include "client/staff/readiness.hpp"
+#include "client/health/health_check.hpp"
+#include "client/house/staff/readiness.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/requests/directory.hpp"
 

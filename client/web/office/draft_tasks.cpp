@@ -1,9 +1,9 @@
 // Creates, copies, changes and publishes a draft sale.
 
-#include "client/staff/drafts.hpp"
-#include "client/staff/lot_moves.hpp"
-#include "client/staff/lot_order.hpp"
-#include "client/staff/new_sale.hpp"
+#include "client/house/staff/drafts.hpp"
+#include "client/house/staff/lot_moves.hpp"
+#include "client/house/staff/lot_order.hpp"
+#include "client/house/staff/new_sale.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/requests/directory.hpp"
 

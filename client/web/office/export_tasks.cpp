@@ -1,10 +1,10 @@
 // A sale's books as spreadsheets and PDF files, and its lot labels.
 
-#include "client/documents/renderer.hpp"
-#include "client/office/books/reports.hpp"
-#include "client/sheet/text_file.hpp"
-#include "client/staff/exports.hpp"
-#include "client/staff/reports.hpp"
+#include "client/house/documents/renderer.hpp"
+#include "client/house/office/books/reports.hpp"
+#include "client/house/sheet/text_file.hpp"
+#include "client/house/staff/exports.hpp"
+#include "client/house/staff/reports.hpp"
 #include "client/web/customer/qr_code.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/office/tasks.hpp"

@@ -1,7 +1,7 @@
 // The guests of a charity sale: their invitations, their addresses and their pledges.
-#include "client/staff/changed_addresses.hpp"
-#include "client/staff/invitations.hpp"
-#include "client/staff/paddle_raise.hpp"
+#include "client/house/staff/changed_addresses.hpp"
+#include "client/house/staff/invitations.hpp"
+#include "client/house/staff/paddle_raise.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/requests/people.hpp"
 

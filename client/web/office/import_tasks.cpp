@@ -2,16 +2,16 @@
 // change to the columns or the rows, and once more with `commit`.
 #include <algorithm>
 
-#include "client/office/import/questions.hpp"
-#include "client/office/people/person_columns.hpp"
-#include "client/office/people/person_json.hpp"
-#include "client/office/people/tax_warnings.hpp"
-#include "client/remote/people_queries.hpp"
-#include "client/staff/changed_addresses.hpp"
-#include "client/staff/imported_lots.hpp"
-#include "client/staff/imported_payees.hpp"
-#include "client/staff/imports.hpp"
-#include "client/staff/seller_links.hpp"
+#include "client/house/office/import/questions.hpp"
+#include "client/house/office/people/person_columns.hpp"
+#include "client/house/office/people/person_json.hpp"
+#include "client/house/office/people/tax_warnings.hpp"
+#include "client/house/staff/changed_addresses.hpp"
+#include "client/house/staff/imported_lots.hpp"
+#include "client/house/staff/imported_payees.hpp"
+#include "client/house/staff/imports.hpp"
+#include "client/house/staff/seller_links.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "client/web/office/chosen_pictures.hpp"
 #include "client/web/office/tasks.hpp"
 

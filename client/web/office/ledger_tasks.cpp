@@ -1,21 +1,21 @@
 // Issues and lists invoices and settlements, and offers the example tax tables.
 #include <set>
 
-#include "client/office/books/booking_days.hpp"
-#include "client/office/books/ledger_books.hpp"
-#include "client/office/books/tax_tables.hpp"
-#include "client/office/recipient_name.hpp"
-#include "client/remote/ledger_queries.hpp"
-#include "client/staff/billing.hpp"
-#include "client/staff/lot_owners.hpp"
-#include "client/staff/open_runs.hpp"
-#include "client/staff/shop_settlements.hpp"
-#include "client/staff/uninvoiced.hpp"
+#include "client/house/office/books/booking_days.hpp"
+#include "client/house/office/books/ledger_books.hpp"
+#include "client/house/office/books/tax_tables.hpp"
+#include "client/house/office/recipient_name.hpp"
+#include "client/house/staff/billing.hpp"
+#include "client/house/staff/lot_owners.hpp"
+#include "client/house/staff/open_runs.hpp"
+#include "client/house/staff/shop_settlements.hpp"
+#include "client/house/staff/uninvoiced.hpp"
+#include "client/remote/house/ledger_queries.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/bus/clock.hpp"
-#include "common/ledger/payment_kinds.hpp"
-#include "common/ledger/reversals.hpp"
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/payment_kinds.hpp"
+#include "common/house/ledger/reversals.hpp"
+#include "common/house/ledger/totals.hpp"
 
 namespace gavel::web {
 namespace {

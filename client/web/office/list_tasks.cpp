@@ -1,10 +1,10 @@
 // Pages and searches a sale's bidders and the card payments, together with the people behind them.
 #include <algorithm>
 
-#include "client/office/people/person_json.hpp"
-#include "client/office/people/person_search.hpp"
+#include "client/house/office/people/person_json.hpp"
+#include "client/house/office/people/person_search.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "client/remote/pages.hpp"
-#include "client/remote/people_queries.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/requests/sale.hpp"

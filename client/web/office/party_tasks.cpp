@@ -1,7 +1,7 @@
 // Tasks that decide who a bidder or a seller is.
-#include "client/office/people/person_search.hpp"
-#include "client/staff/merges.hpp"
-#include "client/staff/parties.hpp"
+#include "client/house/office/people/person_search.hpp"
+#include "client/house/staff/merges.hpp"
+#include "client/house/staff/parties.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {

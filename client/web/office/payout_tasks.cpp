@@ -1,6 +1,6 @@
 // Payout runs and the house's bank account.
-#include "client/staff/open_debits.hpp"
-#include "client/staff/payout_runs.hpp"
+#include "client/house/staff/open_debits.hpp"
+#include "client/house/staff/payout_runs.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {

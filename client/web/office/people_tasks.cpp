@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <set>
 
-#include "client/office/people/person_search.hpp"
-#include "client/remote/people_queries.hpp"
-#include "client/staff/parties.hpp"
-#include "client/staff/person_lots.hpp"
+#include "client/house/office/people/person_search.hpp"
+#include "client/house/staff/parties.hpp"
+#include "client/house/staff/person_lots.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {

@@ -1,8 +1,8 @@
 // The steps before and after the upload of many photographs: finding their lots, and replacing earlier versions.
 #include <algorithm>
 
-#include "client/office/import/photo_names.hpp"
-#include "client/staff/imported_lots.hpp"
+#include "client/house/office/import/photo_names.hpp"
+#include "client/house/staff/imported_lots.hpp"
 #include "client/web/office/chosen_pictures.hpp"
 #include "client/web/office/tasks.hpp"
 

@@ -1,9 +1,9 @@
 // Shows which documents billing or settling would issue.
-#include "client/office/recipient_name.hpp"
-#include "client/staff/billing.hpp"
-#include "client/staff/shop_settlements.hpp"
+#include "client/house/office/recipient_name.hpp"
+#include "client/house/staff/billing.hpp"
+#include "client/house/staff/shop_settlements.hpp"
 #include "client/web/office/tasks.hpp"
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/totals.hpp"
 
 namespace gavel::web {
 namespace {

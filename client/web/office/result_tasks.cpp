@@ -1,8 +1,8 @@
 // The sale day's lists, and the import of results.
 #include <set>
 
-#include "client/staff/buyers.hpp"
-#include "client/staff/result_import.hpp"
+#include "client/house/staff/buyers.hpp"
+#include "client/house/staff/result_import.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {

@@ -1,8 +1,8 @@
 // Tasks on a sale's lots and paddles.
-#include "client/remote/people_queries.hpp"
-#include "client/staff/lot_moves.hpp"
-#include "client/staff/registrar.hpp"
-#include "client/staff/unsold_lot.hpp"
+#include "client/house/staff/lot_moves.hpp"
+#include "client/house/staff/registrar.hpp"
+#include "client/house/staff/unsold_lot.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {

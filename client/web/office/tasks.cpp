@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <atomic>
 
-#include "client/sheet/cancellation.hpp"
+#include "client/house/sheet/cancellation.hpp"
 #include "client/web/api/json_body.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/http/headers.hpp"

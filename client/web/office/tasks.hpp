@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "client/files/file_client.hpp"
-#include "client/remote/remote_sale.hpp"
-#include "client/staff/book_totals.hpp"
-#include "client/staff/people_cache.hpp"
+#include "client/house/files/file_client.hpp"
+#include "client/house/staff/book_totals.hpp"
+#include "client/house/staff/people_cache.hpp"
+#include "client/remote/house/remote_sale.hpp"
 #include "client/web/api/shape.hpp"
 #include "client/web/link.hpp"
 #include "client/web/route.hpp"

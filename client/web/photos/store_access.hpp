@@ -1,7 +1,7 @@
 // The worker threads' connections to the file store.
 #pragma once
 
-#include "client/files/file_client.hpp"
+#include "client/house/files/file_client.hpp"
 #include "client/web/http/exchange.hpp"
 
 namespace gavel::web {

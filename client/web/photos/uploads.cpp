@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <system_error>
 
-#include "client/photo/storing.hpp"
+#include "client/house/photo/storing.hpp"
 #include "client/web/api/calls.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/http/headers.hpp"

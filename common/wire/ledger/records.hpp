@@ -1,5 +1,5 @@
 // The plain records of the ledger: parties, tax tables, documents and payments. Amounts are minor units of the
-// document's currency. common/ledger computes with these records, and node/ledger stores them.
+// document's currency. common/house/ledger computes with these records, and node/house/ledger stores them.
 #pragma once
 
 #include <array>

@@ -427,7 +427,7 @@ struct BidReply {
   /// The lot after the bid. Absent if the lot does not exist.
   std::optional<LotView> lot;
   std::string message;
-  /// The lot's hash chain after this bid, as evidence (common/sale/proof.hpp). Empty if the bid was not recorded.
+  /// The lot's hash chain after this bid, as evidence (common/house/sale/proof.hpp). Empty if the bid was not recorded.
   Bytes chain;
   std::string code = {};  ///< See refusal_code.hpp.
   GAVEL_FIELDS(verdict, slot, ordinal, lot, message, chain, code);
@@ -782,7 +782,7 @@ struct Invoices {
   std::uint32_t next = 0;  ///< The start of the next page, or 0 on the last page.
   GAVEL_FIELDS(invoices, next);
 };
-/// A signed statement that the sale has recorded a bid (common/sale/receipt.hpp).
+/// A signed statement that the sale has recorded a bid (common/house/sale/receipt.hpp).
 struct Receipt {
   static constexpr std::uint64_t kKind = 565;
   static constexpr Level kSince = 2;

@@ -83,7 +83,8 @@ struct Note {
   WallTime time;
   std::string what;
   std::string reason;  ///< The reason that staff gave. Empty for a routine event.
-  // These belong to the lot's proof (common/sale/proof.hpp). They reveal bidding, so they are hidden until it ends.
+  // These belong to the lot's proof (common/house/sale/proof.hpp). They reveal bidding, so they are hidden until it
+  // ends.
   std::uint64_t bids = 0;   ///< The number of bids before this note.
   std::uint32_t round = 0;  ///< How often the lot had been reopened.
   Bytes outcome = {};       ///< A hash of the lot's Outcome at that time.

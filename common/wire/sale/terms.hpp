@@ -1,5 +1,5 @@
 // The terms of a sale and of its lots. All amounts are in minor units of the sale's currency, from 0 to kMaxAmount. An
-// optional amount is 0 if it is not set. Validate terms from outside before using them (common/sale/terms.hpp).
+// optional amount is 0 if it is not set. Validate terms from outside before using them (common/house/sale/terms.hpp).
 #pragma once
 
 #include <array>

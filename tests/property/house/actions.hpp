@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "client/office/bank/matcher.hpp"
+#include "client/house/office/bank/matcher.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "tests/property/house/paperwork.hpp"
 

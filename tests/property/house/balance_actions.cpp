@@ -1,8 +1,8 @@
 // The cashier's desk, reversals, and offsets across sales.
-#include "common/ledger/balances.hpp"
-#include "common/ledger/reversals.hpp"
-#include "common/ledger/totals.hpp"
-#include "node/sale/parties.hpp"
+#include "common/house/ledger/balances.hpp"
+#include "common/house/ledger/reversals.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "node/house/sale/parties.hpp"
 #include "tests/property/house/actions.hpp"
 #include "tests/property/house/closing.hpp"
 

@@ -1,7 +1,7 @@
 // Imports of overlapping bank statements, through the real reader and matcher. A transfer counts once in the facts, so
 // the rule about people notices a line that is booked twice or lost.
-#include "client/office/bank/matcher.hpp"
-#include "client/office/bank/values.hpp"
+#include "client/house/office/bank/matcher.hpp"
+#include "client/house/office/bank/values.hpp"
 #include "tests/property/house/actions.hpp"
 
 namespace gavel::house {

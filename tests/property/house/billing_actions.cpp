@@ -1,5 +1,5 @@
 // Invoices, settlements, agreements, credits and archiving.
-#include "node/sale/parties.hpp"
+#include "node/house/sale/parties.hpp"
 #include "tests/property/house/actions.hpp"
 
 namespace gavel::house {

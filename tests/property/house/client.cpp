@@ -1,7 +1,7 @@
 #include "tests/property/house/client.hpp"
 
-#include "node/access/party_attribution.hpp"
-#include "node/access/sale_rules.hpp"
+#include "node/access/house/party_attribution.hpp"
+#include "node/access/house/sale_rules.hpp"
 
 namespace gavel::house {
 namespace {

@@ -1,7 +1,7 @@
 #include "tests/property/house/closing.hpp"
 
-#include "client/office/bank/values.hpp"
-#include "common/ledger/journal.hpp"
+#include "client/house/office/bank/values.hpp"
+#include "common/house/ledger/journal.hpp"
 #include "common/wire/services/refusals.hpp"
 
 namespace gavel::house {

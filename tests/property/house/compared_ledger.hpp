@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <memory>
 
-#include "node/ledger/ledger_service.hpp"
+#include "node/house/ledger/ledger_service.hpp"
 #include "tests/property/house/machines.hpp"
 
 namespace gavel::house {

@@ -1,6 +1,6 @@
 // Staff correct a lot's seller, or take an account from its record. All jobs finish before and after, so that the model
 // knows which documents were issued under the mistake.
-#include "common/sale/parties.hpp"
+#include "common/house/sale/parties.hpp"
 #include "tests/property/house/actions.hpp"
 #include "tests/property/house/rules.hpp"
 

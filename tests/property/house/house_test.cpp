@@ -4,7 +4,7 @@
 #include <iostream>
 #include <sstream>
 
-#include "common/sale/mistakes.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "node/services/sql/mistakes.hpp"
 #include "tests/property/house/run.hpp"
 #include "tests/random_cases.hpp"

@@ -1,7 +1,7 @@
 // Consigning, selling, correcting and moving lots. Staff also try what the house must refuse, such as reopening a lot
 // that has moved.
-#include "common/sale/parties.hpp"
-#include "node/sale/parties.hpp"
+#include "common/house/sale/parties.hpp"
+#include "node/house/sale/parties.hpp"
 #include "tests/property/house/actions.hpp"
 
 namespace gavel::house {

@@ -4,10 +4,10 @@
 
 #include "node/access/likeness.hpp"
 #include "node/accounts/customers.hpp"
-#include "node/ledger/ledger_service.hpp"
-#include "node/people/jobs.hpp"
-#include "node/people/people_service.hpp"
-#include "node/sale/invoice_jobs.hpp"
+#include "node/house/ledger/ledger_service.hpp"
+#include "node/house/people/jobs.hpp"
+#include "node/house/people/people_service.hpp"
+#include "node/house/sale/invoice_jobs.hpp"
 #include "node/shop/jobs.hpp"
 #include "node/shop/products.hpp"
 

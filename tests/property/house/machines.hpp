@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
+#include "node/house/sale/sale_service.hpp"
 #include "node/outbox/job.hpp"
-#include "node/sale/sale_service.hpp"
 
 namespace gavel::house {
 

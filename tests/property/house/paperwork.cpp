@@ -2,7 +2,7 @@
 
 #include <sstream>
 
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/totals.hpp"
 
 namespace gavel::house {
 namespace {

@@ -1,6 +1,6 @@
 // Sequences that put a payout at risk, and that single random actions rarely form.
 #include "common/wire/ledger/transfers.hpp"
-#include "node/sale/parties.hpp"
+#include "node/house/sale/parties.hpp"
 #include "tests/property/house/actions.hpp"
 #include "tests/property/house/rules.hpp"
 

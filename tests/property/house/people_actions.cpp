@@ -1,5 +1,5 @@
 // Accounts, customer records and paddles. Staff link, merge and confirm only what really is one human.
-#include "common/sale/parties.hpp"
+#include "common/house/sale/parties.hpp"
 #include "tests/property/house/actions.hpp"
 #include "tests/property/house/rules.hpp"
 

@@ -1,10 +1,10 @@
-// The ledger reads only the part of a sale that a request concerns (node/ledger/sale_index.hpp).
+// The ledger reads only the part of a sale that a request concerns (node/house/ledger/sale_index.hpp).
 #include <catch2/catch.hpp>
 #include <map>
 #include <utility>
 
 #include "common/base/random.hpp"
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/totals.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/transfers.hpp"
 #include "tests/property/house/compared_ledger.hpp"

@@ -1,11 +1,11 @@
 // The bank moves money that staff have not recorded, and staff learn of it from overlapping statements. Each action
 // checks the rule about the bank: every debit is a line, no run pays beside an open one without a hold or a warning,
 // and the books agree with the bank once no line is open.
-#include "client/office/bank/kept_lines.hpp"
-#include "client/office/bank/open_lines.hpp"
-#include "client/office/bank/values.hpp"
-#include "common/ledger/journal.hpp"
-#include "common/ledger/totals.hpp"
+#include "client/house/office/bank/kept_lines.hpp"
+#include "client/house/office/bank/open_lines.hpp"
+#include "client/house/office/bank/values.hpp"
+#include "common/house/ledger/journal.hpp"
+#include "common/house/ledger/totals.hpp"
 #include "tests/property/house/actions.hpp"
 #include "tests/property/house/rules.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "common/sale/parties.hpp"
+#include "common/house/sale/parties.hpp"
 #include "tests/property/house/compared_ledger.hpp"
 
 namespace gavel::house {

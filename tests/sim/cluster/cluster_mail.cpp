@@ -6,7 +6,7 @@
 #include "common/wire/people/messages.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
-#include "node/sale/sale_service.hpp"
+#include "node/house/sale/sale_service.hpp"
 
 namespace gavel::sim {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "node/sale/sale_service.hpp"
+#include "node/house/sale/sale_service.hpp"
 #include "tests/sim/cluster/ledger_checks.hpp"
 #include "tests/sim/cluster/market_machine.hpp"
 

@@ -2,9 +2,9 @@
 
 #include <map>
 
-#include "common/ledger/journal.hpp"
-#include "common/ledger/totals.hpp"
-#include "common/sale/charges.hpp"
+#include "common/house/ledger/journal.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "common/house/sale/charges.hpp"
 #include "tests/sim/checkers/violation.hpp"
 
 namespace gavel::sim {

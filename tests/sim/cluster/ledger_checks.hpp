@@ -1,8 +1,8 @@
 // What must hold of the ledger once a sale is over, billed and settled.
 #pragma once
 
-#include "node/ledger/ledger_service.hpp"
-#include "node/sale/sale_book.hpp"
+#include "node/house/ledger/ledger_service.hpp"
+#include "node/house/sale/sale_book.hpp"
 #include "tests/sim/cluster/payment_house.hpp"
 
 namespace gavel::sim {

@@ -11,8 +11,8 @@
 #include "node/accounts/customers.hpp"
 #include "node/core/services.hpp"
 #include "node/host/database_machine.hpp"
-#include "node/ledger/ledger_service.hpp"
-#include "node/people/people_service.hpp"
+#include "node/house/ledger/ledger_service.hpp"
+#include "node/house/people/people_service.hpp"
 #include "node/shop/products.hpp"
 #include "tests/sim/checkers/violation.hpp"
 

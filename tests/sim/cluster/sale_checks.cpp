@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "common/sale/proof.hpp"
+#include "common/house/sale/proof.hpp"
 #include "tests/sim/checkers/violation.hpp"
 
 namespace gavel::sim {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "node/sale/sale_book.hpp"
+#include "node/house/sale/sale_book.hpp"
 
 namespace gavel::sim {
 

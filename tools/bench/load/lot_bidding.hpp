@@ -3,7 +3,7 @@
 // its own lots, so that bids arrive in order and each one outbids another bidder.
 #pragma once
 
-#include "client/remote/remote_sale.hpp"
+#include "client/remote/house/remote_sale.hpp"
 #include "tools/bench/load/bidding.hpp"
 
 namespace gavel::bench {

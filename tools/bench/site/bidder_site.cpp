@@ -8,7 +8,7 @@
 #include <thread>
 #include <utility>
 
-#include "client/remote/people_queries.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_file.hpp"

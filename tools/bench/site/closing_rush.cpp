@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "client/remote/remote_sale.hpp"
+#include "client/remote/house/remote_sale.hpp"
 #include "common/base/random.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/bench/site/page_feed.hpp"

@@ -1,4 +1,4 @@
-// What a buyer pays for a hammer price. It repeats the invoice's arithmetic in common/ledger/lines.cpp, and does not
+// What a buyer pays for a hammer price. It repeats the invoice's arithmetic in common/house/ledger/lines.cpp, and does not
 // use the DOM.
 
 /** @import { Api } from '../all/words.js' */

@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "common/wire/family.hpp"
-#include "node/ledger/files.hpp"
+#include "node/house/ledger/files.hpp"
 #include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {

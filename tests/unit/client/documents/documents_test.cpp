@@ -10,11 +10,11 @@
 #include <set>
 #include <sstream>
 
-#include "client/documents/renderer.hpp"
-#include "client/office/books/ledger_books.hpp"
-#include "client/office/books/payout_files.hpp"
-#include "client/office/invoice.hpp"
-#include "common/ledger/totals.hpp"
+#include "client/house/documents/renderer.hpp"
+#include "client/house/office/books/ledger_books.hpp"
+#include "client/house/office/books/payout_files.hpp"
+#include "client/house/office/invoice.hpp"
+#include "common/house/ledger/totals.hpp"
 
 namespace gavel::office {
 namespace {

@@ -1,8 +1,8 @@
 // Imports several files of one bank, and checks which answers the later ones reuse.
 #include <catch2/catch.hpp>
 
-#include "client/office/bank/stored_layouts.hpp"
-#include "client/office/bank/values.hpp"
+#include "client/house/office/bank/stored_layouts.hpp"
+#include "client/house/office/bank/values.hpp"
 
 namespace gavel::bank::answers {
 namespace {

@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 #include <random>
 
-#include "client/office/bank/values.hpp"
+#include "client/house/office/bank/values.hpp"
 #include "tests/random_cases.hpp"
 
 namespace gavel::bank::layouts {

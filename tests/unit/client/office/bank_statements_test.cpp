@@ -5,12 +5,12 @@
 #include <catch2/catch.hpp>
 #include <filesystem>
 
-#include "client/office/bank/matcher.hpp"
-#include "client/office/bank/values.hpp"
-#include "client/sheet/table.hpp"
-#include "client/sheet/text_file.hpp"
-#include "common/ledger/payment_kinds.hpp"
-#include "common/ledger/reversals.hpp"
+#include "client/house/office/bank/matcher.hpp"
+#include "client/house/office/bank/values.hpp"
+#include "client/house/sheet/table.hpp"
+#include "client/house/sheet/text_file.hpp"
+#include "common/house/ledger/payment_kinds.hpp"
+#include "common/house/ledger/reversals.hpp"
 
 namespace gavel::bank {
 namespace {

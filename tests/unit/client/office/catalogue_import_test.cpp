@@ -1,8 +1,8 @@
 // Which picture files an import gives to which lot.
 #include <catch2/catch.hpp>
 
-#include "client/office/import/catalogue.hpp"
-#include "client/office/import/photo_names.hpp"
+#include "client/house/office/import/catalogue.hpp"
+#include "client/house/office/import/photo_names.hpp"
 #include "tests/unit/client/photo/photo_fixtures.hpp"
 
 namespace gavel::catalogue_import {

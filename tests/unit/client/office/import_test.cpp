@@ -6,9 +6,9 @@
 #include <catch2/catch.hpp>
 #include <filesystem>
 
-#include "client/office/import/lot_label.hpp"
-#include "client/office/import/questions.hpp"
-#include "client/sheet/markup.hpp"
+#include "client/house/office/import/lot_label.hpp"
+#include "client/house/office/import/questions.hpp"
+#include "client/house/sheet/markup.hpp"
 
 namespace gavel::office {
 namespace {

@@ -5,11 +5,11 @@
 #include <catch2/catch.hpp>
 #include <filesystem>
 
-#include "client/office/import/catalogue.hpp"
-#include "client/office/import/name_likeness.hpp"
-#include "client/office/import/result_sheet.hpp"
-#include "client/sheet/markup.hpp"
-#include "client/sheet/number_format.hpp"
+#include "client/house/office/import/catalogue.hpp"
+#include "client/house/office/import/name_likeness.hpp"
+#include "client/house/office/import/result_sheet.hpp"
+#include "client/house/sheet/markup.hpp"
+#include "client/house/sheet/number_format.hpp"
 #include "common/unicode/decoding.hpp"
 #include "common/unicode/names.hpp"
 

@@ -3,13 +3,13 @@
 #include <filesystem>
 #include <sstream>
 
-#include "client/office/books/book_parts.hpp"
-#include "client/office/books/printed_books.hpp"
-#include "client/office/books/printed_catalogue.hpp"
-#include "client/office/import/catalogue.hpp"
-#include "client/office/invoice.hpp"
+#include "client/house/office/books/book_parts.hpp"
+#include "client/house/office/books/printed_books.hpp"
+#include "client/house/office/books/printed_catalogue.hpp"
+#include "client/house/office/import/catalogue.hpp"
+#include "client/house/office/invoice.hpp"
+#include "client/house/sheet/text_file.hpp"
 #include "client/print/list_writer.hpp"
-#include "client/sheet/text_file.hpp"
 
 namespace gavel::office {
 namespace {

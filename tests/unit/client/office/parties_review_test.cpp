@@ -1,9 +1,9 @@
 // Matches spreadsheet rows and sellers to people, without trusting what visitors have typed.
 #include <catch2/catch.hpp>
 
-#include "client/office/people/party_review.hpp"
-#include "client/office/people/person_import.hpp"
-#include "common/sale/parties.hpp"
+#include "client/house/office/people/party_review.hpp"
+#include "client/house/office/people/person_import.hpp"
+#include "common/house/sale/parties.hpp"
 
 namespace gavel::office {
 namespace {

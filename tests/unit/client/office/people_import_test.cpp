@@ -1,11 +1,11 @@
 // Importing people from spreadsheets, and finding duplicates.
 #include <catch2/catch.hpp>
 
-#include "client/office/people/person_columns.hpp"
-#include "client/office/people/person_import.hpp"
-#include "client/office/people/person_search.hpp"
-#include "client/office/people/tax_warnings.hpp"
-#include "common/text/person_details.hpp"
+#include "client/house/office/people/person_columns.hpp"
+#include "client/house/office/people/person_import.hpp"
+#include "client/house/office/people/person_search.hpp"
+#include "client/house/office/people/tax_warnings.hpp"
+#include "common/text/house/person_details.hpp"
 #include "common/unicode/country.hpp"
 
 namespace gavel::office {

@@ -1,10 +1,10 @@
 // The journal's transaction numbers, tax codes and account numbers.
 #include <catch2/catch.hpp>
 
-#include "client/office/books/book_parts.hpp"
-#include "client/office/books/ledger_books.hpp"
-#include "common/ledger/account_numbers.hpp"
-#include "common/ledger/journal.hpp"
+#include "client/house/office/books/book_parts.hpp"
+#include "client/house/office/books/ledger_books.hpp"
+#include "common/house/ledger/account_numbers.hpp"
+#include "common/house/ledger/journal.hpp"
 
 namespace gavel::ledger {
 namespace {

@@ -1,9 +1,9 @@
 // Spreadsheets of results.
 #include <catch2/catch.hpp>
 
-#include "client/office/import/lot_changes.hpp"
-#include "client/office/import/name_likeness.hpp"
-#include "client/office/import/result_sheet.hpp"
+#include "client/house/office/import/lot_changes.hpp"
+#include "client/house/office/import/name_likeness.hpp"
+#include "client/house/office/import/result_sheet.hpp"
 
 namespace gavel::office {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "client/office/import/catalogue.hpp"
+#include "client/house/office/import/catalogue.hpp"
 #include "client/print/zones.hpp"
 #include "common/base/random.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"

@@ -8,9 +8,9 @@
 #include <iterator>
 #include <sstream>
 
-#include "client/photo/colour_spaces.hpp"
-#include "client/photo/limited_process.hpp"
-#include "client/photo/scaling.hpp"
+#include "client/house/photo/colour_spaces.hpp"
+#include "client/house/photo/limited_process.hpp"
+#include "client/house/photo/scaling.hpp"
 
 namespace gavel::photo {
 namespace {

@@ -1,4 +1,4 @@
-#include "client/serve/address_history.hpp"
+#include "client/house/serve/address_history.hpp"
 
 #include <catch2/catch.hpp>
 #include <string>

@@ -10,10 +10,10 @@
 #include <csignal>
 #include <thread>
 
-#include "client/serve/agent.hpp"
-#include "client/serve/alert_rules.hpp"
-#include "client/serve/liveness.hpp"
-#include "client/serve/public_address.hpp"
+#include "client/house/serve/agent.hpp"
+#include "client/house/serve/alert_rules.hpp"
+#include "client/house/serve/liveness.hpp"
+#include "client/house/serve/public_address.hpp"
 #include "common/bus/watchdog.hpp"
 
 namespace gavel::serve {

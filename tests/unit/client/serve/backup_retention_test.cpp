@@ -1,12 +1,12 @@
 // Which backups expire, and when the latest one is in doubt.
-#include "client/serve/backup_retention.hpp"
+#include "client/house/serve/backup_retention.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <sstream>
 
+#include "client/house/serve/restic_snapshots.hpp"
 #include "client/print/output.hpp"
-#include "client/serve/restic_snapshots.hpp"
 #include "common/base/random.hpp"
 #include "tests/random_cases.hpp"
 

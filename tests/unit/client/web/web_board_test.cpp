@@ -2,8 +2,8 @@
 #include <catch2/catch.hpp>
 
 #include "client/web/api/shape.hpp"
+#include "client/web/cluster_page/bid_account.hpp"
 #include "client/web/feed/board.hpp"
-#include "client/web/house/bid_account.hpp"
 #include "common/base/random.hpp"
 #include "common/wire/sale/messages.hpp"
 

@@ -1,21 +1,21 @@
 // Tax, invoices, settlements and the journal as arithmetic, without a service.
 #include <catch2/catch.hpp>
 
-#include "client/office/books/booking_days.hpp"
-#include "client/office/books/tax_tables.hpp"
+#include "client/house/office/books/booking_days.hpp"
+#include "client/house/office/books/tax_tables.hpp"
 #include "client/print/zones.hpp"
 #include "common/base/random.hpp"
-#include "common/ledger/books.hpp"
-#include "common/ledger/checks.hpp"
-#include "common/ledger/journal.hpp"
-#include "common/ledger/lines.hpp"
-#include "common/ledger/parties.hpp"
-#include "common/ledger/payment_kinds.hpp"
-#include "common/ledger/pickup.hpp"
-#include "common/ledger/released.hpp"
-#include "common/ledger/shop_documents.hpp"
-#include "common/ledger/totals.hpp"
-#include "common/sale/charges.hpp"
+#include "common/house/ledger/books.hpp"
+#include "common/house/ledger/checks.hpp"
+#include "common/house/ledger/journal.hpp"
+#include "common/house/ledger/lines.hpp"
+#include "common/house/ledger/parties.hpp"
+#include "common/house/ledger/payment_kinds.hpp"
+#include "common/house/ledger/pickup.hpp"
+#include "common/house/ledger/released.hpp"
+#include "common/house/ledger/shop_documents.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "common/house/sale/charges.hpp"
 
 namespace gavel::ledger {
 namespace {

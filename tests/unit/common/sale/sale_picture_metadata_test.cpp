@@ -1,5 +1,5 @@
 // Removing the metadata from pictures that older releases stored as they were.
-#include "common/sale/picture_metadata.hpp"
+#include "common/house/sale/picture_metadata.hpp"
 
 #include <catch2/catch.hpp>
 

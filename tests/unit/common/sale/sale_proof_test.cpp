@@ -1,4 +1,4 @@
-#include "common/sale/proof.hpp"
+#include "common/house/sale/proof.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale {

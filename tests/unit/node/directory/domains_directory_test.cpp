@@ -3,7 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "client/remote/placement.hpp"
-#include "common/sale/terms.hpp"
+#include "common/house/sale/terms.hpp"
 #include "tests/unit/node/directory/services_directory.hpp"
 
 namespace gavel {

@@ -6,10 +6,10 @@
 #include <mutex>
 #include <thread>
 
-#include "node/files/default_store.hpp"
-#include "node/files/s3_backend.hpp"
-#include "node/files/store.hpp"
-#include "node/files/uploads.hpp"
+#include "node/house/files/default_store.hpp"
+#include "node/house/files/s3_backend.hpp"
+#include "node/house/files/store.hpp"
+#include "node/house/files/uploads.hpp"
 #include "node/services/file_setting.hpp"
 #include "tests/unit/node/files/files_folder.hpp"
 

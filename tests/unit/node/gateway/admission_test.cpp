@@ -13,7 +13,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/services/catalogue.hpp"
-#include "node/access/clerk_limits.hpp"
+#include "node/access/house/clerk_limits.hpp"
 #include "node/gateway/guard.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
@@ -349,7 +349,7 @@ std::string file_of(const Lines& lines) {
 
 TEST_CASE("the limits name every request that a clerk or a cashier may send") {
   for (const requests::Row& row : requests::all_rows()) {
-    INFO("Add " << row.name << " to kClerkLimits in node/access/clerk_limits.cpp");
+    INFO("Add " << row.name << " to kClerkLimits in node/access/house/clerk_limits.cpp");
     CHECK_FALSE(access::lacks_clerk_limit(row));
   }
 }

@@ -1,10 +1,10 @@
 // A ledger that imports CSV statements through the real reader and matcher.
 #pragma once
 
-#include "client/office/bank/dismissed_debits.hpp"
-#include "client/office/bank/kept_lines.hpp"
-#include "client/office/bank/open_lines.hpp"
-#include "client/office/bank/values.hpp"
+#include "client/house/office/bank/dismissed_debits.hpp"
+#include "client/house/office/bank/kept_lines.hpp"
+#include "client/house/office/bank/open_lines.hpp"
+#include "client/house/office/bank/values.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
 

@@ -9,8 +9,8 @@
 
 #include "common/wire/family.hpp"
 #include "node/directory/directory_state.hpp"
-#include "node/ledger/ledger_service.hpp"
-#include "node/sale/ledger_jobs.hpp"
+#include "node/house/ledger/ledger_service.hpp"
+#include "node/house/sale/ledger_jobs.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale {

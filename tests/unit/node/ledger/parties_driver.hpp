@@ -3,12 +3,12 @@
 
 #include <map>
 
-#include "common/ledger/totals.hpp"
-#include "node/access/party_attribution.hpp"
-#include "node/ledger/recipients.hpp"
-#include "node/people/link_changes.hpp"
-#include "node/people/people_service.hpp"
-#include "node/sale/party_jobs.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "node/access/house/party_attribution.hpp"
+#include "node/house/ledger/recipients.hpp"
+#include "node/house/people/link_changes.hpp"
+#include "node/house/people/people_service.hpp"
+#include "node/house/sale/party_jobs.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 
 namespace gavel::sale {

@@ -1,12 +1,12 @@
 // Paddles, consignments, agreements and documents belong to a party, whatever happens to names and records.
-#include "node/sale/parties.hpp"
+#include "node/house/sale/parties.hpp"
 
 #include <random>
 
-#include "common/text/person_details.hpp"
-#include "common/text/person_merge.hpp"
+#include "common/text/house/person_details.hpp"
+#include "common/text/house/person_merge.hpp"
 #include "node/gateway/older_clients.hpp"
-#include "node/people/people_service.hpp"
+#include "node/house/people/people_service.hpp"
 #include "tests/random_cases.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
 

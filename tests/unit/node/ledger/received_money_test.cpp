@@ -1,7 +1,7 @@
 // What the ledger counts as a buyer's money, and whom it pays. Most tests also show that feature level 5 replays as it
 // did.
-#include "common/ledger/lot_funds.hpp"
-#include "common/text/bank_details.hpp"
+#include "common/house/ledger/lot_funds.hpp"
+#include "common/text/house/bank_details.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"

@@ -2,7 +2,7 @@
 #include <map>
 #include <random>
 
-#include "common/sale/mistakes.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 

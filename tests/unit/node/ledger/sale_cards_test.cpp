@@ -1,5 +1,5 @@
 // Card payments on the real ledger: refund limits, reissued invoices, disputes and restores.
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/totals.hpp"
 #include "common/wire/recovery.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 

@@ -1,10 +1,10 @@
 // Corrections on a real sale and its ledger. A test that also runs at level 3 shows the result that old entries keep.
-#include "client/office/books/tax_tables.hpp"
-#include "common/ledger/journal.hpp"
-#include "common/ledger/tax_rounding.hpp"
-#include "common/ledger/totals.hpp"
-#include "common/sale/mistakes.hpp"
-#include "node/ledger/holds.hpp"
+#include "client/house/office/books/tax_tables.hpp"
+#include "common/house/ledger/journal.hpp"
+#include "common/house/ledger/tax_rounding.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "common/house/sale/mistakes.hpp"
+#include "node/house/ledger/holds.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 
 namespace gavel::ledger::corrections_test {

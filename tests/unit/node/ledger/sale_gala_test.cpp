@@ -1,5 +1,5 @@
 // A gala's corrections: ending the silent lots, donors who bid, and cancelled pledges.
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/totals.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 

@@ -2,9 +2,9 @@
 #include <set>
 
 #include "common/base/random.hpp"
-#include "common/ledger/journal.hpp"
-#include "common/ledger/totals.hpp"
-#include "common/sale/charges.hpp"
+#include "common/house/ledger/journal.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "common/house/sale/charges.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/recovery.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"

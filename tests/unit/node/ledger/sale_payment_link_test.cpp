@@ -1,8 +1,8 @@
 // The link in an invoice's e-mail pays that invoice once, for the amount that the payer saw, until it expires.
-#include "common/sale/proof.hpp"
-#include "common/text/link_keys.hpp"
+#include "common/house/sale/proof.hpp"
+#include "common/text/house/link_keys.hpp"
 #include "common/wire/ledger/files.hpp"
-#include "node/access/ledger_rules.hpp"
+#include "node/access/house/ledger_rules.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 
 namespace gavel::sale {

@@ -1,5 +1,5 @@
 // The closing date, the dates of offsets, and a consignor's VAT, at feature levels 6 and 7.
-#include "common/ledger/standing_terms.hpp"
+#include "common/house/ledger/standing_terms.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "node/gateway/older_clients.hpp"

@@ -2,7 +2,7 @@
 // sales.
 #include "common/wire/ledger/payouts.hpp"
 #include "common/wire/services/refusals.hpp"
-#include "node/access/ledger_rules.hpp"
+#include "node/access/house/ledger_rules.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
 
 namespace gavel::sale::transfers_test {

@@ -1,11 +1,11 @@
 // The mail queue in the people service, and how a sale's outbox fills it.
-#include "node/people/mail_queue.hpp"
+#include "node/house/people/mail_queue.hpp"
 
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "common/sale/proof.hpp"
-#include "common/text/link_keys.hpp"
+#include "common/house/sale/proof.hpp"
+#include "common/text/house/link_keys.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/bank_accounts.hpp"
@@ -14,11 +14,11 @@
 #include "common/wire/recovery.hpp"
 #include "common/wire/restored_slots.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/house/people/expired_invitations.hpp"
+#include "node/house/people/people_service.hpp"
+#include "node/house/sale/live_session.hpp"
+#include "node/house/sale/mail_jobs.hpp"
 #include "node/outbox/outbox.hpp"
-#include "node/people/expired_invitations.hpp"
-#include "node/people/people_service.hpp"
-#include "node/sale/live_session.hpp"
-#include "node/sale/mail_jobs.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::mail {

@@ -1,8 +1,8 @@
 // Photographs, the house's profile and watchlists in the replicated services.
 #include <set>
 
-#include "common/sale/proof.hpp"
-#include "common/text/photo_rules.hpp"
+#include "common/house/sale/proof.hpp"
+#include "common/text/house/photo_rules.hpp"
 #include "common/wire/family.hpp"
 #include "node/directory/directory_service.hpp"
 #include "tests/unit/client/photo/photo_fixtures.hpp"

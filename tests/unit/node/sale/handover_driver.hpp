@@ -3,15 +3,15 @@
 
 #include <set>
 
-#include "common/ledger/journal.hpp"
-#include "common/ledger/totals.hpp"
+#include "common/house/ledger/journal.hpp"
+#include "common/house/ledger/totals.hpp"
 #include "common/wire/family.hpp"
 #include "node/directory/directory_state.hpp"
-#include "node/ledger/ledger_service.hpp"
-#include "node/ledger/shop_jobs.hpp"
-#include "node/sale/import_jobs.hpp"
-#include "node/sale/ledger_jobs.hpp"
-#include "node/sale/move_jobs.hpp"
+#include "node/house/ledger/ledger_service.hpp"
+#include "node/house/ledger/shop_jobs.hpp"
+#include "node/house/sale/import_jobs.hpp"
+#include "node/house/sale/ledger_jobs.hpp"
+#include "node/house/sale/move_jobs.hpp"
 #include "node/shop/ledger_jobs.hpp"
 #include "node/shop/owner_jobs.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"

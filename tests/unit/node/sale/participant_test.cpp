@@ -1,5 +1,5 @@
 // The cases of one person with two paddles that tests/property/merged_bidder_test.cpp does not generate.
-#include "common/sale/proof.hpp"
+#include "common/house/sale/proof.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale {

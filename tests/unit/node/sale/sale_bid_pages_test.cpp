@@ -1,6 +1,6 @@
 // The bids of a whole sale in pages, compared with the queries for one lot.
-#include "client/remote/remote_sale.hpp"
-#include "common/sale/proof.hpp"
+#include "client/remote/house/remote_sale.hpp"
+#include "common/house/sale/proof.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale {

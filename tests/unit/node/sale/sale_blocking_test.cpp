@@ -1,7 +1,7 @@
 // Staff block a paddle.
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
-#include "node/access/cross_group_rules.hpp"
+#include "node/access/house/cross_group_rules.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale {

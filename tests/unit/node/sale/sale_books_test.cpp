@@ -1,6 +1,6 @@
-#include "common/sale/charges.hpp"
-#include "common/sale/proof.hpp"
-#include "common/sale/receipt.hpp"
+#include "common/house/sale/charges.hpp"
+#include "common/house/sale/proof.hpp"
+#include "common/house/sale/receipt.hpp"
 #include "node/directory/directory_service.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 

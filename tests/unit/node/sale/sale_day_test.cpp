@@ -1,5 +1,5 @@
 // The knock-down, results that staff enter, and what the ledger shows a cashier.
-#include "common/sale/proof.hpp"
+#include "common/house/sale/proof.hpp"
 #include "tests/unit/node/sale/handover_driver.hpp"
 
 namespace gavel::sale {

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/sale/sale_service.hpp"
+#include "node/house/sale/sale_service.hpp"
 
 namespace gavel::sale {
 

@@ -1,5 +1,5 @@
 // The shop pays a lot's real owner, whenever staff correct the lot and whatever a restore loses.
-#include "common/sale/mistakes.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "common/wire/ledger/statement_lines.hpp"
 #include "tests/unit/node/sale/handover_driver.hpp"

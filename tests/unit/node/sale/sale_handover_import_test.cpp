@@ -1,5 +1,5 @@
 // An object that is imported or copied into another sale is still for sale in one place.
-#include "node/sale/parties.hpp"
+#include "node/house/sale/parties.hpp"
 #include "tests/unit/node/sale/handover_driver.hpp"
 
 namespace gavel::sale {

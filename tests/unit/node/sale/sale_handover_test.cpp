@@ -1,5 +1,5 @@
 // An object is for sale in one place, and its owner receives the proceeds.
-#include "common/sale/proof.hpp"
+#include "common/house/sale/proof.hpp"
 #include "tests/unit/client/photo/photo_fixtures.hpp"
 #include "tests/unit/node/sale/handover_driver.hpp"
 

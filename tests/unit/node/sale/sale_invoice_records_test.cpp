@@ -1,5 +1,5 @@
 // An issued invoice never changes.
-#include "common/sale/charges.hpp"
+#include "common/house/sale/charges.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 
 namespace gavel::sale {

@@ -1,7 +1,7 @@
 // How outages without a leader change extend a sale's lots.
 #include <array>
 
-#include "common/sale/mistakes.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale::outages_test {

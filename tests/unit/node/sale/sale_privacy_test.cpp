@@ -1,8 +1,8 @@
 // What a sale shows to the public and to clients of level 2.
 #include <functional>
 
-#include "common/sale/proof.hpp"
-#include "common/sale/public_fields.hpp"
+#include "common/house/sale/proof.hpp"
+#include "common/house/sale/public_fields.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 
 namespace gavel::sale {

@@ -1,5 +1,5 @@
 // An admin reopens the lots that closed during an outage that the cluster did not see.
-#include "common/sale/mistakes.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "node/services/records.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 

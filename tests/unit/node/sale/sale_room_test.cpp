@@ -1,7 +1,7 @@
 // A sale's room. What a room does is tried with those of auctions; here, that it is part of the sale's state.
 #include <catch2/catch.hpp>
 
-#include "node/sale/sale_service.hpp"
+#include "node/house/sale/sale_service.hpp"
 
 namespace gavel::sale {
 

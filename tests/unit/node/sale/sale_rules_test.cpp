@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "common/sale/lot_number.hpp"
+#include "common/house/sale/lot_number.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale {

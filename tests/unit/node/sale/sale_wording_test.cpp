@@ -1,5 +1,5 @@
 // Replies are hashed into replica digests, so a sale words them as 1.0.0 did until its group reaches level 3.
-#include "common/sale/terms.hpp"
+#include "common/house/sale/terms.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 
 namespace gavel::sale {

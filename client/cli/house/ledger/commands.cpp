@@ -1,0 +1,240 @@
+#include "client/cli/house/ledger/commands.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "client/cli/house/ledger/balances.hpp"
+#include "client/cli/house/ledger/repeats.hpp"
+#include "client/cli/house/sale/export.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/house/office/books/booking_days.hpp"
+#include "client/house/office/books/books.hpp"
+#include "client/house/office/books/ledger_books.hpp"
+#include "client/house/sheet/text_file.hpp"
+#include "client/house/staff/billing.hpp"
+#include "client/house/staff/open_runs.hpp"
+#include "client/house/staff/payout_checks.hpp"
+#include "client/print/zones.hpp"
+#include "client/remote/house/people_queries.hpp"
+#include "common/house/ledger/lot_funds.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "common/text/text.hpp"
+#include "common/wire/people/person.hpp"
+
+namespace gavel::cli {
+
+std::vector<std::string> typed_list(const TypedWords& typed, const char* name) {
+  return sheet::split_at(typed[name], "\n");
+}
+
+sale::Paddle typed_paddle(const TypedWords& typed, const char* name) {
+  const auto paddle = static_cast<sale::Paddle>(typed.number(name));
+  if (paddle == 0 && typed.has(name)) fail_with(Exit::usage, std::string(name) + ": paddle numbers start at 1");
+  return paddle;
+}
+
+ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle) {
+  const auto page = need(opened.sale.call(sale::AskBidders{paddle})).bidders;
+  if (page.empty() || page.front().paddle != paddle)
+    fail_with(Exit::not_found, opened.id() + " has no paddle " + std::to_string(paddle) +
+                                   ". List the paddles with gavel sale bidders " + opened.id());
+  return {.person = page.front().person, .account = page.front().name, .key = page.front().party};
+}
+
+std::vector<ledger::Statement> documents_of_buyer(Context& context, ledger::AskDocuments filter) {
+  Cluster& cluster = context.cluster();
+  auto found = need(read_statements(cluster, filter));
+  if (!filter.sale || filter.paddle == 0 || filter.person != 0) return found;
+  const sale::Paddle paddle = std::exchange(filter.paddle, 0);
+  if (!found.empty()) {
+    filter.person = found.back().document.party.key.person;
+  } else {
+    const auto page = need(need(RemoteSale::open(cluster, *filter.sale)).call(sale::AskBidders{paddle})).bidders;
+    if (!page.empty() && page.front().paddle == paddle) filter.person = page.front().party.person;
+  }
+  if (filter.person == 0) return found;
+  for (ledger::Statement& one : need(read_statements(cluster, filter)))
+    if (one.document.paddle != 0 && one.document.paddle != paddle) found.push_back(std::move(one));
+  std::ranges::sort(found, {}, [](const ledger::Statement& one) { return one.document.id; });
+  return found;
+}
+
+std::set<sale::Paddle> typed_invoice_paddles(Context& context, const TypedWords& typed) {
+  const ledger::AskDocuments filter{.sale = typed["SALE"], .paddle = typed_paddle(typed, "--paddle")};
+  if (filter.paddle == 0) return {};
+  std::set<sale::Paddle> paddles{filter.paddle};
+  for (const ledger::Statement& one : documents_of_buyer(context, filter)) paddles.insert(one.document.paddle);
+  return paddles;
+}
+
+ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name) {
+  const auto lots = need(opened.sale.catalogue());
+  for (const std::string& wanted : {name, std::string(people::kPersonPrefix) + name})
+    for (const sale::LotEntry& lot : lots)
+      if (office::seller_key(lot.terms.seller) == office::seller_key(wanted))
+        return {.person = people::id_in(lot.terms.seller), .account = lot.terms.seller};
+  // The lots may name an ID that was merged.
+  if (const auto id = std::max(people::id_in(name), people::id_in(std::string(people::kPersonPrefix) + name));
+      id != 0) {
+    people::Person person = find_person(context.cluster(), {id}).value_or(people::Person{id});
+    person.merged_ids.push_back(person.id);
+    for (const sale::LotEntry& lot : lots)
+      if (std::ranges::count(person.merged_ids, people::id_in(lot.terms.seller)) > 0)
+        return {.person = people::id_in(lot.terms.seller), .account = lot.terms.seller};
+  }
+  fail_with(Exit::not_found, "no lot of " + opened.id() + " has the seller " + gavel::quoted(name) +
+                                 ". List the sellers with gavel sale export " + opened.id() + " settlements");
+}
+
+WallTime typed_date(const TypedWords& typed, const ledger::Document& document) {
+  if (!typed.has("--date")) return {};
+  const auto noon = parse_time(typed["--date"] + (document.zone.empty() ? " 12:00 +00:00" : " 12:00"), document.zone);
+  if (!noon) fail_with(Exit::usage, "--date: " + gavel::quoted(typed["--date"]) + " is not a date such as 2026-12-20");
+  return *noon;
+}
+
+void check_for_early_date(Context& context, const TypedWords& typed, const ledger::Document& document) {
+  if (!typed.has("--date")) return;
+  const std::string day = office::day_of(typed_date(typed, document), document.zone);
+  const std::string sold = office::sale_day_of(document);
+  if (day >= sold) return;
+  const std::string early = day + " is before the sale on " + sold;
+  if (needs_confirmation(context))
+    confirm(context, early + "; book it on that earlier day?");
+  else
+    std::cerr << "gavel: warning: " << early << ". Check the day and the year\n";
+}
+
+bool check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force) {
+  if (!force) need(staff::pass_results(context.cluster(), {sale}));
+  bool has_warned = false;
+  for (const payouts::PayoutCheck& check : need(staff::check_settlements(context.cluster(), {settlement}))) {
+    for (const ledger::LotWarning& one : check.warnings)
+      std::cerr << "gavel: warning: " << settlement << ", " << harmless(ledger::describe_warning(one)) << '\n';
+    const std::string& hold = check.settlement.hold;
+    if (!hold.empty() && needs_confirmation(context))
+      std::cerr << "gavel: warning: " << harmless(hold.substr(0, hold.rfind(", or "))) << '\n';
+    has_warned = has_warned || !check.warnings.empty() || !hold.empty();
+  }
+  return has_warned;
+}
+
+void confirm_refund(Context& context, const ledger::Statement& statement, ledger::Amount amount) {
+  if (!needs_confirmation(context)) return;
+  const ledger::Document& document = statement.document;
+  const ledger::Amount due = std::max<ledger::Amount>(-ledger::balance_of(statement), 0);
+  const std::string question = "; refund " + format({amount != 0 ? amount : due, document.currency}) + " anyway?";
+  if (amount > due)
+    return confirm(context,
+                   "the refund due on " + document.number + " is " + format({due, document.currency}) + question);
+  if (due == 0) return;
+  if (const auto lots = staff::lots_to_invoice_again(context.cluster(), statement); !lots.empty())
+    confirm(context,
+            "these lots are still sold, and this money pays their next invoice: " + harmless(joined(lots)) + question);
+}
+
+void add_document_rows(Context& context, Section& section, const std::vector<ledger::Statement>& statements,
+                       Row (*row_of)(const ledger::Statement&)) {
+  auto runs = need(staff::open_runs_of(context.cluster(), statements));
+  if (!runs.empty()) section.columns.push_back({.key = "payout_run", .heading = "PAYOUT RUN"});
+  for (const ledger::Statement& one : statements) {
+    section.rows.push_back(row_of(one));
+    section.rows.back().update(office::SaleRow().number("payout_run", runs[one.document.number]).row);
+  }
+}
+
+SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
+  command.takes("AMOUNT", "The amount paid (default: the open balance)")
+      .needs("--by METHOD", "The payment method")
+      .one_of({"bank", "cash", "terminal", "cheque"})
+      .takes("--reference TEXT", "The reference of the bank, terminal or cheque. A document accepts each one once")
+      .takes("--date DATE", "The day on which the money moved, such as 2026-12-20 (default: today)")
+      .flag("--refund", about_refund);
+  return takes_idempotency_key(command);
+}
+
+std::optional<ledger::Statement> record_typed_payment(Context& context, const TypedWords& typed,
+                                                      const ledger::Statement& before, bool allow_excess) {
+  const ledger::Document& document = before.document;
+  const auto method = std::ranges::find(ledger::kMethodNames, typed["--by"]) - ledger::kMethodNames.begin();
+  const bool is_payout = is_for_consignor(document.kind) && !typed.has("--refund");
+  ledger::RecordPayment payment{document.number,
+                                typed.amount("AMOUNT", document.currency),
+                                typed.has("--refund"),
+                                static_cast<ledger::Method>(method),
+                                typed["--reference"],
+                                allow_excess,
+                                typed[kIdempotencyKey],
+                                typed_date(typed, document),
+                                is_payout && typed.has("--force")};
+  check_for_imported(context, before, payment.refund ? -payment.amount : payment.amount, payment.method);
+  const bool ledger_checks = has(need(context.cluster().level()), Feature::checked_refunds);
+  check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
+                   ledger_checks || payment.amount == 0 || !payment.reference.empty());
+  if (payment.refund && !is_for_consignor(document.kind)) warn_of_lost_refunds(context);
+  if (payment.refund && !read_disputes(context.cluster(), {}, document.number).value_or(ledger::Disputes()).empty())
+    std::cerr << "gavel: warning: a card payment of " << document.number
+              << " is disputed. If you refund it and lose the dispute, the buyer gets the money twice\n";
+  if (payment.refund) confirm_refund(context, before, payment.amount);
+  send_payment(context, typed[kIdempotencyKey], false, [&](const std::string& key) {
+    payment.idempotency_key = key;
+    return context.cluster().call(payment, {Remedy::see_document, document.number}).map([](ledger::Done /*done*/) {});
+  });
+  mention_other_balances(context, document);
+  auto now = find_statement(context.cluster(), document.number);
+  if (now) return std::move(*now);
+  std::cerr << "gavel: the payment is recorded. See the balance with gavel ledger show " << document.number << '\n';
+  return std::nullopt;
+}
+
+void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued) {
+  std::vector<std::string> unaddressed;
+  std::string without_vat_id;
+  bool uses_table = false;
+  bool lacks_issuer = false;
+  for (const auto& [document, credited, payments] : issued) {
+    const bool is_taxed =
+        std::ranges::any_of(document.lines, [](const ledger::Line& line) { return !line.treatment.name.empty(); });
+    if (document.corrects != 0 || !is_taxed) continue;
+    uses_table = true;
+    lacks_issuer = lacks_issuer || document.issuer.party.address.empty();
+    if (!document.number.empty() && document.party.address.empty()) unaddressed.push_back(document.number);
+    if (staff::lacks_vat_id(document))
+      without_vat_id += (without_vat_id.empty() ? "" : ", ") + std::to_string(document.paddle);
+  }
+  if (!uses_table) return;
+  if (lacks_issuer)
+    std::cerr << "gavel: the documents do not show your address. Set it with gavel ledger house --address\n";
+  if (!unaddressed.empty())
+    std::cerr << "gavel: the recipient's address is missing on " << plural(unaddressed.size(), "document")
+              << ", such as " << unaddressed.front()
+              << ". Add it to the person, cancel the document with gavel ledger credit, and issue it again\n";
+  if (!without_vat_id.empty())
+    std::cerr << "gavel: an exempt intra-EU supply requires the buyer's VAT ID, which is missing for paddle "
+              << without_vat_id << '\n';
+  if (const auto table = context.cluster().call(ledger::AskTaxTable{}); table && table->table.example)
+    std::cerr << "gavel: the tax table is an example. After your accountant has checked it, run gavel ledger tax set "
+                 "--checked\n";
+}
+
+void add_ledger_commands(args::Command& app, Context& context) {
+  args::Command& ledger =
+      SaleCommand::group(app, "ledger", "Manage tax, credit notes, settlements, payouts and pickups (mostly admin)",
+                         "ledger tax use de\n"
+                         "ledger list winter --open\n"
+                         "ledger settle winter --net\n"
+                         "ledger payout winter-S0001 --by bank");
+  for (const auto add :
+       {add_ledger_settings, add_ledger_entries, add_ledger_documents, add_ledger_settlements, add_ledger_pickup})
+    add(ledger, context);
+  add_ledger_balances(ledger, context);
+  add_ledger_cards(ledger, context);
+  add_ledger_bank(ledger, context);
+  add_ledger_payout_runs(ledger, context);
+  add_document_commands(ledger, context);
+  add_ledger_reports(ledger, context);
+  add_ledger_accounts(ledger, context);
+  add_ledger_closing(ledger, context);
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,15 @@
+// The two formats behind read_workbook().
+#pragma once
+
+#include "client/house/sheet/sheet_builder.hpp"
+#include "client/house/sheet/zipped_xml.hpp"
+
+namespace gavel::sheet {
+
+inline constexpr const char* kFormulaWithoutResult =
+    "the formula has no stored result; open the file in a spreadsheet and save it";
+
+Result<void> read_xlsx(ZippedXml& archive, SheetBuilder& builder);
+Result<void> read_ods(ZippedXml& archive, SheetBuilder& builder);
+
+}  // namespace gavel::sheet

@@ -1,0 +1,308 @@
+#include "client/house/staff/billing.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "client/house/staff/shop_settlements.hpp"
+#include "client/remote/house/ledger_queries.hpp"
+#include "common/house/ledger/drafts.hpp"
+#include "common/house/ledger/lot_funds.hpp"
+#include "common/house/ledger/released.hpp"
+#include "common/house/ledger/replacements.hpp"
+#include "common/house/ledger/standing_terms.hpp"
+#include "common/house/ledger/totals.hpp"
+#include "common/wire/people/person.hpp"
+
+namespace gavel::staff {
+namespace {
+
+using cli::ClusterResult;
+using cli::ErrorKind;
+using cli::fail;
+
+/// Small enough that the ledger's other work does not wait long.
+constexpr std::uint32_t kDocumentsPerBatch = 100;
+
+/// Returns the position of the first new invoice or the ID of the first new settlement, or 0 if nothing was due.
+template <class Request>
+ClusterResult<std::uint32_t> issue_in_batches(cli::RemoteSale& sale, Request request, const Progress& progress) {
+  request.limit = kDocumentsPerBatch;
+  std::uint32_t first = 0;
+  for (std::size_t issued = kDocumentsPerBatch;; issued += kDocumentsPerBatch) {
+    const auto done = sale.call(request, cli::Remedy::see_invoices);
+    if (!done) return fail(done.error());
+    if (first == 0) first = done->invoice;
+    if (done->remaining == 0) return first;
+    progress(issued, issued + done->remaining);
+  }
+}
+
+ClusterResult<Statements> as_statements(const Result<std::vector<ledger::Document>>& drafts) {
+  if (!drafts) return fail(drafts.error().refusal, ErrorKind::rejected, cli::harmless(drafts.error().message));
+  Statements statements;
+  for (const ledger::Document& draft : *drafts) statements.push_back({draft});
+  return statements;
+}
+
+ClusterResult<Statements> preview_invoices(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request) {
+  sale::Paddle paddle = 0;
+  if (!request.buyer.empty()) {
+    const auto mine = sale.mine(request.buyer);
+    if (!mine) return fail(mine.error());
+    paddle = mine->paddle;
+    if (paddle == 0)
+      return fail(ErrorKind::not_found, cli::harmless(request.buyer) + " is not registered in " + sale.id());
+  }
+  const auto books = cli::read_books(cluster, sale);
+  if (!books) return fail(books.error());
+  const auto now = cluster.now();
+  if (!now) return fail(now.error());
+  return as_statements(ledger::invoices_due(*books, paddle, *now, request.reissue));
+}
+
+ledger::SettleOptions settle_options(const ledger::Books& books, const SettleRequest& request) {
+  ledger::SettleOptions options{.paid_only = request.paid_only, .reissue = request.reissue};
+  if (request.consignor.empty()) return options;
+  ledger::Party only{.person = people::id_in(request.consignor), .account = request.consignor};
+  for (const ledger::LotResult& lot : books.results)
+    if (lot.consignor.account == only.account) only.key = lot.consignor.key;
+  options.only = std::move(only);
+  return options;
+}
+
+/// The books have the new settlements, but not their nettings, so they show why each other lot was left out.
+void list_left_out_lots(const ledger::Books& books, const SettleRequest& request, Settled& settled) {
+  const ledger::LotFunds funds(books.statements, books.disputes, books.level);
+  const auto only = settle_options(books, request).only;
+  for (const ledger::LotResult& lot : books.results) {
+    if (lot.state != sale::State::sold || lot.billing.ownership != sale::Ownership::consigned ||
+        lot.consignor.account.empty() || (only && !ledger::is_same_consignor(*only, lot.consignor)))
+      continue;
+    const auto is_on = [&lot](const ledger::StandingLines& lines) {
+      const auto found = lines.find({ledger::LineKind::lot, lot.lot, 0});
+      return found != lines.end() &&
+             ledger::matches_result(lot, found->second.statement->document, *found->second.line);
+    };
+    if (is_on(funds.settled())) continue;
+    if (!is_on(funds.invoiced()))
+      settled.left_out.push_back({ledger::LotRisk::not_invoiced, {}, {lot.lot}});
+    else if (auto missing = funds.missing_money(lot.lot))
+      settled.left_out.push_back(*std::move(missing));
+  }
+  settled.left_out = ledger::grouped_warnings(std::move(settled.left_out));
+}
+
+/// Adds the warnings of the settlements with these IDs. A draft has the ID 0.
+void list_settlement_warnings(const ledger::Books& books, const std::set<ledger::DocumentId>& ids, Settled& settled) {
+  const ledger::LotFunds funds(books.statements, books.disputes, books.level);
+  for (const ledger::Statement& one : books.statements)
+    if (ids.contains(one.document.id))
+      for (ledger::LotWarning& warning : funds.warnings_for(one)) settled.warnings.push_back(std::move(warning));
+  settled.warnings = ledger::grouped_warnings(std::move(settled.warnings));
+}
+
+ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request) {
+  auto books = cli::read_books(cluster, sale);
+  if (!books) return fail(books.error());
+  const ledger::SettleOptions options = settle_options(*books, request);
+  const auto now = cluster.now();
+  if (!now) return fail(now.error());
+  auto drafts = as_statements(ledger::settlements_due(*books, options, *now));
+  if (!drafts) return fail(drafts.error());
+  Settled settled{*std::move(drafts)};
+  for (const ledger::Statement& draft : settled.settlements) {
+    // A payout moves to the consignor's own replacement, so only that of another seller counts as an earlier one.
+    const auto is_replacement = [&draft](const ledger::Statement& one) {
+      return one.document.corrects == 0 && ledger::is_same_party(one.document.party, draft.document.party);
+    };
+    if (draft.document.corrects != 0 && std::ranges::none_of(settled.settlements, is_replacement))
+      for (ledger::Statement& one : books->statements)
+        if (one.document.id == draft.document.corrects) one.credited -= ledger::total_of(draft.document);
+    books->statements.push_back(draft);
+  }
+  std::set<ledger::DocumentId> concerned{0};
+  if (request.net)
+    for (const ledger::Payment& row : ledger::nettings_due(books->statements, options.only, *now))
+      concerned.insert(row.document);
+  list_left_out_lots(*books, request, settled);
+  list_settlement_warnings(*books, concerned, settled);
+  return settled;
+}
+
+ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
+                                         const Progress& progress) {
+  std::uint64_t last_payment = 0;
+  if (request.net) {
+    const auto before = cli::read_statements(cluster, {.sale = sale.id()});
+    if (!before) return fail(before.error());
+    for (const ledger::Statement& one : *before)
+      for (const ledger::Payment& row : one.payments) last_payment = std::max(last_payment, row.id);
+  }
+  const auto first = issue_in_batches(
+      sale, sale::IssueSettlements{request.consignor, request.paid_only, request.net, 0, request.reissue}, progress);
+  if (!first) return fail(first.error());
+  auto books = cli::read_books(cluster, sale);
+  if (!books) return fail(books.error());
+  const auto is_new_netting = [&](const ledger::Payment& row) {
+    return request.net && row.method == ledger::Method::netting && row.id > last_payment;
+  };
+  Settled settled;
+  std::set<ledger::DocumentId> concerned;
+  for (const ledger::Statement& one : books->statements) {
+    const ledger::Document& document = one.document;
+    sale::Amount netted = 0;
+    for (const ledger::Payment& row : one.payments) netted += is_new_netting(row) ? row.amount : 0;
+    const bool is_new = is_for_consignor(document.kind) && *first != 0 && document.id >= *first;
+    if (is_new) settled.settlements.push_back(one);
+    if (is_new || netted > 0) concerned.insert(document.id);
+    if (netted > 0 && !is_for_consignor(document.kind))
+      settled.netted[document.number + " (" + ledger::display_name(document.party) + ")"] = netted;
+  }
+  list_settlement_warnings(*books, concerned, settled);
+  for (ledger::Statement& one : books->statements) std::erase_if(one.payments, is_new_netting);
+  list_left_out_lots(*books, request, settled);
+  return settled;
+}
+
+}  // namespace
+
+ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request,
+                                    const StepProgress& progress) {
+  if (request.preview) return preview_invoices(cluster, sale, request);
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  const auto first = issue_in_batches(sale, sale::IssueInvoices{request.buyer, 0, request.reissue},
+                                      in_step(progress, "issuing the invoices"));
+  if (!first) return fail(first.error());
+  if (*first == 0) return {};
+  const auto invoices = sale.invoices({}, *first);
+  if (!invoices) return fail(invoices.error());
+  Statements issued = ledger::from_released(*invoices, view->restores, ledger::terms_of(view->terms));
+  add_ledger_details(cluster, sale.id(), issued);
+  return issued;
+}
+
+std::vector<std::string> lots_credited_before(WallTime time, const Statements& issued,
+                                              const std::vector<ledger::Document>& drafts) {
+  std::map<std::pair<std::string, sale::Amount>, std::vector<const ledger::Document*>> by_lot_and_price;
+  for (const ledger::Statement& one : issued)
+    for (const ledger::Line& line : one.document.lines)
+      if (line.kind == ledger::LineKind::lot && !is_for_consignor(one.document.kind))
+        by_lot_and_price[{line.lot, std::abs(line.amount)}].push_back(&one.document);
+  std::vector<std::string> lots;
+  for (const ledger::Document& draft : drafts)
+    for (const ledger::Line& line : draft.lines) {
+      if (line.kind != ledger::LineKind::lot || draft.kind != ledger::DocumentKind::invoice) continue;
+      const ledger::Document* latest = nullptr;
+      for (const ledger::Document* one : by_lot_and_price[{line.lot, line.amount}])
+        if (ledger::is_billed_to(*one, draft.paddle, draft.party)) latest = one;
+      if (latest != nullptr && latest->corrects != 0 && latest->issued <= time) lots.push_back(line.lot);
+    }
+  return lots;
+}
+
+ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                                     const Statements& drafts) {
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  if (view->restores.empty() || drafts.empty()) return {};
+  const auto issued = cli::read_statements(cluster, {.sale = sale.id()});
+  if (!issued) return fail(issued.error());
+  std::vector<ledger::Document> documents;
+  for (const ledger::Statement& draft : drafts) documents.push_back(draft.document);
+  return lots_credited_before(view->restores.back().time, *issued, documents);
+}
+
+ClusterResult<std::vector<std::string>> buyers_lost_in_restore(cli::Cluster& cluster, cli::RemoteSale& sale) {
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  if (view->restores.empty()) return {};
+  auto books = cli::read_books(cluster, sale);
+  if (!books) return fail(books.error());
+  const auto drafts = as_statements(ledger::invoices_due(*books, 0, {}));
+  if (!drafts) return fail(drafts.error());
+  books->statements.insert(books->statements.end(), drafts->begin(), drafts->end());
+  const auto billed = ledger::standing_lines(books->statements, ledger::DocumentKind::invoice);
+  std::set<std::string> names;
+  for (const ledger::Extra& extra : books->extras)
+    if (extra.paddle != 0 && extra.kind != ledger::LineKind::discount && !billed.contains({extra.kind, "", extra.id}))
+      names.insert(ledger::display_name(extra.party));
+  return std::vector(names.begin(), names.end());
+}
+
+std::vector<std::string> lots_to_invoice_again(cli::Cluster& cluster, const ledger::Statement& invoice) {
+  const ledger::Document& issued = invoice.document;
+  if (issued.kind != ledger::DocumentKind::invoice || issued.sale.empty() || invoice.credited == 0) return {};
+  auto sale = cli::RemoteSale::open(cluster, issued.sale);
+  if (!sale) return {};
+  std::vector<std::string> lots;
+  for (const ledger::Statement& draft : preview_invoices(cluster, *sale, {}).value_or(Statements()))
+    if (ledger::replaces(draft.document, issued))
+      for (const ledger::Line& line : draft.document.lines)
+        if (line.kind == ledger::LineKind::lot) lots.push_back(line.lot);
+  return lots;
+}
+
+ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
+                                   const StepProgress& progress) {
+  auto settled = request.preview
+                     ? preview_settlements(cluster, sale, request)
+                     : issue_settlements(cluster, sale, request, in_step(progress, "issuing the settlements"));
+  if (!settled) return settled;
+  const ProceedsFilter filter{sale.id(), request.consignor};
+  auto in_shop = request.preview ? preview_shop(cluster, filter)
+                                 : settle_shop(cluster, filter, in_step(progress, "settling the shop's sales"));
+  if (!in_shop) return fail(in_shop.error());
+  for (ledger::Statement& one : *in_shop) settled->settlements.push_back(std::move(one));
+  return settled;
+}
+
+std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements) {
+  std::vector<UnconfirmedVat> found;
+  for (const auto& [document, credited, payments] : statements)
+    if (const sale::Amount tax = ledger::unconfirmed_vat_of(document); tax != 0)
+      found.push_back({.person = document.party.key.is_set() ? document.party.key.person : document.party.person,
+                       .name = ledger::display_name(document.party),
+                       .tax = {tax, document.currency},
+                       .omitted = document.party.vat_id.empty()});
+  return found;
+}
+
+bool lacks_tax_treatment(const ledger::Document& document) {
+  return document.kind == ledger::DocumentKind::invoice &&
+         std::ranges::any_of(document.lines, [](const ledger::Line& line) {
+           return line.kind == ledger::LineKind::lot && line.treatment.name.empty() &&
+                  line.treatment.premium_tax() == sale::TaxRate{};
+         });
+}
+
+bool lacks_vat_id(const ledger::Document& document) {
+  return document.kind == ledger::DocumentKind::invoice && document.party.vat_id.empty() &&
+         std::ranges::any_of(document.lines,
+                             [](const ledger::Line& line) { return line.treatment.name == "intra-eu"; });
+}
+
+ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::RemoteSale& sale, const std::string& buyer,
+                                                           const std::function<std::string()>& own_name) {
+  auto all = sale.invoices(buyer);
+  if (all && all->empty() && !buyer.empty())
+    return fail(ErrorKind::not_found, cli::harmless(buyer) + " has no invoice in " + sale.id());
+  if (all || !buyer.empty() || !own_name || all.error().kind != ErrorKind::not_allowed) return all;
+  return sale.invoices(own_name());
+}
+
+void add_ledger_details(cli::Cluster& cluster, const std::string& sale, Statements& statements) {
+  if (statements.empty()) return;
+  ledger::AskDocuments filter{.sale = sale};
+  const sale::Paddle first = statements.front().document.paddle;
+  if (std::ranges::all_of(statements, [first](const ledger::Statement& one) { return one.document.paddle == first; }))
+    filter.paddle = first;
+  auto stored = cli::read_statements(cluster, filter);
+  if (!stored) return;
+  std::map<std::string, ledger::Statement*> by_number;
+  for (ledger::Statement& one : *stored) by_number[one.document.number] = &one;
+  for (ledger::Statement& one : statements)
+    if (const auto found = by_number.find(one.document.number); found != by_number.end()) one = *found->second;
+}
+
+}  // namespace gavel::staff

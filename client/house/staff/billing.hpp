@@ -1,0 +1,77 @@
+// Bills a sale's buyers and settles with its consignors.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "client/house/staff/progress.hpp"
+#include "client/remote/house/remote_sale.hpp"
+#include "common/wire/ledger/payouts.hpp"
+
+namespace gavel::staff {
+
+using Statements = std::vector<ledger::Statement>;
+
+struct BillRequest {
+  std::string buyer = {};  ///< Empty selects all buyers.
+  bool reissue = false;    ///< Also replaces invoices whose rates have changed.
+  bool preview = false;    ///< Returns drafts and issues nothing.
+};
+/// Issues the invoices and credit notes that are due, and returns them.
+cli::ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request,
+                                         const StepProgress& progress = {});
+/// The lots that these drafts bill with a buyer and a price that were credited before `time`.
+std::vector<std::string> lots_credited_before(WallTime time, const Statements& issued,
+                                              const std::vector<ledger::Document>& drafts);
+/// The same for the sale's latest restore. A sale that is restored alone loses the corrections since its backup, but
+/// the ledger keeps their credit notes.
+cli::ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                                          const Statements& drafts);
+/// The names of buyers whose extra lines billing credits or omits, because a restore has lost their paddle and another
+/// buyer has its number.
+cli::ClusterResult<std::vector<std::string>> buyers_lost_in_restore(cli::Cluster& cluster, cli::RemoteSale& sale);
+
+/// The credited lots of this invoice that are still sold to its buyer. Empty if its sale cannot tell.
+std::vector<std::string> lots_to_invoice_again(cli::Cluster& cluster, const ledger::Statement& invoice);
+
+struct SettleRequest {
+  std::string consignor = {};  ///< The seller as the catalogue names them. Empty selects all.
+  bool paid_only = false;      ///< Leaves out lots whose buyer has not paid in full.
+  bool net = false;            ///< Pays the consignors' own invoices out of their settlements.
+  bool preview = false;        ///< Returns drafts and issues nothing.
+  bool reissue = false;        ///< Applies today's commissions and tax table, also to issued settlements.
+};
+struct Settled {
+  Statements settlements = {};
+  /// What the new settlements have paid of each invoice, by a label such as "winter-0007 (Ann Miller)".
+  std::map<std::string, sale::Amount> netted = {};
+  std::vector<payouts::LotWarning> warnings = {};  ///< About the settlements that are new or were netted.
+  std::vector<payouts::LotWarning> left_out = {};  ///< Why sold lots with a consignor are still not settled.
+};
+/// Issues the settlements that are due, including those for the sale's lots that the shop has sold.
+cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
+                                        const StepProgress& progress = {});
+
+/// VAT that a settlement pays out or omits only because of a VAT ID, which consignors can enter and remove.
+struct UnconfirmedVat {
+  std::uint64_t person = 0;
+  std::string name = {};
+  Money tax = {};
+  bool omitted = false;
+  GAVEL_FIELDS(person, name, tax, omitted);
+};
+std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements);
+
+/// Whether this invoice has a lot with neither a tax treatment nor a tax rate.
+bool lacks_tax_treatment(const ledger::Document& document);
+/// Whether this invoice exempts an intra-EU supply, but does not show the buyer's VAT ID.
+bool lacks_vat_id(const ledger::Document& document);
+
+/// The invoices of `buyer`, or else all. A user who may not read all gets those of `own_name()`, if that is set.
+cli::ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::RemoteSale& sale, const std::string& buyer,
+                                                                const std::function<std::string()>& own_name);
+/// Staff can read the ledger's own records, which also have the buyers' names. Other users keep what they have.
+void add_ledger_details(cli::Cluster& cluster, const std::string& sale, Statements& statements);
+
+}  // namespace gavel::staff

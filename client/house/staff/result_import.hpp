@@ -1,0 +1,37 @@
+// Checks a spreadsheet of results against a sale, and records them. Importing the same file again changes nothing.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "client/house/office/import/result_sheet.hpp"
+#include "client/house/staff/progress.hpp"
+#include "client/remote/house/remote_sale.hpp"
+
+namespace gavel::staff {
+
+struct PlannedResult {
+  std::uint64_t row = 0;
+  std::string lot = {};
+  std::string title = {};
+  sale::Amount price = 0;
+  sale::Paddle paddle = 0;
+  std::string buyer = {};  ///< The name of the paddle's holder.
+  bool unchanged = false;
+  std::string problem = {};
+  std::string lot_id = {};  ///< As in sale::EnteredResult.
+  GAVEL_FIELDS(row, lot, title, price, paddle, buyer, unchanged, problem, lot_id);
+
+  bool is_new() const { return problem.empty() && !unchanged; }
+};
+using PlannedResults = std::vector<PlannedResult>;
+
+/// `options` has no results.
+cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                const office::ResultSheet& file, const sale::EnterResults& options);
+/// Records nothing if a row has a problem, unless `skip_bad` is set.
+cli::ClusterResult<void> import_results(cli::RemoteSale& sale, const PlannedResults& plan,
+                                        const sale::EnterResults& options, bool skip_bad,
+                                        const Progress& progress = {});
+
+}  // namespace gavel::staff
