@@ -1,22 +1,20 @@
 """A house with a key that requires accounts, as its people type it; and where their secrets end up."""
 
-import json
 import pathlib
 import re
 import sqlite3
 import subprocess
 from contextlib import closing
-from typing import Any
 
 import keys_test
+from cli import USAGE, REJECTED, NOT_FOUND, NOT_AUTHORISED
 from harness import no_faults
 from live_files import contents_under
-from patient_cluster import COMMAND_LIMIT, PATIENCE
-from processes import plain_environment, wait_until
+from patient_cluster import PATIENCE
+from processes import wait_until
 from zmtp import unpack
 
 PASSWORD, NEXT_PASSWORD = "planted-horse-battery", "planted-staple-again"
-USAGE, REJECTED, NOT_FOUND, NOT_AUTHORISED = 2, 3, 4, 7
 
 
 class Accounts(keys_test.KeyedClusterTest):
@@ -25,29 +23,16 @@ class Accounts(keys_test.KeyedClusterTest):
     def setUp(self) -> None:
         super().setUp()
         self.printed = ""
-        self.typed("ops", "account add office --role house")
-        self.typed("office", "login office")
-        self.typed("office", "cluster settings --accounts required --bidders approved --limit 100")
+        self.require_accounts("--bidders approved --limit 100")
         self.typed("office", "account add sue --role seller")
         self.typed("ann", "account create ann")
         for who in ("sue", "ann"):
             self.typed(who, f"login {who}")
 
-    def run_as(self, who: str, line: str, code: int = 0, stdin: str = PASSWORD) -> subprocess.CompletedProcess[str]:
-        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", PATIENCE, *line.split())
-        done = subprocess.run(command, input=stdin + "\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.path("people") / who)})
-        self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:400]}")
+    def run_as(self, who: str, line: str, code: int | None = 0, stdin: str = PASSWORD) -> subprocess.CompletedProcess[str]:
+        done = super().run_as(who, line, code, stdin + "\n")
         self.printed += done.stdout + done.stderr
-        self.assertEqual(done.returncode, code)
         return done
-
-    def typed(self, who: str, line: str, code: int = 0, stdin: str = PASSWORD) -> str:
-        done = self.run_as(who, line, code, stdin)
-        return done.stdout + done.stderr
-
-    def data(self, who: str, line: str) -> Any:
-        return json.loads(self.run_as(who, "-o json " + line).stdout)
 
     @no_faults
     def test_sale(self) -> None:
@@ -126,7 +111,8 @@ class Accounts(keys_test.KeyedClusterTest):
         self.typed("ann", "bid lamp 101")
         self.typed("ann", "logout")
         self.typed("ann", "bid lamp 110", NOT_AUTHORISED)
-        shell = self.typed("ann", "shell", NOT_AUTHORISED, f"login ann\n{PASSWORD}\nroom chat lobby\nbid lamp 120\nlogout\nbid lamp 130")
+        shell = self.typed("ann", "shell", NOT_AUTHORISED,
+                           stdin=f"login ann\n{PASSWORD}\nroom chat lobby\nbid lamp 120\nlogout\nbid lamp 130")
         self.assertIn("accepted: 120.00 EUR", shell)
         self.typed("ann", "shell", stdin=f"login ann\n{PASSWORD}\nbid lamp 140\naccount alias crow\nbid lamp 150")
         own, aliased = self.data("eve", "auction history lamp")[-2:]
@@ -173,7 +159,7 @@ class Accounts(keys_test.KeyedClusterTest):
         self.assertIn(b"@friends", recording.read_bytes())
 
         nowhere = [PASSWORD.encode(), NEXT_PASSWORD.encode()]
-        for file in self.path("people").glob("*/gavel/*"):
+        for file in self.path("users").glob("*/gavel/*"):
             if file.name.startswith("session-"):
                 nowhere.append(unpack(file.read_bytes())[1][1][0])
             elif file.name == "key-pair":
@@ -186,7 +172,7 @@ class Accounts(keys_test.KeyedClusterTest):
 
         self.path("printed").write_text(self.printed)
         for file, content in contents_under(self.directory).items():
-            if file.suffix == ".key" or self.path("people") in file.parents:
+            if file.suffix == ".key" or self.path("users") in file.parents:
                 continue
             is_data = file.parent != self.directory or file.suffix == ".gavel"
             self.assert_without(file, content, nowhere if is_data else nowhere + kept)

@@ -2,15 +2,14 @@
 
 import contextlib
 import json
-import subprocess
 
 from advice_nodes_test import NodeAdviceTest
 from advice_test import FAKETIME
+from harness import APPROVING
 from live_files import write_atomically
 from local_cluster import Node
 from patient_cluster import PATIENCE, PatientCluster
-from payment_test import Service
-from processes import Process, plain_environment, wait_until
+from processes import Process, wait_until
 from served import PHOTO
 from zmtp import Peer
 
@@ -65,8 +64,7 @@ class Keys(NodeAdviceTest):
     def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
         for arguments in (["right.key"], ["wrong.key"], ["--from", "right.key", "--operator", "ops.key"]):
-            subprocess.run([cluster.programs / "gavel", "cluster", "keygen", *arguments], cwd=self.directory, check=True,
-                           stdout=subprocess.DEVNULL, env=plain_environment(), timeout=PATIENCE)
+            cluster.keygen(*arguments)
         cluster.operators_key = self.directory / "ops.key"
         return cluster
 
@@ -95,17 +93,13 @@ class Services(NodeAdviceTest):
 
     def test_payments(self) -> None:
         """the advice for no_payment_service and payments_pending leads to a healthy cluster and a paid invoice"""
-        service = Service(self.directory)
-        self.addCleanup(service.kill)
-        options = ("--cluster", self.cluster.name, "--approve", "100")
-        service.start(*options)
-        address = str(service.address())
+        address = self.start_payment(*APPROVING)
         self.restart_with("--payment", address)
         for line in ("sale add winter Winter", "lot add winter/1 --title Clock --start 50", "sale register winter --accept --as ann",
                      "sale start winter --duration 1h", "bid winter/1 50 --as ann", "sale end winter --reason late --yes",
                      "sale bill winter"):
             self.client.ask(*line.split())
-        service.kill()
+        self.payment.kill()
         payer = Process.start(self.client.command("--timeout", PATIENCE, "sale", "pay", "winter-0001", "--as", "ann"),
                               self.directory / "payer.log", tied=True)
         self.addCleanup(payer.kill)
@@ -116,11 +110,11 @@ class Services(NodeAdviceTest):
         self.wait_for_advice("no_payment_service", "Restart it with --payment HOST:PORT")
         self.restart_with("--payment", address)
         self.wait_for("payments_pending")
-        service.start(*options, listen=address)
+        self.restart_payment(*APPROVING)
         wait_until("the invoice is settled", lambda: self.client.ask("sale", "invoices", "winter")[0]["state"] == "settled", PATIENCE,
                    interval=0.3)
         self.assert_healthy()
-        self.assertEqual(list(service.journal().values()), ["approved"])
+        self.assertEqual(list(self.payment.journal().values()), ["approved"])
 
     def test_unmounted_file_store(self) -> None:
         """the advice for file_store_unreadable and file_store_unwritable leads to a healthy cluster"""

@@ -1,7 +1,6 @@
 """What a restored or copied house must not do, and how a house recovers from a lost PDF or a full disk."""
 
 import contextlib
-import email.policy
 import hashlib
 import json
 import os
@@ -68,9 +67,9 @@ class AfterRestore(FileStoreTest):
         self.assertIn("paused", self.gavel("bid winter/1 --max 50 --bidder person:1", REJECTED))
         self.assertIn("held after a restore", self.gavel("mail status"))
         until("the bidder is warned", lambda: list(inbox.glob("*.eml")))
-        [warning] = [email.message_from_bytes(file.read_bytes(), policy=email.policy.default) for file in inbox.glob("*.eml")]
+        [warning] = mail_service.messages_in(inbox)
         self.assertEqual(warning["Subject"], "Check your bids in Winter")
-        self.assertRegex(warning.get_body(("plain",)).get_content(), r"Bids placed after \d{4}-.* may be missing")
+        self.assertRegex(mail_service.text_of(warning), r"Bids placed after \d{4}-.* may be missing")
         self.gavel("sale end winter --reason checked")
         self.gavel("mail release")
         until("the invoice is sent", lambda: any(b"autumn-0001.pdf" in file.read_bytes() for file in inbox.glob("*.eml")))

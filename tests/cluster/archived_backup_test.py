@@ -6,10 +6,11 @@ import pathlib
 import subprocess
 
 import upgrade_test
+from cli import NOT_FOUND, REJECTED
 from examples_test import commands
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from processes import plain_environment, wait_until
-from sales_test import NOT_FOUND, REJECTED, SaleTest
+from sales_test import SaleTest
 from upgrade_test import MixedCluster, released
 
 PARTIAL = 5

@@ -5,10 +5,10 @@ import pathlib
 from typing import Any
 
 import people_test
+from cli import NOT_AUTHORISED, REJECTED, USAGE
 from examples_test import commands
 from harness import no_faults
 from patient_cluster import PATIENCE
-from people_test import NOT_AUTHORISED, REJECTED, USAGE
 from processes import wait_until
 
 PAGE = "tools/docs/how-to/archive-sales.md"

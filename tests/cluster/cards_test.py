@@ -7,13 +7,15 @@ import subprocess
 from typing import Any
 
 import sales_test  # Importing its classes would run their tests here too.
+from cli import NOT_FOUND, REJECTED, USAGE, USER
 from harness import no_faults
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from payment_test import PROGRAM, Service
+from payment_test import PROGRAM
 from processes import plain_environment, wait_until
-from sales_test import NOT_FOUND, REJECTED, USAGE
 from stripe_mock import CREATE, EXPIRE, READ, REFUND, WITHOUT_PROXY, Stripe
 from zmtp import Peer, sealed, unpack
+
+CHECKOUTS = ("--checkout", "--http", "127.0.0.1", "--allow-faults")
 
 
 class Paying:
@@ -43,13 +45,9 @@ class CardTest(sales_test.SaleTest):
     LANE = "idle"
     commands = 0
 
-    def environment(self) -> dict[str, str]:
-        return {**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")}
-
     def open_shop(self, *buyers: str) -> None:
-        for line in (f"{verb} {name}" for name in ("sue", *buyers) for verb in ("account create", "login")):
-            subprocess.run(self.command(line), input="correct horse\n", env=self.environment(), text=True, check=True,
-                           timeout=COMMAND_LIMIT)
+        for name in ("sue", *buyers):
+            self.log_in(name)
         self.typed("shop add 'A lamp' --category Lamps --price 25 --units 3 --as sue")
 
     def bill(self, count: int) -> list[str]:
@@ -187,16 +185,10 @@ class WithStripe(StripeTest):
 
 @no_faults
 class WithSimulator(CardTest):
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        self.payment = Service(self.directory)
-        self.payment.start("--cluster", cluster.name, "--checkout", "--http", "127.0.0.1", "--allow-faults")
-        self.addCleanup(self.payment.kill)
-        cluster.options += ["--payment", str(self.payment.address())]
-        return cluster
+    PAYMENT = CHECKOUTS
 
     def simulate(self, incident: str, key: str) -> None:
-        subprocess.run([PROGRAM, "--cluster", self.cluster.name, "simulate", str(self.payment.address()), incident, key],
+        subprocess.run([PROGRAM, "--cluster", self.cluster.name, "simulate", self.payment.address, incident, key],
                        env=plain_environment(), check=True, timeout=COMMAND_LIMIT)
 
     def test_offset_between_sales(self) -> None:
@@ -289,5 +281,5 @@ class WithSimulator(CardTest):
         self.say(self.typed("ledger card list"))
         self.typed(f"sale paid {late} --by bank --refund")
         for invoice in (paid, late):
-            self.assertEqual(json.loads(self.run_line(f"-o json ledger card resolve {invoice} --note done").stdout)["note"], "done")
+            self.assertEqual(json.loads(self.run_as(USER, f"-o json ledger card resolve {invoice} --note done").stdout)["note"], "done")
         self.until("health is clear", lambda: not self.findings())

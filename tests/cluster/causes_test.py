@@ -1,28 +1,23 @@
 """The CLI prints the true cause when a node cannot serve a request."""
 
-import pathlib
 import resource
-import subprocess
 
+import procfs
+from cli import USER, CliTest
 from client import EXIT_NO_QUORUM
-from harness import ClusterTest
-from patient_cluster import COMMAND_LIMIT
-from processes import plain_environment
 
-PASSWORD = "correct horse battery"
 MAX_WRONG_PASSWORDS = 5
 
 
-class CauseTest(ClusterTest):
+class CauseTest(CliTest):
     LANE = "idle"
+    through = None  # The nodes that the client knows, if not all.
 
-    def typed(self, line, code=0, through=None, timeout=20):
-        command = self.cluster.client(through).command("--timeout", timeout, *line.split())
-        done = subprocess.run(command, input=PASSWORD + "\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")})
-        self.say(f"$ gavel {line}\n{done.stdout}{done.stderr}")
-        self.assertEqual(done.returncode, code)
-        return done.stderr
+    def client_of(self, who):
+        return self.cluster.client(self.through)
+
+    def typed(self, line, code=0, timeout=20):
+        return self.run_as(USER, f"--timeout {timeout} {line}", code).stderr
 
 
 class Quorum(CauseTest):
@@ -36,10 +31,12 @@ class Quorum(CauseTest):
         dead = [self.cluster.node(name) for name in members[2:]]
         self.kill(*dead)
         for gateway in self.cluster.live():
-            said = self.typed("--as ann bid winter/1 20", EXIT_NO_QUORUM, [gateway], timeout=6)
+            self.through = [gateway]
+            said = self.typed("--as ann bid winter/1 20", EXIT_NO_QUORUM, timeout=6)
             self.assertRegex(said, "sale winter has no quorum: 2 of 4 replicas are up; "
                                    f"start ({members[2]} or {members[3]}|{members[3]} or {members[2]})")
             self.assertNotIn("busy", said)
+        self.through = None
         self.restart(dead[0])
         self.typed("--as ann bid winter/1 20")
 
@@ -55,7 +52,7 @@ class Memory(CauseTest):
         """a node without memory for Argon2 says so, and the failed logins lock nobody out"""
         self.typed("account create ann")
         pid = self.cluster.nodes[0].process.pid
-        used = int(pathlib.Path(f"/proc/{pid}/statm").read_text().split()[0]) * resource.getpagesize()
+        used = procfs.memory_bytes(pid, "VmSize")
         before = resource.prlimit(pid, resource.RLIMIT_AS)
         resource.prlimit(pid, resource.RLIMIT_AS, (used + (40 << 20), before[1]))
         for line in ["login ann"] * (MAX_WRONG_PASSWORDS + 1) + ["login nobody", "account create bob"]:

@@ -4,9 +4,9 @@ import os
 import random
 import sqlite3
 import struct
-import urllib.request
 from contextlib import closing
 
+import metrics
 from databases_test import database_of, log_in, open_shop, put_on_sale
 from desk_test import Visitor
 from harness import ClusterTest
@@ -73,8 +73,7 @@ class Corruption(ClusterTest):
         return head, *self.random.choice(records)
 
     def metric(self, name, **labels):
-        with urllib.request.urlopen(self.victim.card()["metrics"], timeout=PATIENCE) as response:
-            return Scrape(response.read().decode()).of(name, **labels)
+        return Scrape(metrics.read(self.victim.metrics_url)).of(name, **labels)
 
     def expect_right_answers_until(self, what, done):
         visitor = Visitor(self, self.victim)

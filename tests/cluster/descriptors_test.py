@@ -1,8 +1,8 @@
 """More connections than a node may have files open: clients are told that it is full, and its disk and its peers have theirs."""
 
 import contextlib
-import os
 
+import procfs
 from harness import ClusterTest
 from patient_cluster import PATIENCE, PatientCluster
 from processes import wait_until
@@ -25,7 +25,7 @@ class Descriptors(ClusterTest):
         return sum(self.node_status(node)["room"] for node in self.cluster.nodes)
 
     def open_files(self) -> dict[str, int]:
-        return {node.name: len(os.listdir(f"/proc/{node.process.pid}/fd")) for node in self.cluster.nodes}
+        return {node.name: len(procfs.open_files(node.process.pid)) for node in self.cluster.nodes}
 
     def strangers(self, address: str) -> int:
         """Connections that are well made and say nothing, until the node lets no more in."""

@@ -1,18 +1,17 @@
 """Clients and tools far from a cluster with a key. A proxy on loopback adds the delay."""
 
 import concurrent.futures
-import json
 import re
-import subprocess
-import urllib.request
+import shlex
 
 import keys_test
 from client import EXIT_NO_QUORUM, Client
 from delay_proxy import DelayProxy
+from harness import APPROVING
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
 from ports import PORTS, own_ports
-from payment_test import Service
-from processes import Process, plain_environment, wait_until
+from processes import Process, run_program, wait_until
+from web_user import WebUser
 
 FAR = 0.6  # seconds, the longest supported round trip
 CLIENT_PORTS = (0, 3)
@@ -33,7 +32,7 @@ class DistantTest(keys_test.KeyedClusterTest):
         cluster = super().make_cluster()
         self.proxy = DelayProxy()
         self.addCleanup(self.proxy.close)
-        self.first_port = own_ports(self.NODES * PORTS + 1)
+        self.first_port = own_ports(self.NODES * PORTS)
         for number in range(1, self.NODES + 1):
             for offset in range(PORTS):
                 port = self.port(number) + offset
@@ -101,18 +100,16 @@ class DistantClients(DistantTest):
 
     def test_tools(self) -> None:
         """at a round trip of 600 ms, the web server, the sniffer and the benchmark work with default timeouts"""
-        self.keygen("--from", self.path("house.key"), "--web", self.path("web.key"))
+        self.cluster.keygen("--from", "house.key", "--web", "web.key")
         self.at(NEAR, "ops.key", 1).ask("sale", "add", "winter", "Winter sale")
         log = self.path("web.log")
         web = Process.start(self.tool("gavel-web", "web.key", "--listen", "127.0.0.1:0"), log, tied=True)
         self.addCleanup(web.kill)
         address = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), PATIENCE)[0]
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{address}/api/sales/winter", timeout=PATIENCE) as page:
-            self.assertIn("winter", json.dumps(json.load(page)))
+        self.assertIn("winter", WebUser(address, lambda: PATIENCE).request("sales/winter").decode())
         for command in (self.tool("gavel-sniff", "ops.key", "--for", "1s"),
                         self.tool("gavel-bench", "ops.key", "bids", "--rate", "20", "--for", "2s", "--clients", "2")):
-            done = subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False, env=plain_environment(),
-                                  start_new_session=True)
+            done = run_program(command, COMMAND_LIMIT)
             self.assertEqual(done.returncode, 0, done.stderr)
             self.assertTrue(done.stdout)
 
@@ -133,28 +130,20 @@ class DistantPayments(DistantTest):
     def round_trip(self, number: int, port: int) -> float:
         return 0
 
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
-        port = self.port(self.NODES + 1)
-        payment = Service(self.directory)
-        payment.start("--cluster", cluster.name, "--approve", "100", "--key", str(self.path("pay.key")), listen=f"{NEAR}:{port}")
-        self.addCleanup(payment.kill)
-        self.proxy.forward((DISTANT, port), (NEAR, port), FAR)
-        cluster.options += ["--payment", f"{DISTANT}:{port}"]
-        return cluster
+    PAYMENT = APPROVING
 
-    def typed(self, who: str, *arguments: str) -> str:
-        environment = {**plain_environment(), "XDG_STATE_HOME": str(self.path(who))}
-        done = subprocess.run(self.at(DISTANT, "house.pub").command(*arguments), input="correct horse\n",
-                              capture_output=True, text=True, timeout=90, check=False, env=environment, start_new_session=True)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout
+    def start_payment(self, *options: str) -> str:
+        port = int(super().start_payment(*options).rpartition(":")[2])
+        self.proxy.forward((DISTANT, port), (NEAR, port), FAR)
+        return f"{DISTANT}:{port}"
+
+    def command(self, line: str, who: str = "") -> list[str]:
+        """Commands keep their default timeout."""
+        return self.at(DISTANT, "house.pub").command(*shlex.split(line))
 
     def test_purchase(self) -> None:
         """a buyer 600 ms from the node pays through a payment service that is 600 ms from the node"""
         for who in ("sue", "ann"):
-            self.typed(who, "account", "create", who)
-            self.typed(who, "login", who)
-        self.typed("sue", "shop", "add", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
-        self.assertIn("done", self.typed("ann", "-o", "json", "shop", "buy", "1"))
+            self.sign_up(who)
+        self.typed("sue", "shop add 'A lamp' --category Lamps --price 25 --units 3")
+        self.assertIn("done", self.typed("ann", "-o json shop buy 1"))

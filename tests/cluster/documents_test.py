@@ -1,13 +1,10 @@
 """PDF files of the ledger's documents on real processes: who stores them, who may read them, and where they go."""
 
-import email
-import email.policy
 import datetime
 import hashlib
 import json
 import os
 import pathlib
-import shlex
 import shutil
 import subprocess
 import time
@@ -15,26 +12,21 @@ import zipfile
 from unittest import mock
 
 import mail_service
+from cli import NOT_AUTHORISED, NOT_FOUND, REJECTED, USAGE, OneUserTest
+from client import Client
 from harness import ROOT
 from keys_test import KeyedClusterTest
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from processes import plain_environment, wait_until
+from processes import run_program, wait_until
 
-USAGE, REJECTED, NOT_FOUND, NOT_AUTHORISED = 2, 3, 4, 7
 SAMPLES = ROOT / "tools/docs/sample"
 
 
-class Documents(KeyedClusterTest):
+class Documents(OneUserTest, KeyedClusterTest):
     RECORDS = False
 
-    def typed(self, line: str, code: int = 0, who: str = "office", program: pathlib.Path | None = None) -> str:
-        command = self.client.command("--timeout", PATIENCE, *shlex.split(line))
-        done = subprocess.run([program or command[0], *command[1:]], input="correct horse battery\n", capture_output=True, text=True,
-                              timeout=COMMAND_LIMIT, check=False, cwd=self.directory,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
-        self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:600]}")
-        self.assertEqual(done.returncode, code)
-        return done.stdout + done.stderr
+    def client_of(self, who: str) -> Client:
+        return self.client
 
     def text_of(self, name: str) -> str:
         return subprocess.run(["pdftotext", "-layout", self.path(name), "-"], capture_output=True, text=True, check=True).stdout
@@ -49,8 +41,7 @@ class Documents(KeyedClusterTest):
 
     def attachments(self, address: str, subject: str) -> dict[str, bytes]:
         def find() -> list[dict[str, bytes]]:
-            messages = [email.message_from_bytes(file.read_bytes(), policy=email.policy.default)
-                        for file in mail_service.folder_of(self.cluster).glob("*.eml")]
+            messages = mail_service.messages_in(mail_service.folder_of(self.cluster))
             return [{part.get_filename(): part.get_content() for part in message.iter_attachments()}
                     for message in messages if address in message["to"] and message["subject"].startswith(subject)]
         found = wait_until(f"{address} has the message '{subject}'", find, PATIENCE, interval=0.1)
@@ -124,8 +115,7 @@ class Documents(KeyedClusterTest):
         self.check_clean_up_and_restore(invoice)
 
     def font_findings(self) -> list[str]:
-        done = subprocess.run(self.client.command("health", "-o", "json"), env=plain_environment(), capture_output=True, text=True,
-                              timeout=COMMAND_LIMIT, check=False)
+        done = run_program(self.client.command("health", "-o", "json"), COMMAND_LIMIT)
         return [one["what"] for one in json.loads(done.stdout)["findings"] if one["code"] == "font_missing"]
 
     def test_missing_font(self) -> None:
@@ -154,8 +144,7 @@ class Documents(KeyedClusterTest):
         self.assertEqual(self.attachments("bob@", "Invoice"), {})
         self.typed("ledger remind winter-0002")
         self.assertEqual(self.attachments("bob@", "Reminder"), {})
-        texts = [email.message_from_bytes(file.read_bytes(), policy=email.policy.default).get_body(("plain",)).get_content()
-                 for file in mail_service.folder_of(self.cluster).glob("*.eml")]
+        texts = [mail_service.text_of(message) for message in mail_service.messages_in(mail_service.folder_of(self.cluster))]
         self.assertEqual(sum("invoice winter-0002, but could not attach it" in text for text in texts), 1)
         self.assertFalse(any("is attached" in text for text in texts))
         self.assertEqual(len(self.stored_pdfs()), 1)

@@ -4,10 +4,11 @@ import collections
 from typing import Any
 
 import faults
+from cli import NOT_FOUND, USAGE
 from local_cluster import Node
 from patient_cluster import PATIENCE
 from processes import wait_until
-from sales_test import NOT_FOUND, USAGE, SaleTest
+from sales_test import SaleTest
 
 ZONES = ("zone-a", "zone-b", "zone-c")
 

@@ -5,13 +5,11 @@ import re
 import subprocess
 import tempfile
 import unittest
-import urllib.request
 
-import web_server
-from harness import PACED, ROOT, ClusterTest, no_faults
+import metrics
+from harness import APPROVING, PACED, ROOT, ClusterTest, no_faults
 from local_cluster import programs_directory
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from payment_test import Service
 from processes import plain_environment, wait_until
 
 PASSWORD = "correct horse\n"
@@ -75,9 +73,8 @@ class Examples(ManualTest):
     def test_pages(self) -> None:
         """the manual's sale for the pages takes its bid by HTTP as it is written"""
         self.typed(commands("tools/docs/how-to/serve-the-web-ui.md", "Serve it locally"))
-        server, url = web_server.launch(self.cluster)
-        self.addCleanup(server.kill)
-        script = "\n".join(example("tools/docs/reference/http-api.md", "post()")).replace("http://127.0.0.1:7480", url.rstrip("/"))
+        url = self.start_web(picture=True)
+        script = "\n".join(example("tools/docs/reference/http-api.md", "post()")).replace("http://127.0.0.1:7480", url)
         self.assertIn('"verdict":"accepted"', self.shell(script).stdout)
 
     def test_sniffer(self) -> None:
@@ -98,30 +95,19 @@ class Examples(ManualTest):
         """the metrics of the manual, with their types, are those that a node tells"""
         self.load(self.auction(), extra=PACED)
         self.cluster.client(self.cluster.nodes[:1]).ask("shop", "search", "lamps")  # This creates a database.
-        wait_until("n1 has a database", lambda: "gavel_database_wal_bytes" in self.metrics(), PATIENCE)
+        wait_until("n1 has a database", lambda: "gavel_database_wal_bytes" in metrics.read(self.cluster.node(1).metrics_url), PATIENCE)
         self.client.ask("person", "add", "--name", "Ann")  # The leader of house/people reports the mail queue.
         leader = self.cluster.node(self.client.wait_for_leader("house/people"))
-        with urllib.request.urlopen(leader.card()["metrics"], timeout=PATIENCE) as answer:
-            reported = self.metrics() + answer.read().decode()
+        reported = "".join(metrics.read(node.metrics_url) for node in (self.cluster.node(1), leader))
         rows = re.findall(r"(?m)^\| (`gavel_.*?) \| (\w+) \|", (ROOT / "tools/docs/reference/monitoring.md").read_text())
         documented = {name: kind for names, kind in rows for name in re.findall(r"`(\w+)", names)}
         self.maxDiff = None
         self.assertEqual(dict(re.findall(r"(?m)^# TYPE (\w+) (\w+)", reported)), documented)
 
-    def metrics(self) -> str:
-        with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=PATIENCE) as answer:
-            return str(answer.read().decode())
-
 
 @no_faults
 class Shop(ManualTest):
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        payment = Service(self.directory)
-        payment.start("--cluster", cluster.name, "--approve", "100")
-        self.addCleanup(payment.kill)
-        cluster.options += ["--payment", payment.address()]
-        return cluster
+    PAYMENT = APPROVING
 
     def test_day(self) -> None:
         """the manual's changes to an item work, and a buyer finds the changed item"""
@@ -135,10 +121,7 @@ class Accounts(ManualTest):
 
     def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
-        subprocess.run([cluster.programs / "gavel", "cluster", "keygen", "cluster.key", "--operator", "ops.key"], cwd=self.directory,
-                       check=True)
-        cluster.options += ["--key", str(self.directory / "cluster.key")]
-        cluster.operators_key = self.directory / "ops.key"
+        cluster.require_key("cluster.key")
         return cluster
 
     def test_house(self) -> None:

@@ -7,8 +7,9 @@ import shutil
 import threading
 from typing import Any
 
+from cli import OperatorTest
 from patient_cluster import PATIENCE, PatientClient, PatientCluster
-from harness import DIRECTORY, ClusterTest
+from harness import DIRECTORY
 from local_cluster import Node
 from processes import Process, wait_until
 from upgrade_test import ReleasedClient, released
@@ -32,7 +33,7 @@ class EitherVersion(PatientCluster):
         return client
 
 
-class Former(ClusterTest):
+class Former(OperatorTest):
     LANE = "idle"
     NODES = 3
     RECORDS = False  # a sniffer takes the slots of the second cluster for the first one's
@@ -44,12 +45,6 @@ class Former(ClusterTest):
     def start_nodes(self) -> None:
         self.cluster.keeps_addresses = True
         super().start_nodes()
-
-    def gavel(self, *arguments: object, code: int = 0) -> str:
-        got, output, message = self.client.run(*arguments)
-        self.say(f"gavel {' '.join(map(str, arguments))}: exit code {got}\n{message or output}")
-        self.assertEqual(got, code, message)
-        return output + message
 
     def told(self, *arguments: object) -> list[dict]:
         """What somebody is told who follows something, as it comes."""

@@ -9,11 +9,11 @@ import textwrap
 from typing import Any
 
 import mail_test
+from cli import USAGE, REJECTED, NOT_FOUND
 from harness import ROOT
-from processes import plain_environment, wait_until
+from processes import wait_until
 
 GUIDE = (ROOT / "tools/docs/how-to/run-a-charity-sale.md").read_text()
-USAGE, REJECTED, NOT_FOUND = 2, 3, 4
 
 
 def text_of(pdf: bytes) -> str:
@@ -79,10 +79,7 @@ class Gala(mail_test.MailTest):
 
     def warnings_of(self, who: str, line: str, code: int = 0) -> str:
         """Runs a command that exits with this code, and returns what it prints for people."""
-        done = subprocess.run(self.client.command("--timeout", mail_test.PATIENCE, *shlex.split(line)), cwd=self.directory, text=True,
-                              stdin=subprocess.DEVNULL, capture_output=True, timeout=mail_test.PATIENCE, check=False,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
-        self.assertEqual(done.returncode, code, f"{line}: {done.stderr}")
+        done = self.run_as(who, line, code, stdin="")
         return done.stdout + done.stderr
 
     def test_changed_addresses(self) -> None:

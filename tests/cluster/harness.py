@@ -16,12 +16,13 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools" / "cluster"))
 
+import web_server  # noqa: E402
 from bidders import Bidders  # noqa: E402
 from checks import compare  # noqa: E402
 from client import DIRECTORY  # noqa: E402
 from corruption_reports import CorruptionReports  # noqa: E402
 from local_cluster import LocalCluster  # noqa: E402
-from patient_cluster import PATIENCE, PatientCluster  # noqa: E402
+from patient_cluster import PATIENCE, PatientCluster, PatientPayment  # noqa: E402
 from processes import wait_until  # noqa: E402
 from recorder import Recorder  # noqa: E402
 
@@ -36,6 +37,7 @@ ARTIFACTS = pathlib.Path(os.environ.get("GAVEL_ARTIFACTS", ROOT / "build" / "art
 # What a sniffer does during each test: "record" the bus, "check" it as well (a broken invariant fails the test), or nothing: "off".
 SNIFF = os.environ.get("GAVEL_SNIFF", "check")
 
+APPROVING = ("--approve", "100")  # The payment simulator approves every charge.
 PACED = ("--pause", "200ms")  # For bidders that merely keep an auction busy.
 
 
@@ -58,6 +60,7 @@ class ClusterTest(unittest.TestCase):
     # No hand-over to a higher uid in the middle of a test, and no replacement of a dead member: who leads and who serves is
     # changed by the test's faults alone.
     OPTIONS = ("--hold-down", "600000", "--replace-after", "600")
+    PAYMENT = None  # The options of a payment service, if the cluster has one.
 
     def setUp(self):
         print(flush=True)
@@ -66,6 +69,8 @@ class ClusterTest(unittest.TestCase):
         self.corruption = CorruptionReports(self.directory)
         self.addCleanup(self._clear_up)
         self.cluster = self.make_cluster()
+        if self.PAYMENT is not None:
+            self.cluster.options += ["--payment", self.start_payment(*self.PAYMENT)]
         self.injects_faults = all(getattr(part, "injects_faults", True) for part in (self, getattr(self, self._testMethodName)))
         if not self.injects_faults:
             self.cluster.use_slow_heartbeats()
@@ -81,6 +86,28 @@ class ClusterTest(unittest.TestCase):
 
     def make_cluster(self):
         return PatientCluster(self.directory, tied=True, options=self.OPTIONS)
+
+    def make_payment(self):
+        return PatientPayment(self.directory)
+
+    def start_payment(self, *options):
+        """Returns the address at which the nodes reach it."""
+        self.payment = self.make_payment()
+        self.addCleanup(self.payment.kill)
+        self.restart_payment(*options)
+        return self.payment.address
+
+    def restart_payment(self, *options):
+        self.payment.restart("--cluster", self.cluster.name, *options)
+
+    def start_web(self, *options, picture=False):
+        """Starts gavel-web, and returns its URL."""
+        self.web, url = web_server.launch(self.cluster, picture, options, PATIENCE)
+        self.addCleanup(self.web.kill)
+        return url.rstrip("/")
+
+    def path(self, name):
+        return self.directory / name
 
     def options_of(self, number):
         # The founder has the lowest uid, so it becomes no member of the first auction, which takes the four highest.

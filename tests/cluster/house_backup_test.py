@@ -12,6 +12,7 @@ import textwrap
 import time
 from unittest import mock
 
+import procfs
 from after_restore_test import make_old, put_file
 from awkward_bucket import REGION, AwkwardBucket
 from examples_test import commands
@@ -443,7 +444,7 @@ class ResticUpkeep(OffSiteTest):
             self.house = house = Served(self, "south").start(f"--restore {self.settings}")
         for pid in house.children().values():
             with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-                self.assertNotIn(b"s3cret", pathlib.Path(f"/proc/{pid}/environ").read_bytes())
+                self.assertNotIn("s3cret", procfs.read(pid, "environ"))
         older = self.back_up().name
         house.ask("login office", "office")
         house.ask("sale add june June", "office")

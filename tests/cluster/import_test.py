@@ -5,8 +5,8 @@ import zipfile
 from decimal import Decimal
 
 import sales_test
+from cli import NOT_FOUND, REJECTED, USAGE, USER
 from harness import ROOT, no_faults
-from sales_test import NOT_FOUND, REJECTED, USAGE
 
 SAMPLES = ROOT / "tests" / "unit" / "client" / "office" / "catalogues"
 # For each file: the options that it needs, its lots, and the hammer price of the first lot after a maximum bid of 1,100.
@@ -151,7 +151,7 @@ class Commands(sales_test.SaleTest):
         [line] = self.data(f"sale import winter {SAMPLES}/name.csv --dry-run --map Name=seller")
         self.assertEqual(line["columns"][1],
                          {"column": 2, "header": "Name", "field": "seller", "status": "mapped", "sample": "Mrs A. Example"})
-        stopped = self.run_line(f"-o json sale import winter {SAMPLES}/saleroom.csv --yes", REJECTED)
+        stopped = self.run_as(USER, f"-o json sale import winter {SAMPLES}/saleroom.csv --yes", REJECTED)
         self.assertIn("unmapped", [column["status"] for column in json.loads(stopped.stdout)[0]["columns"]])
         self.assertEqual(self.data("sale show winter")["lots"], 0)
         self.typed(f"sale import winter {SAMPLES}/saleroom.csv " + stopped.stderr.split("columns, add: ")[1].splitlines()[0])

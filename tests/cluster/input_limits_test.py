@@ -1,11 +1,9 @@
 """Input past a limit gets a quick refusal, also with little memory, and a signal stops an import that is reading."""
 
 import base64
-import http.client
 import json
 import os
 import pathlib
-import re
 import resource
 import signal
 import struct
@@ -13,24 +11,17 @@ import subprocess
 import zipfile
 from concurrent.futures import ThreadPoolExecutor
 
-import web_server
+from cli import REJECTED, USAGE
 from harness import no_faults
 from patient_cluster import COMMAND_LIMIT, PATIENCE
-from processes import plain_environment, wait_until
-from sales_test import REJECTED, USAGE, SaleTest
+from processes import plain_environment, run_program, wait_until
+from procfs import cpu_seconds, peak_bytes
+from sales_test import SaleTest
 from visitor import Visitor
+from web_user import PASSWORD
 
 INTERRUPTED = 130
 MIB = 1 << 20
-
-
-def cpu_seconds(pid: int) -> float:
-    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
-def peak_bytes(pid: int) -> int:
-    return 1024 * int(re.findall(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{pid}/status").read_text())[0])
 
 
 def writer_of(pipe: pathlib.Path) -> int | None:
@@ -58,7 +49,7 @@ class InputLimits(SaleTest):
     def piped(self, line: str, source: pathlib.Path | str) -> subprocess.CompletedProcess[str]:
         with open(source, "rb") as lines:
             return subprocess.run(self.command(line), stdin=lines, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                                  env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")})
+                                  env=self.environment())
 
     @no_faults
     def test_piped_lines(self) -> None:
@@ -102,8 +93,7 @@ class InputLimits(SaleTest):
                      f"gavel-web --check-config --certificate {huge}"):
             with self.subTest(line):
                 program, *options = line.split()
-                done = subprocess.run([self.cluster.programs / program, *options], capture_output=True, text=True, cwd=self.directory,
-                                      timeout=COMMAND_LIMIT, check=False, env=plain_environment())
+                done = run_program([self.cluster.programs / program, *options], COMMAND_LIMIT, cwd=self.directory)
                 self.assertIn(done.returncode, (1, USAGE), done.stderr)
                 self.assertRegex(done.stderr, r"(house.toml|outbid.txt|/dev/zero) is too large; the limit is 1 MiB")
 
@@ -145,18 +135,12 @@ class InputLimits(SaleTest):
     def test_web_server(self) -> None:
         """the web server refuses a complex body without growing, accepts the largest import, and stops during one"""
         self.typed("sale add winter Winter")
-        (self.directory / "password").write_text("correct horse\n")
-        self.assertEqual(self.piped("account add office --role house", self.directory / "password").returncode, 0)
-        server, url = web_server.launch(self.cluster, picture=False)
-        self.addCleanup(server.kill)
-        office = Visitor(url.removeprefix("http://").rstrip("/"), "office")
+        self.client.add_account("office", "house", PASSWORD, COMMAND_LIMIT)
+        office, server = Visitor(self.start_web(), "office"), self.web
 
-        def post(body: str, path: str = "/api/sales/winter/import") -> tuple[int, str]:
-            connection = http.client.HTTPConnection(office.address, timeout=PATIENCE)
-            self.addCleanup(connection.close)
-            connection.request("POST", path, body, office.headers)
-            response = connection.getresponse()
-            return response.status, response.read().decode()
+        def post(body: str, path: str = "sales/winter/import") -> tuple[int, str]:
+            status, _, text = office.send(path, body.encode())
+            return status, text.decode()
 
         before = peak_bytes(server.pid)
         for body, limit in (('{"fixes":[' + "{}," * 3_000_000 + "{}]}", "250000 values"), ("{" + "\n" * 9 * MIB + "x", "line breaks"),
@@ -169,7 +153,7 @@ class InputLimits(SaleTest):
         punctuation = '\\"[{:,' * 2000
         status, text = post(json.dumps({"file": file, "skipped": list(range(3, 120_003)), "reason": punctuation * 11}))
         self.assertEqual((status, "Vase" in text), (200, True), text)
-        self.assertNotIn("too complex", post(json.dumps({"name": punctuation, "password": "x"}), "/api/account/login")[1])
+        self.assertNotIn("too complex", post(json.dumps({"name": punctuation, "password": "x"}), "account/login")[1])
 
         write_empty_cells(self.directory / "lots.xlsx", 300)
         file = base64.b64encode((self.directory / "lots.xlsx").read_bytes()).decode()

@@ -1,30 +1,19 @@
 """Invoices on real processes: they do not change, and a restore gives no number or payment key out twice."""
 
 import shutil
-import subprocess
 
-from harness import no_faults
-from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from payment_test import Service
-from processes import plain_environment, wait_until
-from sales_test import NOT_FOUND, SaleTest
+from cli import NOT_FOUND, USER
+from harness import APPROVING, no_faults
+from patient_cluster import PATIENCE, PatientCluster
+from processes import wait_until
+from sales_test import SaleTest
 
 SERIES = r"^winter-[A-Z][A-Z0-9]{3}-0001$"
 
 
 class InvoiceRecords(SaleTest):
     RECORDS = False
-
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        if not hasattr(self, "payment"):
-            self.payment = Service(self.directory)
-            self.payment.start("--cluster", cluster.name, "--approve", "100")
-            self.addCleanup(self.payment.kill)
-            self.name = cluster.name
-        cluster.name = self.name
-        cluster.options += ["--payment", self.payment.address()]
-        return cluster
+    PAYMENT = APPROVING
 
     def sell(self, lot: str, amount: int, buyer: str) -> str:
         """Returns the number of the buyer's invoice."""
@@ -100,7 +89,7 @@ class InvoiceRecords(SaleTest):
         self.cluster.kill_all()
         for node in self.cluster.nodes:
             shutil.rmtree(node.data)
-        self.cluster = self.make_cluster()
+        self.cluster = PatientCluster(self.directory, self.cluster.name, tied=True, options=self.cluster.options)
         self.cluster.start_from(self.directory / "all.gavel", 2)
         restored = self.sell("12A", 1300, "bob")
         self.assertRegex(restored, SERIES)
@@ -117,5 +106,4 @@ class InvoiceRecords(SaleTest):
         self.assertEqual(list(self.payment.journal().values()), ["approved"] * 4)
 
     def try_line(self, line: str) -> bool:
-        return subprocess.run(self.command(line), capture_output=True, timeout=COMMAND_LIMIT, check=False,
-                              env=plain_environment()).returncode == 0
+        return self.run_as(USER, line, None).returncode == 0

@@ -4,14 +4,13 @@ import copy
 import pathlib
 import subprocess
 import sys
-from typing import Any
 
+from cli import UsersTest
 from client import Client
-from harness import ClusterTest, no_faults
+from harness import APPROVING, no_faults
 from local_cluster import Node
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from payment_test import Service
-from processes import plain_environment, wait_until
+from processes import plain_environment, run_program, wait_until
 from rolling import restart
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "terminal"))
@@ -21,15 +20,8 @@ from terminal import Terminal  # noqa: E402
 EXIT_NOT_AUTHORISED = 7
 
 
-class KeyTest(ClusterTest):
+class KeyTest(UsersTest):
     NODES = 3
-
-    def path(self, name: str) -> pathlib.Path:
-        return self.directory / name
-
-    def keygen(self, *arguments: Any) -> None:
-        subprocess.run([str(self.cluster.programs / "gavel"), "cluster", "keygen", *[str(a) for a in arguments]], check=True,
-                       stdout=subprocess.DEVNULL, env=plain_environment())
 
     def with_key(self, key: str | None, nodes: list[Node] | None = None) -> Client:
         """A client with that key, or without any."""
@@ -53,13 +45,19 @@ class KeyTest(ClusterTest):
 
 class KeyedClusterTest(KeyTest):
     def make_cluster(self) -> PatientCluster:
-        self.cluster = super().make_cluster()
-        self.keygen(self.path("house.key"))
-        self.keygen("--from", self.path("house.key"), "--operator", self.path("ops.key"))
-        self.keygen(self.path("other.key"))
-        self.cluster.options = [*self.cluster.options, "--key", str(self.path("house.key"))]
-        self.cluster.operators_key = self.path("ops.key")
-        return self.cluster
+        cluster = super().make_cluster()
+        cluster.require_key()
+        cluster.keygen("other.key")
+        return cluster
+
+    def restart_payment(self, *options: str) -> None:
+        if not self.path("pay.key").exists():
+            self.cluster.keygen("--from", "house.key", "--payment", "pay.key")
+        super().restart_payment(*options, "--key", str(self.path("pay.key")))
+
+    def client_of(self, who: str) -> Client:
+        """Every user but "ops" has only the public key."""
+        return self.with_key("ops.key" if who == "ops" else "house.pub")
 
 
 class Keys(KeyedClusterTest):
@@ -117,8 +115,7 @@ class Keys(KeyedClusterTest):
         self.assertEqual(shell.wait_for_end(), 0)
 
         def again() -> subprocess.CompletedProcess[str]:
-            return subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False, stdin=subprocess.DEVNULL,
-                                  env={**plain_environment(), **state})
+            return run_program(command, COMMAND_LIMIT, env=state)
         self.assertEqual(again().returncode, 0)
         accepted = self.path("state") / "gavel" / f"cluster-{self.cluster.name}.pub"
         accepted.write_text(self.path("other.pub").read_text())
@@ -133,8 +130,7 @@ class Keys(KeyedClusterTest):
                    str(self.cluster.beacon_port), "--timeout", "4", "--for", "2s", "lane=beat", "--key"]
 
         def sniff(key: str) -> subprocess.CompletedProcess[str]:
-            return subprocess.run([*command, str(self.path(key))], capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                                  env=plain_environment())
+            return run_program([*command, str(self.path(key))], COMMAND_LIMIT)
         self.assertIn("Beat", sniff("ops.key").stdout)
         bidder = sniff("house.pub")
         self.assertEqual(bidder.returncode, EXIT_NOT_AUTHORISED, bidder.stderr)
@@ -147,44 +143,20 @@ class Keys(KeyedClusterTest):
 class KeyedPayment(KeyedClusterTest):
     """With a payment service that has a key too."""
 
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
-        payment = Service(self.directory)
-        payment.start("--cluster", cluster.name, "--approve", "100", "--key", str(self.path("pay.key")))
-        self.addCleanup(payment.kill)
-        cluster.options += ["--payment", str(payment.address())]
-        return cluster
-
-    def typed(self, who: str, *arguments: str) -> str:
-        """What a command prints to that person, who types the password if asked."""
-        environment = {**plain_environment(), "XDG_STATE_HOME": str(self.path(who))}
-        done = subprocess.run(self.with_key("house.pub").command("--timeout", PATIENCE, *arguments), input="correct horse\n",
-                              capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False, env=environment)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout
+    PAYMENT = APPROVING
 
     def test_purchase(self) -> None:
         """a purchase is paid by a payment service that lets in nodes of its house alone"""
         for who in ("sue", "ann"):
-            self.typed(who, "account", "create", who)
-            self.typed(who, "login", who)
-        self.typed("sue", "shop", "add", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
-        self.typed("ann", "shop", "cart", "add", "1", "2")
-        self.assertIn("done", self.typed("ann", "-o", "json", "shop", "buy"))
+            self.sign_up(who)
+        self.typed("sue", "shop add 'A lamp' --category Lamps --price 25 --units 3")
+        self.typed("ann", "shop cart add 1 2")
+        self.assertIn("done", self.typed("ann", "-o json shop buy"))
 
 
 @no_faults
 class PublicKeyTest(KeyedClusterTest):
     NODES = 1
-
-    def typed(self, who: str, line: str, code: int = 0) -> str:
-        """Everybody but "ops" has only the public key."""
-        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", PATIENCE, *line.split())
-        done = subprocess.run(command, input="correct horse\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.path(who))})
-        self.assertEqual(done.returncode, code, f"{who}: {line}: {done.stderr}")
-        return done.stdout + done.stderr
 
 
 class AnyName(PublicKeyTest):
@@ -243,8 +215,8 @@ class FirstKey(KeyTest):
 
     def test_first_key_and_another(self) -> None:
         """a running cluster gets its first key, and then another one, node by node, and no bid is lost on the way"""
-        self.keygen(self.path("house.key"))
-        self.keygen(self.path("new.key"), "--after", self.path("house.key"))
+        self.cluster.keygen("house.key")
+        self.cluster.keygen("new.key", "--after", "house.key")
         house, new = str(self.path("house.key")), str(self.path("new.key"))
         auction = self.auction()
         load = self.load(auction)

@@ -7,18 +7,17 @@ import re
 import shlex
 import shutil
 import signal
-import subprocess
 
 from harness import ROOT
 from machines import CLIENT, ip
 from machines_test import MachinesTest
 from patient_cluster import PATIENCE
-from processes import Process, plain_environment, stat_of, wait_until
+from processes import Process, plain_environment, run_program, stat_of, wait_until
 from tmux import Tmux
 
 LAPTOPS = {"ann": 1, "ben": 2, "cat": 3, "dan": CLIENT}
 # It skips the build, and its node exits even if the test is killed.
-MAKE = "make --silent --old-file=house JOBS=1 'cluster=setpriv --pdeathsig KILL tools/cluster/cluster' "
+MAKE = "make --silent --old-file=bus JOBS=1 'cluster=setpriv --pdeathsig KILL tools/cluster/cluster' "
 
 
 class LaptopsTest(MachinesTest):
@@ -39,8 +38,7 @@ class LaptopsTest(MachinesTest):
                 *shlex.split(re.sub(r"^make ", MAKE, line))]
 
     def run_on(self, laptop: int, line: str, code: int = 0, typed: str = "a good password\n") -> str:
-        done = subprocess.run(self.command(laptop, line), env=plain_environment(), input=typed, text=True,
-                              capture_output=True, timeout=2 * PATIENCE, check=False, start_new_session=True)
+        done = run_program(self.command(laptop, line), 2 * PATIENCE, typed)
         print(f"{laptop}$ {line}\n{done.stderr}{done.stdout}", end="", flush=True)
         self.assertEqual(done.returncode, code, line)
         return done.stderr + done.stdout

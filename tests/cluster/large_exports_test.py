@@ -4,10 +4,10 @@ import base64
 import re
 import subprocess
 
+from cli import NOT_AUTHORISED
 from harness import no_faults
 from many_people_test import NOT_FOUND, CountedRequests
 from patient_cluster import COMMAND_LIMIT
-from people_test import NOT_AUTHORISED
 
 LOTS, PHOTOGRAPHS = 300, 70
 

@@ -3,8 +3,8 @@
 import concurrent.futures
 import re
 import threading
-import urllib.request
 
+import metrics
 import people_test
 from local_cluster import Node
 from metrics_test import Scrape
@@ -38,8 +38,7 @@ class LongLived(people_test.ShopErasureTest):
     def wait_for_scrubbing(self) -> None:
         """Waits until each node has checked as many bytes as its databases have."""
         def scrubbed(node: Node) -> float:
-            with urllib.request.urlopen(node.card()["metrics"], timeout=PATIENCE) as response:
-                return float(Scrape(response.read().decode()).of("gavel_scrubbed_bytes_total", kind="database"))
+            return float(Scrape(metrics.read(node.metrics_url)).of("gavel_scrubbed_bytes_total", kind="database"))
         goals = {node: scrubbed(node) + sum(file.stat().st_size for file in node.data.glob("group-*[0-9].*.db*"))
                  for node in self.cluster.nodes}
         wait_until("the databases are scrubbed", lambda: all(scrubbed(node) >= goal for node, goal in goals.items()), PATIENCE, 0.3)
@@ -67,7 +66,7 @@ class LongLived(people_test.ShopErasureTest):
         self.sign_up("zeb")
         self.do("zeb", f"account details --name '{people_test.PLANTED['name']}'")
         edits = "".join(f"person set zeb --notes {number}\n" for number in range(80))
-        self.assertEqual(self.run_as("office", "shell", edits).returncode, 0)
+        self.run_as("office", "shell", stdin=edits)
         self.do("office", "person delete zeb --yes")
         self.wait_for_erasure(*self.cluster.nodes)
         self.do("office", "person add --name Newcomer")  # This resets the write-ahead log, and is too small to regrow the file.

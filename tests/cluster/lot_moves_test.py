@@ -3,11 +3,10 @@
 from typing import Any
 
 import people_test
+from cli import NOT_AUTHORISED, REJECTED, USAGE
 from examples_test import commands
-from harness import no_faults
-from patient_cluster import PATIENCE, PatientCluster
-from payment_test import Service
-from people_test import NOT_AUTHORISED, REJECTED, USAGE
+from harness import APPROVING, no_faults
+from patient_cluster import PATIENCE
 from processes import wait_until
 
 PAGE = "tools/docs/how-to/move-unsold-lots.md"
@@ -16,15 +15,7 @@ PAGE = "tools/docs/how-to/move-unsold-lots.md"
 @no_faults
 class LotMoves(people_test.PeopleTest):
     RECORDS = False
-
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
-        payment = Service(self.directory)
-        payment.start("--cluster", cluster.name, "--approve", "100", "--key", str(self.path("pay.key")))
-        self.addCleanup(payment.kill)
-        cluster.options += ["--payment", str(payment.address())]
-        return cluster
+    PAYMENT = APPROVING
 
     def follow(self, who: str, heading: str, page: str = PAGE) -> None:
         for command in commands(page, heading):

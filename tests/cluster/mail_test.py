@@ -2,27 +2,27 @@
 
 import email
 import email.policy
-import json
 import pathlib
 import re
+import shlex
 import subprocess
 import time
-import urllib.request
 from typing import Any
 
 import advice_test
 import mail_service
+import metrics
+from cli import CliTest
 from patient_cluster import PATIENCE, PatientCluster
-from processes import plain_environment, wait_until
+from processes import run_program, wait_until
 from smtp_inbox import Inbox
 
 SITE = "https://bid.example.org/auctions"
 ANN, BEN = "ann@example.org", "ben@example.org"
-PASSWORD = "correct horse battery"
 TITLE = "Vase <b>{{house}}</b> & Łódź 花瓶"
 
 
-class MailTest(advice_test.AdviceTest):
+class MailTest(CliTest, advice_test.AdviceTest):
     OPTIONS = ("--hold-down", "600000", "--replace-after", "600", "--metrics", "127.0.0.1")
 
     def setUp(self) -> None:
@@ -32,11 +32,7 @@ class MailTest(advice_test.AdviceTest):
 
     def typed(self, who: str, *words: object, code: int = 0) -> Any:
         """Runs gavel with that user's login, and returns its JSON."""
-        done = subprocess.run(self.client.command("--timeout", PATIENCE, "-o", "json", *words), input=PASSWORD + "\n", text=True,
-                              capture_output=True, timeout=PATIENCE, check=False,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
-        self.assertEqual(done.returncode, code, f"{words}: {done.stderr}")
-        return json.loads(done.stdout) if code == 0 else done.stderr
+        return self.json_as(who, shlex.join(map(str, words)), code)
 
     def staff(self, *words: object) -> Any:
         return self.typed("office", *words)
@@ -54,15 +50,11 @@ class MailTest(advice_test.AdviceTest):
 class Notices(MailTest):
     def make_cluster(self) -> PatientCluster:
         cluster = super().make_cluster()
-        key, cluster.operators_key = self.directory / "cluster.key", self.directory / "ops.key"
-        for words in ([key], ["--from", key, "--operator", cluster.operators_key]):
-            subprocess.run([cluster.programs / "gavel", "cluster", "keygen", *words], check=True, capture_output=True)
-        cluster.options += ["--key", str(key)]
+        cluster.require_key()
         return cluster
 
-    def sign_up(self, name: str, *details: str) -> None:
-        self.typed(name, "account", "create", name)
-        self.typed(name, "login", name)
+    def add_bidder(self, name: str, *details: str) -> None:
+        self.sign_up(name)
         self.typed(name, "account", "details", "--email", f"{name}@example.org", *details)
         self.typed(name, "sale", "register", "winter", "--yes")
 
@@ -76,8 +68,8 @@ class Notices(MailTest):
         self.staff("sale", "add", "winter", "Winter sale")
         for number in "1234":
             self.staff("lot", "add", f"winter/{number}", "--title", TITLE if number == "1" else f"Lamp {number}", "--start", "1000")
-        self.sign_up("ann", "--name", 'Ann "Bcc: x" Lée')
-        self.sign_up("ben", "--name", "Ben Roth", "--language", "de")
+        self.add_bidder("ann", "--name", 'Ann "Bcc: x" Lée')
+        self.add_bidder("ben", "--name", "Ben Roth", "--language", "de")
         self.typed("ann", "account", "verify", self.inbox.wait_for(ANN, "Verify")["links"][0])
         self.staff("person", "approve", "ann")
         self.staff("sale", "start", "winter", "--duration", "1h")
@@ -136,12 +128,10 @@ class Failures(MailTest):
         wait_until("the cluster's time has moved", lambda: not self.staff("cluster", "sync-time", "--yes")["corrected"], PATIENCE)
 
     def metric(self, name: str) -> float:
-        with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=PATIENCE) as response:
-            return float(re.findall(rf"(?m)^{re.escape(name)} (.*)", response.read().decode())[0])
+        return metrics.value(self.cluster.node(1).metrics_url, name)
 
     def run_test_message(self, *options: str, **environment: str) -> tuple[int, str]:
-        done = subprocess.run([self.cluster.programs / "gavel-mail", "test", BEN, *options], capture_output=True, text=True,
-                              timeout=PATIENCE, check=False, env={**plain_environment(), **environment})
+        done = run_program([self.cluster.programs / "gavel-mail", "test", BEN, *options], PATIENCE, env=environment)
         return done.returncode, done.stderr
 
     def check_test_messages(self) -> None:

@@ -1,16 +1,14 @@
 """Importing and inviting hundreds of people, and assigning many lots, need few requests."""
 
 import collections
-import re
-import time
-import urllib.request
 from typing import Any
 
+import metrics
 import people_test
+from cli import REJECTED
 from harness import no_faults
 from patient_cluster import PATIENCE
 from payout_runs_test import iban
-from people_test import REJECTED
 from processes import wait_until
 
 NOT_FOUND = 4
@@ -22,15 +20,10 @@ class CountedRequests(people_test.PeopleTest):
     RECORDS = False
     OPTIONS = (*people_test.PeopleTest.OPTIONS, "--metrics", "127.0.0.1")
 
-    def requests_so_far(self) -> int:
-        time.sleep(0.15)  # A node reuses its metrics for 100 ms.
-        with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=PATIENCE) as response:
-            return int(float(re.findall(r"(?m)^gavel_calls_total (.*)", response.read().decode())[0]))
-
     def in_few_requests(self, line: str, who: str = "office") -> Any:
-        before = self.requests_so_far()
+        before = metrics.requests(self.cluster.node(1).metrics_url)
         result = self.data(who, line) if "import" not in line else self.gavel(who, line)
-        self.assertLess(self.requests_so_far() - before, 60, line)
+        self.assertLess(metrics.requests(self.cluster.node(1).metrics_url) - before, 60, line)
         return result
 
 
@@ -85,10 +78,10 @@ class ManyPeople(CountedRequests):
         self.gavel("office", "lot assign stock 1 999 --to winter", NOT_FOUND)
         numbers = range(LOTS, 0, -1)
         assign = f"lot assign stock {' '.join(map(str, numbers))} 1 --to winter"
-        before = self.requests_so_far()
+        before = metrics.requests(self.cluster.node(1).metrics_url)
         self.gavel("office", assign)
         # A slow machine polls more often, but no lot needs its own requests.
-        self.assertLess(self.requests_so_far() - before, 2 * LOTS)
+        self.assertLess(metrics.requests(self.cluster.node(1).metrics_url) - before, 2 * LOTS)
         self.assertIn("has moved", self.gavel("office", assign, REJECTED))
         self.assertEqual([(row["lot"], row["title"]) for row in self.data("office", "lot list winter")],
                          [("5", "Jug"), *((str(6 + i), f"Vase {n}") for i, n in enumerate(numbers))])

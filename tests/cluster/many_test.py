@@ -2,10 +2,11 @@
 
 import time
 
+import procfs
 from harness import ClusterTest
 from patient_cluster import PATIENCE
 from processes import wait_until
-from soak import bytes_under, status_field
+from soak import bytes_under
 
 MB = 1 << 20
 
@@ -16,7 +17,7 @@ class ManyAuctions(ClusterTest):
 
     def memory(self):
         """Of each node, in megabytes."""
-        return [status_field(node.process.pid, "VmRSS") / 1024 for node in self.cluster.live()]
+        return [procfs.memory_bytes(node.process.pid) / 2**20 for node in self.cluster.live()]
 
     def groups(self):
         """How many of them, the directory not counted, live anywhere."""

@@ -7,9 +7,8 @@ import sys
 import threading
 
 import purchases_test  # whose tests would be this module's, were the class imported
-from harness import ClusterTest
+from cli import OperatorTest
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from payment_test import Service
 from processes import wait_until
 from purchases_test import BUY, CENTS, DECLINED, DONE, ENTER, EXPIRED, ITEM_NOW, PURCHASE_NOW, REGISTER_ITEM, STOCK, Shopper
 
@@ -20,26 +19,13 @@ import released  # noqa: E402
 ENTERED, REFUSED = 377, 375
 
 
-class MarketBackup(ClusterTest):
+class MarketBackup(OperatorTest):
     LANE = "patient"
     NODES = 3
     rows = purchases_test.Purchases.rows
     open_shop = purchases_test.Purchases.open_shop
 
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        self.payment = Service(self.directory)
-        self.payment.start("--cluster", cluster.name)
-        self.address = self.payment.address()
-        self.addCleanup(self.payment.kill)
-        cluster.options += ["--payment", self.address]
-        return cluster
-
-    def gavel(self, *arguments: object, code: int = 0) -> str:
-        got, output, message = self.client.run(*arguments)
-        self.say(f"gavel {' '.join(map(str, arguments))}: exit code {got}\n{message or output}")
-        self.assertEqual(got, code, message)
-        return output + message
+    PAYMENT = ()
 
     def buy(self, shopper: Shopper, products: int, who: list, key: str, item: int) -> None:
         kind, _ = shopper.say(products, [BUY, [who, key.encode(), [[item, 1, [CENTS, b"EUR"]]]]])
@@ -97,7 +83,7 @@ class MarketBackup(ClusterTest):
                     return
                 self.buy(other, products, ada, f"meanwhile-{number}", item)
         buyer = threading.Thread(target=go_on, daemon=True)
-        self.payment.start("--cluster", self.cluster.name, listen=self.address)
+        self.restart_payment()
         buyer.start()
         file = self.directory / "house.gavel"
         try:

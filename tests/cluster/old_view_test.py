@@ -2,16 +2,13 @@
 
 import json
 import os
-import re
 import shlex
 import subprocess
-import urllib.error
-import urllib.request
 from typing import Any
 
-import web_server
 from harness import PATIENCE, ClusterTest
-from processes import Process, wait_until
+from processes import wait_until
+from web_user import fetch
 
 NOT_FOUND, UNAVAILABLE = 4, 5
 
@@ -19,6 +16,7 @@ NOT_FOUND, UNAVAILABLE = 4, 5
 class OldViewTest(ClusterTest):
     LANE = "idle"
     RECORDS = False
+    site = ""
 
     def gavel(self, line: str) -> Any:
         return self.client.ask("--timeout", 30, *shlex.split(line))
@@ -28,18 +26,9 @@ class OldViewTest(ClusterTest):
                      "sale register may --accept --as ann"):
             self.gavel(line)
 
-    def start_web(self) -> None:
-        log = self.directory / "web.log"
-        server = Process.start([*web_server.command(self.cluster, False), "--listen", "127.0.0.1:0"], log, tied=True)
-        self.addCleanup(server.kill)
-        self.site = wait_until("gavel-web listens", lambda: re.search(r"http://[^/\s]+", log.read_text()), PATIENCE)[0]
-
     def get(self, path: str) -> tuple[int, Any]:
-        try:
-            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(self.site + path, timeout=PATIENCE) as response:
-                return response.status, json.load(response)
-        except urllib.error.HTTPError as error:
-            return error.code, json.load(error)
+        status, _, body = fetch(self.site + path, PATIENCE)
+        return status, json.loads(body)
 
 
 class WithoutMetadataQuorum(OldViewTest):
@@ -56,7 +45,7 @@ class WithoutMetadataQuorum(OldViewTest):
         for group in ("directory", "may", auction):
             self.gavel(f"cluster verify {group}")
         self.kill(*(node for node in self.cluster.nodes if node.name not in survivors))
-        self.start_web()
+        self.site = self.start_web()
         wait_until("the list warns", lambda: self.get("/api/sales?state=current")[1].get("outdated"), PATIENCE)
         for line in ("bid may/1 10 --as ann", f"bid {auction} 20 --as ann", f"auction show {auction}", "auction show may"):
             self.gavel(line)

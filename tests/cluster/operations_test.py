@@ -2,20 +2,15 @@
 
 import time
 
+from cli import OperatorTest
 from client import EXIT_NOT_FOUND, EXIT_REJECTED
-from harness import DIRECTORY, ClusterTest
+from harness import DIRECTORY
 from patient_cluster import PATIENCE, PatientCluster
 from processes import wait_until
 
 
-class Operations(ClusterTest):
+class Operations(OperatorTest):
     OPTIONS = ("--hold-down", "1000", "--replace-after", "1")
-
-    def gavel(self, *arguments, code=0):
-        got, output, message = self.client.run(*arguments)
-        self.say(f"gavel {' '.join(map(str, arguments))}: exit code {got}: {(message or output).strip().splitlines()[-1:]}")
-        self.assertEqual(got, code, message)
-        return output + message
 
     def test_transfer(self):
         """transfer-leader gives the lead to a lower node, which keeps it although others rank higher; no bid is refused"""
@@ -143,10 +138,8 @@ class Operations(ClusterTest):
         self.assertEqual(client.run("cluster", "verify", DIRECTORY)[0], 0)
 
 
-class Verify(ClusterTest):
+class Verify(OperatorTest):
     """With the default options, the spare node does not replace a dead voter before verify counts the replicas."""
-
-    gavel = Operations.gavel
 
     def test_verify(self):
         """verify finds the replicas equal at one slot, of an auction and of the directory, while bids flow"""

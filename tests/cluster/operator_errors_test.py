@@ -1,25 +1,21 @@
 """The operator's commands report the true cause when the local disk is full or the cluster has no quorum."""
 
-import subprocess
-
-from harness import ClusterTest
+from cli import CliTest
 from keys_test import KeyTest
-from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from processes import plain_environment
+from patient_cluster import PatientCluster
 
 EXIT_INTERNAL, EXIT_NO_QUORUM = 1, 5
 # Files may grow to 8 KiB: enough for a backup without databases, too little for any database.
 FULL_DISK = ("bash", "-c", 'trap "" XFSZ; ulimit -f 8; exec "$@"', "bash")
 
 
-class FullDisk(ClusterTest):
+class FullDisk(CliTest):
     NODES = 1
     RECORDS = False
 
     def setUp(self) -> None:
         super().setUp()
-        subprocess.run(self.client.command("--timeout", PATIENCE, "account", "create", "ann"), input="correct horse\n", text=True,
-                       check=True, timeout=COMMAND_LIMIT, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory)})
+        self.run_as("ann", "account create ann")
         self.file = self.directory / "backup.gavel"
         self.cramped = self.cluster.client(prefix=FULL_DISK)
 
@@ -49,7 +45,7 @@ class OptionalKey(KeyTest):
 
     def make_cluster(self) -> PatientCluster:
         self.cluster = super().make_cluster()
-        self.keygen(self.path("cluster.key"))
+        self.cluster.keygen("cluster.key")
         self.cluster.options = [*self.cluster.options, "--key", str(self.path("cluster.key")), "--key-optional"]
         return self.cluster
 

@@ -5,13 +5,14 @@
 
 import functools
 import pathlib
-import subprocess
+import sqlite3
 from typing import Any
 
 from client import Client
-from local_cluster import LocalCluster, Node
+from local_cluster import LocalCluster, Node, programs_directory
+from payment_service import PaymentService
 from ports import PORTS, own_ports
-from processes import Failure, plain_environment, wait_until
+from processes import Failure, run_program, wait_until
 
 PATIENCE = 120  # Seconds, for every wait and request that claims no speed and expects no timeout.
 COMMAND_LIMIT = 2 * PATIENCE  # A command gets the time to report that its request has timed out.
@@ -41,9 +42,8 @@ class PatientClient(Client):
 
     def start_with_bid(self, item: str, seconds: int, amount: str, bidder: str) -> str:
         """Starts a short auction from the bidder's own process, so that the closing clock does not run while that connects."""
-        done = subprocess.run(self.command("--timeout", PATIENCE, "--as", bidder, "shell"), env=plain_environment(),
-                              input=f"auction start {item} --duration {seconds}s\nbid {item} {amount}\n", capture_output=True, text=True,
-                              timeout=COMMAND_LIMIT, start_new_session=True, check=False)
+        done = run_program(self.command("--timeout", PATIENCE, "--as", bidder, "shell"), COMMAND_LIMIT,
+                           f"auction start {item} --duration {seconds}s\nbid {item} {amount}\n")
         if "accepted" not in done.stdout:
             raise Failure(f"the first bid for {item} failed: {done.stdout}{done.stderr}")
         return item
@@ -79,6 +79,24 @@ class PatientClient(Client):
         return super().settled_replicas(auction, names, timeout)
 
 
+class PatientPayment(PaymentService):
+    """A payment service that keeps its address, and outlives the cluster."""
+
+    def __init__(self, directory: pathlib.Path) -> None:
+        super().__init__(directory, f"127.0.0.1:{own_ports()}")
+
+    def restart(self, *options: str, prefix: tuple[str, ...] = ()) -> None:
+        """Kills the service if it runs, and starts it. The provider is the simulator, unless the options name one."""
+        self.kill()
+        provider = () if "--provider" in options else ("--provider", "simulator")
+        self.start([*prefix, str(programs_directory() / "gavel-payment"), *provider, *options], True, PATIENCE)
+
+    def journal(self) -> dict[str, str]:
+        """The state of each charge, by its key."""
+        with sqlite3.connect(f"file:{self.data}/payments.db?mode=ro", uri=True) as database:
+            return dict(database.execute("SELECT key, state FROM charges"))
+
+
 class PatientCluster(LocalCluster):
     CLIENT_TYPE = PatientClient
 
@@ -91,6 +109,18 @@ class PatientCluster(LocalCluster):
         """Prevents unplanned elections among unoptimized nodes. Optimized nodes keep the product's defaults."""
         if is_quick_build(self.programs) and "--suspect" not in self.options:
             self.options += SLOW_HEARTBEATS
+
+    def keygen(self, *arguments: object) -> None:
+        """File names are relative to the cluster's directory."""
+        done = run_program([self.programs / "gavel", "cluster", "keygen", *map(str, arguments)], COMMAND_LIMIT, cwd=self.directory)
+        if done.returncode != 0:
+            raise Failure(f"gavel cluster keygen failed: {done.stderr}")
+
+    def require_key(self, name: str = "house.key") -> None:
+        """Generates a cluster key for the nodes, and ops.key for the clients."""
+        self.keygen(name, "--operator", "ops.key")
+        self.options += ["--key", str(self.directory / name)]
+        self.operators_key = self.directory / "ops.key"
 
     def reachable(self) -> list[Node]:
         return [node for node in self.live() if node.card() and not node.process.stopped() and not node.faults]

@@ -4,42 +4,22 @@ import sqlite3
 import subprocess
 
 import sales_test  # Importing its classes would run their tests here too.
+from cli import NOT_FOUND, REJECTED, UNKNOWN
 from harness import no_faults
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from payment_test import PROGRAM, Service
+from payment_test import PROGRAM
 from processes import plain_environment, wait_until
-from sales_test import NOT_FOUND, REJECTED, UNKNOWN
 
 REASONS = "insufficient funds|the card has expired|the card's limit is exceeded"
 
 
 class PaymentFailures(sales_test.SaleTest):
     LANE = "idle"
-
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        self.payment = Service(self.directory)
-        self.payment.start("--cluster", cluster.name)
-        self.addCleanup(self.payment.kill)
-        self.paid_at = str(self.payment.address())
-        cluster.options += ["--payment", self.paid_at]
-        return cluster
-
-    def restart_payment(self, *options: str) -> None:
-        self.payment.kill()
-        self.payment.start("--cluster", self.cluster.name, "--allow-faults", *options, listen=self.paid_at)
+    PAYMENT = ()
 
     def clear_faults(self) -> None:
-        subprocess.run([PROGRAM, "--cluster", self.cluster.name, "faults", self.paid_at], env=plain_environment(), check=True,
+        subprocess.run([PROGRAM, "--cluster", self.cluster.name, "faults", self.payment.address], env=plain_environment(), check=True,
                        timeout=COMMAND_LIMIT)
-
-    def environment(self) -> dict[str, str]:
-        return {**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")}
-
-    def log_in(self, name: str) -> None:
-        for line in (f"account create {name}", f"login {name}"):
-            subprocess.run(self.command(line), input="correct horse\n", env=self.environment(), text=True, check=True,
-                           timeout=COMMAND_LIMIT)
 
     def refund_alarms(self) -> list[str]:
         _, output, _ = self.client.run("health", "-o", "table")
@@ -56,7 +36,7 @@ class PaymentFailures(sales_test.SaleTest):
 
     def test_failing_refund(self) -> None:
         """an invoice's refund that fails stays open and shows in health, also under a new leader, until it succeeds"""
-        self.restart_payment("--approve", "100", "--outage", "mute")
+        self.restart_payment("--allow-faults", "--approve", "100", "--outage", "mute")
         self.winter()
         self.typed("bid winter/7.1 --max 400 --bidder ann")
         self.typed("sale start winter --duration 1h")
@@ -66,7 +46,7 @@ class PaymentFailures(sales_test.SaleTest):
         key, = wait_until("the charge is made", self.payment.journal, PATIENCE)
         self.payment.kill()
         self.typed("sale paid winter-0001 --by cash")  # This cancels the charge, whose answer was lost.
-        self.restart_payment("--outage", "refunds")
+        self.restart_payment("--allow-faults", "--outage", "refunds")
         self.wait_for_alarm(key, "invoice winter-0001")
         leader = self.leader("winter")
         self.kill(leader)
@@ -82,7 +62,7 @@ class PaymentFailures(sales_test.SaleTest):
 
     def test_decline_reason(self) -> None:
         """a buyer sees why a payment was declined, also later and after the leader's death"""
-        self.restart_payment("--approve", "0")
+        self.restart_payment("--allow-faults", "--approve", "0")
         self.log_in("selma")
         self.log_in("ada")
         self.typed("shop add 'A lamp' --category Lamps --price 25 --as selma")
@@ -110,7 +90,7 @@ class PaymentFailures(sales_test.SaleTest):
         def wait_for_order() -> None:
             wait_until("the winner has an order", lambda: self.data("shop purchases --as ada"), PATIENCE, interval=1)
 
-        self.restart_payment("--approve", "100")
+        self.restart_payment("--allow-faults", "--approve", "100")
         self.log_in("ada")
         self.typed("shop purchases --as ada")
         auction = self.client.start_auction(self.client.add_item("a lamp"), 20)["id"]
@@ -121,7 +101,7 @@ class PaymentFailures(sales_test.SaleTest):
         self.assertIn("15.00 EUR", self.typed(f"shop pay {auction} --as ada"))
 
         self.cluster.kill_all()
-        self.restart_payment("--approve", "100", "--outage", "refunds")
+        self.restart_payment("--allow-faults", "--approve", "100", "--outage", "refunds")
         self.cluster = PatientCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.cluster.options)
         self.addCleanup(self.cluster.kill_all)
         self.cluster.start_from(self.directory / "house.gavel", 3)

@@ -1,20 +1,17 @@
 """The payment service, killed in the middle of charges: none is lost, none is made twice, and all who ask hear the same."""
 
-import json
 import os
 import pathlib
 import shutil
 import signal
-import sqlite3
 import subprocess
 import tempfile
 import threading
 import time
 import unittest
 
-from patient_cluster import COMMAND_LIMIT, PATIENCE
-from ports import own_ports
-from processes import Process, plain_environment, wait_until
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientPayment
+from processes import plain_environment, run_program, wait_until
 from zmtp import Peer, pack, sealed, unpack
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -24,44 +21,10 @@ VERDICTS = ("approved", "declined", "undone", "other_charge", "bad_request", "un
 CENTS = 1250
 
 
-class Service:
-    """One payment service, through all its lives."""
-
-    def __init__(self, directory: pathlib.Path) -> None:
-        self.data = directory / "payment"
-        self.log = directory / "payment.log"
-        self.process: Process | None = None
-
-    def start(self, *options: str, within: tuple[str, ...] = (), listen: str = "") -> None:
-        """`within`: a command that starts another one. The provider is the simulator, unless the options name one."""
-        options = options if "--provider" in options else ("--provider", "simulator", *options)
-        command = [*within, str(PROGRAM), "--data-dir", str(self.data), "--listen", listen or f"127.0.0.1:{own_ports()}", *options]
-        self.process = Process.start(command, self.log, tied=True)
-        wait_until("the payment service listens", self.address, PATIENCE)
-
-    def address(self) -> str | None:
-        """"host:port" of its present life; None while it has none."""
-        try:
-            card = json.loads((self.data / "payment.json").read_text())
-        except (OSError, ValueError):
-            return None
-        alive = self.process is not None and card["pid"] == self.process.pid and self.process.alive()
-        return card["endpoint"].removeprefix("tcp://") if alive else None
-
-    def kill(self) -> None:
-        if self.process:
-            self.process.kill()
-
-    def journal(self) -> dict[str, str]:
-        """What it holds for each key, as anybody may read it."""
-        with sqlite3.connect(f"file:{self.data}/payments.db?mode=ro", uri=True) as database:
-            return dict(database.execute("SELECT key, state FROM charges"))
-
-
 class Buyer(threading.Thread):
     """Pays for one purchase after the other, and asks again until it is answered, as a node does."""
 
-    def __init__(self, service: Service, keys: list[str]) -> None:
+    def __init__(self, service: PatientPayment, keys: list[str]) -> None:
         super().__init__(daemon=True)
         self.service = service
         self.keys = keys
@@ -82,7 +45,7 @@ class Buyer(threading.Thread):
     def ask(self, kind: int, answer: int, key: str, rest: list[object]) -> str:
         """The verdict. An OSError: no answer."""
         if self.peer is None:
-            address = self.service.address()
+            address = self.service.endpoint()
             if address is None:
                 raise ConnectionError("there is no payment service")
             self.peer = Peer(address, timeout=2)
@@ -104,7 +67,7 @@ class Payment(unittest.TestCase):
     def setUp(self) -> None:
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="gavel-payment-"))
         self.addCleanup(shutil.rmtree, self.directory, ignore_errors=True)
-        self.service = Service(self.directory)
+        self.service = PatientPayment(self.directory)
         self.addCleanup(self.service.kill)
 
     def say(self, text: str) -> None:
@@ -114,7 +77,7 @@ class Payment(unittest.TestCase):
         """a payment service that is killed in the middle of charges loses none, makes none twice, and tells all the same"""
         # Each life decides by another rule: a charge that was forgotten, or is decided anew, is told otherwise.
         rules = [("--approve", "100"), ("--approve", "0")]
-        self.service.start(*rules[0], "--delay", "5ms")
+        self.service.restart(*rules[0], "--delay", "5ms")
         keys = [[f"purchase-{buyer}-{number}" for number in range(self.PURCHASES)] for buyer in range(self.BUYERS)]
         # Each purchase is paid for by two at once, as if its node had been taken for dead.
         buyers = [Buyer(self.service, each) for each in keys for _ in range(2)]
@@ -129,7 +92,7 @@ class Payment(unittest.TestCase):
             told = {key for buyer in buyers for key in buyer.told.copy()}  # A buyer may still be recording a response.
             self.assertLessEqual(told, made.keys(), "what was answered is in the journal")
             unanswered += len(made.keys() - told)
-            self.service.start(*rules[life % 2], "--delay", "5ms")
+            self.service.restart(*rules[life % 2], "--delay", "5ms")
         for buyer in buyers:
             buyer.join(60)
             self.assertFalse(buyer.is_alive(), "every charge is answered in the end")
@@ -144,25 +107,23 @@ class Payment(unittest.TestCase):
 
     def test_refund(self) -> None:
         """a purchase that is given up while the payment service is dead is undone when it lives again, whatever had been charged"""
-        self.service.start("--approve", "100", "--outage", "mute")
+        self.service.restart("--approve", "100", "--outage", "mute")
         buyer = Buyer(self.service, ["paid"])
         buyer.start()
         wait_until("it is charged", lambda: self.service.journal() == {"paid": "approved"}, PATIENCE)
-        self.service.kill()
-        self.service.start("--approve", "100")
+        self.service.restart("--approve", "100")
         buyer.join(10)
         for key in ("paid", "never"):
             for _ in range(2):
                 self.assertEqual(buyer.ask(REFUND, REFUNDED, key, []), "undone")
-                self.service.kill()
-                self.service.start("--approve", "100")
+                self.service.restart("--approve", "100")
                 buyer.close()
             self.assertEqual(buyer.ask(CHARGE, CHARGED, key, [b"ann", [CENTS, b"EUR"]]), "undone")
         self.assertEqual(self.service.journal(), {"paid": "undone", "never": "undone"})
 
     def test_full_disk(self) -> None:
         """a payment service that cannot write any more ends with 1, and the next one knows each charge that was answered"""
-        self.service.start("--approve", "100", within=("prlimit", f"--fsize={256 << 10}"))
+        self.service.restart("--approve", "100", prefix=("prlimit", f"--fsize={256 << 10}"))
         process = self.service.process
         assert process is not None
         buyer = Buyer(self.service, [f"purchase-{number}" for number in range(400)])
@@ -172,22 +133,21 @@ class Payment(unittest.TestCase):
         self.assertIn(f"cannot read or write {self.service.data}/payments.db", self.service.log.read_text())
         told = len(buyer.told)
         self.assertLess(told, len(buyer.keys))
-        self.service.start("--approve", "0")
+        self.service.restart("--approve", "0")
         buyer.join(60)
         self.assertEqual(buyer.told, self.service.journal())
         self.say(f"{told} charges were answered before, {list(buyer.told.values()).count('approved')} had been made")
         self.assertEqual(set(list(buyer.told.values())[:told]), {"approved"})
 
     def run_program(self, *arguments: str) -> tuple[int, str]:
-        done = subprocess.run([str(PROGRAM), *arguments], env=plain_environment(), stdin=subprocess.DEVNULL, capture_output=True,
-                              text=True, timeout=COMMAND_LIMIT, check=False)
+        done = run_program([str(PROGRAM), *arguments], COMMAND_LIMIT)
         self.say(f"gavel-payment {' '.join(arguments)}: exit code {done.returncode}: {done.stderr.strip()}")
         return done.returncode, done.stderr
 
     def test_command_line(self) -> None:
         """the payment service ends with 0 when asked to, takes faults from the command line, and says what is wrong with it"""
-        self.service.start("--approve", "100", "--allow-faults")
-        address = self.service.address()
+        self.service.restart("--approve", "100", "--allow-faults")
+        address = self.service.endpoint()
         assert address is not None and self.service.process is not None
         self.assertEqual(self.run_program("faults", address, "--outage", "refusing", "--for", "1h")[0], 0)
         buyer = Buyer(self.service, [])
@@ -211,8 +171,8 @@ class Payment(unittest.TestCase):
         self.assertTrue(self.service.process.wait_gone(5))
         self.assertEqual(self.service.process.exit_code(), 0)
         self.assertEqual(self.run_program("faults", address)[0], 5)
-        self.service.start()
-        address = self.service.address()
+        self.service.restart()
+        address = self.service.endpoint()
         assert address is not None
         self.assertEqual(self.run_program("faults", address, "--delay", "1s")[0], 3)
 
@@ -237,8 +197,8 @@ class Payment(unittest.TestCase):
 
     def test_garbage(self) -> None:
         """garbage on its socket costs the payment service nothing but the connection"""
-        self.service.start("--approve", "100")
-        address = self.service.address()
+        self.service.restart("--approve", "100")
+        address = self.service.endpoint()
         assert address is not None
         garbage: list[list[bytes]] = [
             [b""], [b"\xdd\xff\xff\xff\xff"], [b"\x91" * 2000], [b"one", b"two", b"three"], [bytes(5000)],

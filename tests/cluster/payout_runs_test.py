@@ -4,15 +4,15 @@ import csv
 import datetime
 import re
 import shutil
-import time
-import urllib.request
 from decimal import Decimal
 from typing import Any
 from xml.etree import ElementTree
 
+import metrics
+from cli import NOT_FOUND, REJECTED, USAGE, USER
 from patient_cluster import PATIENCE
 from processes import wait_until
-from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
+from sales_test import SaleTest
 
 HOUSE = "ledger house --name 'Moor GmbH' --account-holder 'Moor & Söhne' --iban 'de89 3704 0044 0532 0130 00'"
 
@@ -86,15 +86,10 @@ class ManyConsignors(PayoutTest):
     OPTIONS = (*PayoutTest.OPTIONS, "--metrics", "127.0.0.1")
     COUNT = 210
 
-    def requests(self) -> int:
-        time.sleep(0.15)  # A node reuses its metrics for 100 ms.
-        with urllib.request.urlopen(self.cluster.node(1).card()["metrics"], timeout=PATIENCE) as response:
-            return int(re.findall(r"^gavel_calls_total (\d+)", response.read().decode(), re.M)[0])
-
     def in_few_requests(self, line: str) -> Any:
-        before = self.requests()
+        before = metrics.requests(self.cluster.node(1).metrics_url)
         result = self.data(line)
-        used = self.requests() - before
+        used = metrics.requests(self.cluster.node(1).metrics_url) - before
         self.say(f"{used} requests")
         self.assertLess(used, self.COUNT, line)
         return result
@@ -157,7 +152,7 @@ class OpenBankLines(PayoutTest):
             self.assertNotIn("Secret", warning)
         self.assertIn("bank book 2 --as reversal", self.typed("ledger payout may-S0002 10 --by cash", REJECTED))
         self.assertRegex(self.typed("ledger payout may-S0002 10 --by cash --yes"), "warning: .*may-S0002: bank line 2")
-        self.assertIn("2 open bank lines", self.run_line(f"ledger close {day}").stderr)
+        self.assertIn("2 open bank lines", self.run_as(USER, f"ledger close {day}").stderr)
 
         self.typed("ledger bank advance 4 2")
         before = self.data("ledger bank lines")

@@ -1,22 +1,16 @@
 """People on real nodes: records, paddles, registration rules, privacy, and what a deletion leaves on the disks."""
 
-import json
-import shlex
 import shutil
-import subprocess
-from typing import Any
 
 import keys_test
+from cli import USAGE, REJECTED, NOT_AUTHORISED
 from examples_test import commands
-from harness import ROOT, no_faults
+from harness import APPROVING, ROOT, no_faults
 from live_files import contents_under
 from local_cluster import Node
-from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from payment_test import Service
-from processes import plain_environment, wait_until
+from patient_cluster import PATIENCE
+from processes import wait_until
 
-PASSWORD = "correct horse battery"
-USAGE, REJECTED, NOT_AUTHORISED = 2, 3, 7
 PAGE = "tools/docs/how-to/manage-people.md"
 # No other bytes of a node look like these.
 PLANTED = {"name": "Zebedee Quillfeather", "email": "zq-planted@example.org", "phone": "+44 7700 900731",
@@ -28,37 +22,16 @@ SECRETS = [*PLANTED.values(), FORMER_STREET, NOTE]
 
 class PeopleTest(keys_test.KeyedClusterTest):
     LANE = "patient"
+    gavel = keys_test.KeyedClusterTest.typed
 
     def setUp(self) -> None:
         super().setUp()
-        self.gavel("ops", "account add office --role house")
-        self.gavel("office", "login office")
-        self.gavel("office", "cluster settings --accounts required")
+        self.require_accounts()
         self.gavel("office", "sale add winter Winter")
-
-    def run_as(self, who: str, line: str, typed: str = PASSWORD + "\n") -> subprocess.CompletedProcess[str]:
-        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", PATIENCE, *shlex.split(line))
-        return subprocess.run(command, input=typed, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                              cwd=self.directory, env={**plain_environment(), "XDG_STATE_HOME": str(self.path("users") / who)})
-
-    def gavel(self, who: str, line: str, code: int = 0) -> str:
-        done = self.run_as(who, line)
-        self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:1500]}")
-        self.assertEqual(done.returncode, code, f"gavel {line}: {done.stderr}")
-        return done.stdout + done.stderr
-
-    def data(self, who: str, line: str) -> Any:
-        done = self.run_as(who, "-o json " + line)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return json.loads(done.stdout)
-
-    def sign_up(self, who: str) -> None:
-        self.gavel(who, f"account create {who}")
-        self.gavel(who, f"login {who}")
 
     def wait_for_exit(self, who: str, line: str, code: int = 0) -> None:
         """The accounts learn of a change in a record a moment later."""
-        wait_until(f"`gavel {line}` exits with {code}", lambda: self.run_as(who, line).returncode == code, PATIENCE, interval=0.2)
+        wait_until(f"`gavel {line}` exits with {code}", lambda: self.run_as(who, line, None).returncode == code, PATIENCE, interval=0.2)
 
     def paddles(self) -> dict[int, tuple[int, str]]:
         return {row["paddle"]: (row["id"], row["name"]) for row in self.data("office", "person list --sale winter")}
@@ -111,7 +84,7 @@ class Records(PeopleTest):
         self.gavel("office", "person approve john")
         self.gavel("office", "sale add spring Spring")
         wait_until("only the address is missing",
-                   lambda: "a billing address" in self.run_as("john", "sale register spring --accept").stderr, PATIENCE)
+                   lambda: "a billing address" in self.run_as("john", "sale register spring --accept", None).stderr, PATIENCE)
         self.gavel("john", "sale register winter --accept")  # He has a paddle there, so he only accepts the terms.
         self.assertEqual([(row["paddle"], len(row["lots"])) for row in self.data("john", "account export")["sales"]], [(101, 1)])
         self.gavel("john", "account details --street '1 High St' --city Leeds --country England")
@@ -190,14 +163,7 @@ class ErasureTest(PeopleTest):
 
 
 class ShopErasureTest(ErasureTest):
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
-        payment = Service(self.directory)
-        payment.start("--cluster", cluster.name, "--approve", "100", "--key", str(self.path("pay.key")))
-        self.addCleanup(payment.kill)
-        cluster.options += ["--payment", str(payment.address())]
-        return cluster
+    PAYMENT = APPROVING
 
 
 @no_faults

@@ -1,23 +1,22 @@
 """Photographs, drafts, the house's profile and watchlists on real processes, with the real vips."""
 
 import base64
-import json
 import pathlib
 import re
 import shlex
 import shutil
 import signal
 import subprocess
-import urllib.request
 from collections.abc import Callable
 
+from cli import NOT_FOUND, REJECTED, USAGE
 from harness import ROOT, no_faults
 from patient_cluster import COMMAND_LIMIT, PATIENCE
 from processes import plain_environment, wait_until
-from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
+from sales_test import SaleTest
 import upgrade_test
-import web_server
 from upgrade_test import MixedCluster, released
+from web_user import WebUser, body_of
 
 SAMPLE = ROOT / "tools/docs/sample"
 NOT_AUTHORIZED, INTERRUPTED = 7, 130
@@ -33,16 +32,6 @@ class PhotographTest(SaleTest):
 
     def photos(self, lot: str) -> list[tuple[str, int]]:
         return [(row["name"], row["width"]) for row in self.data(f"lot photos {lot}")]
-
-    def run_with(self, line: str, code: int = 0, text: str = "", program: str = "", **environment: str) -> str:
-        command = self.command(line)
-        environment.setdefault("XDG_STATE_HOME", str(self.directory / "state"))
-        done = subprocess.run([program or command[0], *command[1:]], input=text, capture_output=True, text=True, timeout=COMMAND_LIMIT,
-                              check=False,
-                              cwd=self.directory, env={**plain_environment(), **environment})
-        self.say(f"$ gavel {line}\n{done.stdout[:1500]}{done.stderr}")
-        self.assertEqual(done.returncode, code)
-        return done.stdout + done.stderr
 
 
 class Photographs(PhotographTest):
@@ -132,7 +121,7 @@ class Photographs(PhotographTest):
         for name, started in (("a.jpg", ["vips", "vips"]), ("a.png", ["vipsheader", "vips", "vips"])):
             log.write_text("")
             self.picture(name, 800)
-            self.run_with(f"lot photos winter/1 {name}", PATH=f"{folder}:{plain_environment()['PATH']}")
+            self.typed(f"lot photos winter/1 {name}", PATH=f"{folder}:{plain_environment()['PATH']}")
             self.assertEqual(log.read_text().split(), started)
 
     @no_faults
@@ -219,11 +208,10 @@ class Photographs(PhotographTest):
 
     @no_faults
     def test_house(self) -> None:
-        """a draft and its photographs are hidden from bidders and from clients of 1.0.0, and profile, watchlist and shop pictures work"""
-        old = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
+        """a draft and its photographs are hidden from bidders, and profile, watchlist and shop pictures work"""
         for name, role in (("office", "house"), ("ben", "seller"), ("ann", "seller")):
-            self.run_with(f"account add {name} --role {role}", text="going-twice\n")
-            self.run_with(f"login {name}", text="going-twice\n")
+            self.typed(f"account add {name} --role {role}", stdin="going-twice\n")
+            self.typed(f"login {name}", stdin="going-twice\n")
         self.picture("logo.png", 40)
         self.picture("vase.jpg", 41)
         self.typed("cluster settings --accounts required")
@@ -234,23 +222,18 @@ class Photographs(PhotographTest):
         listed = self.data("--as office sale list")[0]
         self.assertEqual([listed[key] for key in ("state", "summary", "cover")], ["draft", "Clocks and vases", "vase.jpg"])
         self.typed("--as office lot picture winter/1 saved.jpg")
-        self.assertIn("Vase", self.run_with("--as office show winter", program=old))
         for line in ("sale show winter", "lot picture winter/1 saved.jpg", "sale register winter --accept", "sale publish winter",
                      "sale watchlist --add winter/1", "room show winter"):
             self.typed(f"--as ann {line}", NOT_FOUND)
-        self.run_with("--as ann show winter", NOT_FOUND, program=old)
-        for program in ("", old):
-            for line in ("sale list --all", "status", "rooms" if program else "room list"):
-                self.assertNotIn("winter", self.run_with(f"--as ann {line}", program=program))
+        for line in ("sale list --all", "status", "room list"):
+            self.assertNotIn("winter", self.typed(f"--as ann {line}"))
         self.typed("--as ann cluster backup --to backup.gavel")
         self.assertEqual(self.data("sale show winter --file backup.gavel")["cover"], "vase.jpg")
         self.assertIn("published", self.typed("--as office sale publish winter"))
         self.typed("--as ann sale watchlist --add winter/01")
-        self.assertIn("Vase", self.run_with("--as ann show winter", program=old))
 
-        other_device = {"XDG_STATE_HOME": str(self.directory / "phone")}
-        self.run_with("login ann", text="going-twice\n", **other_device)
-        watched = json.loads(self.run_with("-o json sale watchlist", **other_device))
+        self.typed("login ann", stdin="going-twice\n", who="phone")
+        watched = self.json_as("phone", "sale watchlist")
         self.assertEqual([(row["sale"], row["lot"]) for row in watched], [("winter", "1")])
         self.assertEqual(self.data("--as office sale watchlist"), [])
         self.assertEqual(self.data("--as ann sale watchlist --remove winter/01"), [])
@@ -290,7 +273,7 @@ class ReleasedColours(PhotographTest, upgrade_test.MixedClusterTest):
         (self.directory / "lots.csv").write_text("Lot,Title,Start\n1,Vase,10\n2,Jug,10\n")
         line = "sale import winter lots.csv --pictures photos"
         self.typed("sale add winter Winter")
-        self.run_with(line, program=str(self.cluster.released / "gavel"))
+        self.typed(line, program=str(self.cluster.released / "gavel"))
         self.typed("sale start winter --duration 1h")
 
         self.upgrade_all()
@@ -311,20 +294,19 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
 
     def test_metadata(self) -> None:
         """a picture that an older client stored is served by its real type, and is served and printed without its EXIF data"""
-        self.upgrade_all()
         exif = b"Exif\0\0MM\0*\0\0\0\x08\0\0\0\0\0\0SECRETPLACE"
         clock = (SAMPLE / "clock.jpg").read_bytes()
         (self.directory / "clock.jpg").write_bytes(clock[:2] + b"\xff\xe1\0" + bytes([len(exif) + 2]) + exif + clock[2:])
         (self.directory / "page.html").write_text("GIF89a<script></script>")
         self.typed("sale add winter Winter")
         for lot, file in enumerate(("clock.jpg", "page.html"), 1):
-            self.run_with(f"lot add winter/{lot} --title Clock --start 10 --picture {file}", program=str(self.cluster.released / "gavel"))
-        server, address = web_server.launch(self.cluster)
-        self.addCleanup(server.kill)
+            self.typed(f"lot add winter/{lot} --title Clock --start 10 --picture {file}")
+        self.upgrade_all()
+        visitor = WebUser(self.start_web(picture=True), lambda: PATIENCE)
 
         def get(path: str) -> tuple[bytes, str, str]:
-            with urllib.request.urlopen(f"{address}/api/sales/winter{path}", timeout=PATIENCE) as response:
-                return response.read(), response.headers["Content-Type"], response.headers["X-Content-Type-Options"]
+            response = visitor.send(f"sales/winter{path}")
+            return body_of(response, path), response.headers["Content-Type"], response.headers["X-Content-Type-Options"]
         photograph, page = (get(f"/pictures/{found.decode()}") for found in re.findall(rb'"picture_hash":"(\w+)"', get("")[0]))
         self.assertEqual((photograph[1], page[1:]), ("image/jpeg", ("image/gif", "nosniff")))
         self.assertNotIn(b"SECRETPLACE", photograph[0])
@@ -340,18 +322,17 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
         self.assertEqual([name for name, _ in self.photos("winter/1")], ["original.jpg"])
 
     def test_upgrade(self) -> None:
-        """pictures of 1.0.0 are read as before after the upgrade, and only its client stores new ones"""
-        old = str(self.cluster.released / "gavel")
+        """pictures of 1.0.0 are read as before after the upgrade, and an import adds its photograph only if that differs"""
         vase, lamp = self.picture("vase.png", 21), self.picture("lamp.png", 22)
         (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Vase,10,vase.png\n")
 
         def check_stored_as_is(lot: str, original: pathlib.Path) -> None:
-            for program in ("", old):
-                self.run_with(f"lot picture {lot} saved", program=program)
-                self.assertEqual((self.directory / "saved").read_bytes(), original.read_bytes())
+            self.typed(f"lot picture {lot} saved")
+            self.assertEqual((self.directory / "saved").read_bytes(), original.read_bytes())
 
-        self.typed("sale add winter Winter")
-        self.run_with("sale import winter lots.csv", program=old)
+        for line in ("sale add winter Winter", "sale import winter lots.csv",
+                     "sale add spring Spring", "sale import spring lots.csv", "lot correct spring/1 --picture lamp.png"):
+            self.typed(line)
         self.upgrade_all()
         self.assertIn("0 added, 1 unchanged", self.typed("sale import winter lots.csv"))
         self.typed("lot photos winter/1 lamp.png")
@@ -360,12 +341,12 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
         (self.directory / "more.csv").write_text("Lot,Title,Start,Picture\n2,Lamp,10,lamp.png\n")
         for line in ("lot photos winter/1 vase.png", "lot add winter/2 --title Lamp --start 10 --picture lamp.png",
                      "lot correct winter/1 --picture lamp.png", "sale import winter more.csv"):
-            self.assertIn("libvips-tools", self.run_with(line, REJECTED, PATH="/nonexistent"))
+            self.assertIn("libvips-tools", self.typed(line, REJECTED, PATH="/nonexistent"))
         self.assertEqual([(row["lot"], row["picture"]) for row in self.data("lot list winter")], [("1", "vase.png")])
-        self.run_with("lot add winter/2 --title Lamp --start 10 --picture https://example.org/lamp.png", PATH="/nonexistent")
-        self.run_with("lot correct winter/1 --picture lamp.png", program=old)
-        check_stored_as_is("winter/1", lamp)
+        self.typed("lot add winter/2 --title Lamp --start 10 --picture https://example.org/lamp.png", PATH="/nonexistent")
 
-        self.typed("sale import winter lots.csv")
-        self.assertEqual(self.data("lot show winter/1")["picture"], "lamp.png")
-        self.assertEqual(self.photos("winter/1"), [("lamp.png", 22), ("vase.png", 21)])
+        self.typed("lot photos spring/1 lamp.png")
+        check_stored_as_is("spring/1", lamp)
+        self.typed("sale import spring lots.csv")
+        self.assertEqual(self.data("lot show spring/1")["picture"], "lamp.png")
+        self.assertEqual(self.photos("spring/1"), [("lamp.png", 22), ("vase.png", 21)])

@@ -72,7 +72,7 @@ class KeylessUpgrade(keys_test.KeyTest):
 
     def test_with_a_key(self) -> None:
         """a serving cluster gets its first key during the upgrade, loses no bid, and then keeps strangers out"""
-        self.keygen(self.path("cluster.key"), "--operator", self.path("ops.key"))
+        self.cluster.keygen("cluster.key", "--operator", "ops.key")
         key = ("--key", str(self.path("cluster.key")))
         auction = self.auction()
         before = self.load(auction)

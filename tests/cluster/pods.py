@@ -12,7 +12,7 @@ from typing import Any
 from harness import ROOT
 from machines import CLIENT, SUBNET, Machines, ip
 from patient_cluster import COMMAND_LIMIT, PATIENCE
-from processes import Process, plain_environment, wait_until
+from processes import Process, run_program, wait_until
 
 MANIFESTS = ROOT / "tools/package/kubernetes"
 CLUSTER_IP = f"{SUBNET}.250"
@@ -118,8 +118,7 @@ class Pods:
         """Runs a container until it exits. With `args`, it runs that command instead, as `kubectl exec` does."""
         spec = pod_spec(workload)
         self.name_hosts()
-        return subprocess.run(self.command(spec, spec[part][0], CLIENT, "", list(args)), input=typed,
-                              capture_output=True, text=True, timeout=COMMAND_LIMIT, env=plain_environment(), check=False)
+        return run_program(self.command(spec, spec[part][0], CLIENT, "", list(args)), COMMAND_LIMIT, typed)
 
     def start(self, workload: Manifest, machine: int, name: str) -> None:
         spec = pod_spec(workload)

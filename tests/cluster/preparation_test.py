@@ -1,16 +1,15 @@
 """Default and standing terms, bank accounts, drafts and rescheduling, from the CLI."""
 
 import shlex
-import subprocess
 from typing import Any
 
 import mail_test
+from cli import USAGE, REJECTED
 from harness import ClusterTest
-from patient_cluster import COMMAND_LIMIT, PATIENCE
-from processes import plain_environment, wait_until
+from patient_cluster import PATIENCE
+from processes import wait_until
 
 IBAN = "DE89370400440532013000"
-USAGE, REJECTED = 2, 3
 
 
 class Preparation(mail_test.MailTest):
@@ -22,9 +21,7 @@ class Preparation(mail_test.MailTest):
         return self.typed("office", *shlex.split(line), code=code)
 
     def warnings(self, line: str) -> str:
-        return subprocess.run(self.client.command("--timeout", PATIENCE, *shlex.split(line)), capture_output=True, text=True,
-                              timeout=COMMAND_LIMIT,
-                              check=True, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "office")}).stderr
+        return self.run_as("office", line).stderr
 
     def test_from_stock_to_settlement(self) -> None:
         """lots go from stock to a sale, bidders and consignors get e-mail about changes, and a standing commission survives a merge"""

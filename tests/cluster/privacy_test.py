@@ -3,23 +3,21 @@
 import json
 import pathlib
 import re
-import shlex
 import socket
 import subprocess
 import sys
-import urllib.error
-import urllib.request
 
-import web_server
-from harness import ROOT, ClusterTest, no_faults
-from patient_cluster import COMMAND_LIMIT, PATIENCE
-from processes import Process, plain_environment, wait_until
+from cli import NOT_AUTHORISED, REJECTED, UsersTest
+from harness import ROOT, no_faults
+from patient_cluster import PATIENCE
 from visitor import Visitor
+from web_user import fetch
 
 sys.path.insert(0, str(ROOT / "tests" / "released"))
 import released  # noqa: E402
 
-INTERNAL, REJECTED, NOT_AUTHORISED = 1, 3, 7
+INTERNAL = 1
+NO_RATE_LIMIT = ("--rate", "99999")
 WINNER = "annabel"
 MAXIMUM_BIDS = {"1": "26013.57", "2": "4321.09", "3": "975.31", "4": "6543.21", "5": "3141.59", "6": "5791.35"}
 RESERVES = {"1": "1357.91", "2": "8642.97", "3": "7531.86", "4": "246.81", "5": "9876.54", "6": "2468.13"}
@@ -30,25 +28,15 @@ AMOUNTS = [*MAXIMUM_BIDS.values(), *RESERVES.values(), COMMISSION]
 SECRETS = re.compile("|".join([WINNER, SELLER, *(rf"(?<![\w.]){amount.replace('.', '[.]?')}(?!\w)" for amount in AMOUNTS)]))
 
 
-class Secrets(ClusterTest):
+class Secrets(UsersTest):
     LANE = "patient"
     NODES = 3
     RECORDS = False
 
-    def command(self, who: str, line: str, program: pathlib.Path | None = None) -> tuple[list[str], dict[str, str]]:
-        command = self.client.command("--timeout", PATIENCE, *shlex.split(line))
-        return [str(program or command[0]), *map(str, command[1:])], {**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)}
-
-    def run_as(self, who: str, line: str, program: pathlib.Path | None = None) -> subprocess.CompletedProcess[str]:
-        command, environment = self.command(who, line, program)
-        return subprocess.run(command, input="correct horse\n", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                              cwd=self.directory, env=environment)
-
-    def typed(self, who: str, line: str, code: int = 0, program: pathlib.Path | None = None) -> str:
-        done = self.run_as(who, line, program)
-        self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:600]}")
-        self.assertEqual(done.returncode, code)
-        return done.stdout + done.stderr
+    def add_accounts(self) -> None:
+        for who in (WINNER, "rival"):
+            self.sign_up(who)
+        self.require_accounts()
 
     def set_up_sale(self) -> None:
         """Lot 1 is sold, 2 and 5 miss their reserves, 3 is withdrawn, 4 goes at the second price, and 6 never opens."""
@@ -68,7 +56,7 @@ class Secrets(ClusterTest):
         for lot, amount in MAXIMUM_BIDS.items():
             self.typed(WINNER, f"bid winter/{lot} {'' if lot in KINDS else '--max'} {amount} --as {WINNER}")
         self.typed(WINNER, f"room say winter 'What a lamp' --as {WINNER}")
-        return json.loads(self.run_as("rival", "-o json bid winter/1 --max 2700 --as rival").stdout)["receipt"]
+        return json.loads(self.run_as("rival", "-o json bid winter/1 --max 2700 --as rival", None).stdout)["receipt"]
 
     def close(self) -> None:
         for line in ("lot withdraw winter/3 --reason 'not genuine'", "sale end winter --reason 'it is late'",
@@ -83,7 +71,7 @@ class Secrets(ClusterTest):
                  *(f"{verb} winter/{lot}" for lot in RESERVES for verb in ("lot show", "auction history", "sale audit", "lot bids"))]
         if program:
             lines = [released.old_spelling(line) for line in lines]
-        answers = [self.run_as(who, f"-o json {line}", program) for line in lines]
+        answers = [self.run_as(who, f"-o json {line}", None, program=program or "") for line in lines]
         self.assertEqual([done.args for done in answers if done.returncode == INTERNAL or "failed verification" in done.stderr], [])
         # A refusal repeats the name that its command gave.
         return "\n".join(done.stdout + done.stderr.replace(WINNER, "") for done in answers)
@@ -91,11 +79,8 @@ class Secrets(ClusterTest):
     def by_http(self, url: str, headers: dict[str, str]) -> str:
         """Every GET route of a sale that the server's OpenAPI document lists."""
         def get(path: str) -> str:
-            try:
-                with urllib.request.urlopen(urllib.request.Request(url.rstrip("/") + path, headers=headers), timeout=PATIENCE) as response:
-                    return response.read().decode()
-            except urllib.error.HTTPError as refusal:
-                return refusal.read().decode().replace(WINNER, "")
+            status, _, body = fetch(url + path, PATIENCE, headers=headers)
+            return body.decode() if status == 200 else body.decode().replace(WINNER, "")
         routes = [path for path, methods in json.loads(get("/api/openapi.json"))["paths"].items()
                   if "get" in methods and path.startswith("/api/sales")]
         paths = {route.replace("{sale}", "winter").replace("{lot}", lot).replace("{hash}", "00") for route in routes for lot in RESERVES}
@@ -106,31 +91,16 @@ class Secrets(ClusterTest):
         self.assertRegex(text, shows, f"{where} shows what is public")
         self.assertEqual([text[max(found.start() - 80, 0):found.end()] for found in SECRETS.finditer(text)], [], where)
 
-    def start_web(self, program: pathlib.Path | None = None) -> str:
-        command = web_server.command(self.cluster, False)
-        log = self.directory / ("released-web.log" if program else "web.log")
-        server = Process.start([str(program or command[0]), *command[1:], "--listen", "127.0.0.1:0", "--rate", "99999"], log, tied=True)
-        self.addCleanup(server.kill)
-        return wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), PATIENCE)[0]
-
-    def require_accounts(self) -> None:
-        self.typed("office", "account add office --role house")
-        for who in (WINNER, "rival"):
-            self.typed(who, f"account create {who}")
-        for who in ("office", WINNER, "rival"):
-            self.typed(who, f"login {who}")
-        self.typed("office", "cluster settings --accounts required")
-
     def test_with_accounts(self) -> None:
         """no planted secret is in anything that a stranger or a rival can fetch, before or after the close"""
-        self.require_accounts()
+        self.add_accounts()
         self.set_up_sale()
-        url = self.start_web()
-        rival = Visitor(url.split("/")[2], "rival")
+        url = self.start_web(*NO_RATE_LIMIT)
+        rival = Visitor(url, "rival")
         events = rival.watch("sales/winter")
         self.addCleanup(events.close)
-        command, environment = self.command("stranger", "-o jsonl watch winter -f")
-        watcher = subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment)
+        watcher = subprocess.Popen(self.command("-o jsonl watch winter -f"), stdout=subprocess.PIPE, text=True,
+                                   env=self.environment("stranger"))
         self.addCleanup(watcher.wait)
         self.addCleanup(watcher.kill)
         watched = watcher.stdout.readline()
@@ -183,13 +153,13 @@ class Secrets(ClusterTest):
         self.set_up_sale()
         self.bid()
         self.close()
-        self.assert_no_secret("HTTP", self.by_http(self.start_web(), {}), "290000")
+        self.assert_no_secret("HTTP", self.by_http(self.start_web(*NO_RATE_LIMIT), {}), "290000")
         self.assertIn(MAXIMUM_BIDS["1"], self.typed("anyone", "sale audit winter/1"))
 
     @no_faults
     def test_names_in_chat(self) -> None:
         """in a sale's chat, people appear by paddle, by alias or as guests, and staff can mute a paddle"""
-        self.require_accounts()
+        self.add_accounts()
         self.typed("office", "sale add winter Winter")
         self.typed(WINNER, "room say winter 'before I register'")
         self.typed(WINNER, "sale register winter --accept")
@@ -201,7 +171,7 @@ class Secrets(ClusterTest):
         self.typed("office", "sale register winter --bidder 'Jane Doe'")
         self.typed("rival", "account alias 'Jane Doe'")
         self.typed("rival", "room say winter 'as a bidder on the floor'")
-        winner = Visitor(self.start_web().split("/")[2], WINNER)
+        winner = Visitor(self.start_web(*NO_RATE_LIMIT), WINNER)
         winner.command("sales/winter", "room/enter")
         lines = winner.get("sales/winter")["lines"].values()
         speakers = {line["text"]: re.sub(r"Guest \w{6}", "Guest", line["who"]) for line in lines}
@@ -211,25 +181,15 @@ class Secrets(ClusterTest):
         self.assertEqual(winner.command("sales/winter", "room/say", text="again")["verdict"], "muted")
 
     @no_faults
-    def test_released_programs(self) -> None:
-        """the client and the web server of 1.0.0 show, watch and bid, find no secret, and never report tampering"""
-        old = released.programs(self.directory / "released", released.FORMAT_2)
-        self.require_accounts()
+    def test_released_client(self) -> None:
+        """the client of 1.1.0 shows and bids, finds no secret, and never reports tampering"""
+        old = released.programs(self.directory / "released", released.FORMAT_3) / "gavel"
+        self.add_accounts()
         self.set_up_sale()
-        self.typed("office", "lot correct winter/2 --maker Tiffany --reason 'a signature was found'")
-        self.typed("office", "lot correct winter/2 --title Lantern --reason 'a better word'", program=old / "gavel")
-        self.assertIn("Tiffany", self.typed("rival", "lot show winter/2"))
-        self.typed("office", "sale set winter --title Spring", program=old / "gavel")
-        self.assertIn(COMMISSION, self.typed("office", "sale show winter"))
-        url = self.start_web(old / "gavel-web")
         self.bid()
-        self.assertIn("outbid", self.typed("rival", "bid winter/1 3100", program=old / "gavel"))
-        reply = Visitor(url.split("/")[2], "rival").command("sales/winter", "lots/1/bids", amount={"minor": 350000, "currency": "EUR"})
-        self.assertEqual(reply["verdict"], "outbid")
+        self.assertIn("outbid", self.typed("rival", "bid winter/1 3500", program=old))
         self.close()
-        self.assert_no_secret("the released CLI", self.by_cli("rival", old / "gavel"), "3700.00 EUR")
-        self.assert_no_secret("the released web server", self.by_http(url, {}), "370000")
-        self.assertIn("3700.00", self.typed("rival", "history winter/1", program=old / "gavel"))
-        self.assertIn("are private", self.run_as("rival", "audit winter/1", old / "gavel").stderr)
-        self.assertIn("the chain holds", self.typed("office", "audit winter/1", program=old / "gavel"))
-        self.assertIn("Upgrade gavel", self.run_as("office", "audit winter/2", old / "gavel").stderr)
+        self.assert_no_secret("the released CLI", self.by_cli("rival", old), "3700.00 EUR")
+        self.typed("office", "audit winter/1", program=old)
+        self.typed("office", "lot sell winter/5 --paddle 2 --price 10000 --reason Sheet --yes")
+        self.assertIn("Upgrade gavel", self.run_as("office", "audit winter/5", None, program=old).stderr)

@@ -10,7 +10,6 @@ import time
 
 from harness import ClusterTest
 from patient_cluster import PATIENCE
-from payment_test import Service
 from processes import wait_until
 from zmtp import Gateway, Refused, pack, unpack
 
@@ -57,15 +56,7 @@ class Shopper:
 
 class Purchases(ClusterTest):
     NODES = 3
-
-    def make_cluster(self):
-        cluster = super().make_cluster()
-        self.payment = Service(self.directory)
-        self.payment.start("--cluster", cluster.name)
-        self.address = self.payment.address()
-        self.addCleanup(self.payment.kill)
-        cluster.options += ["--payment", self.address]
-        return cluster
+    PAYMENT = ()
 
     def rows(self, group, question):
         """What one node's database of the group says, while the node runs."""
@@ -129,7 +120,7 @@ class Purchases(ClusterTest):
             dead = self.leader("shop/products")
             self.kill(dead)
             more(20)
-            self.payment.start("--cluster", self.cluster.name, listen=self.address)
+            self.restart_payment()
             self.say("the payment service is back")
             more(20)
             self.restart(dead)

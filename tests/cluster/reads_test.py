@@ -1,10 +1,6 @@
 """Linearizable reads outside the log: what they cost, and what still needs a commit."""
 
-import urllib.error
-import urllib.request
-
 import faults
-import web_server
 from client import DIRECTORY, EXIT_NO_QUORUM, Client
 from harness import ClusterTest
 from local_cluster import LocalCluster, Node
@@ -12,6 +8,7 @@ from patient_cluster import PATIENCE
 from processes import wait_until
 from readers import ANSWER, CALL, read_bids
 from tmux import Tmux
+from web_user import fetch
 from zmtp import Gateway, pack
 
 # A read enters the log after an election timeout without a quorum, which a busy machine must not cause.
@@ -72,15 +69,10 @@ class HangingDisks(ClusterTest):
         """while all disks hang, reads succeed, but gavel health and /api/health fail"""
         auction = self.auction()
         self.client.ask("bid", auction, "11.00", "--as", "ann")
-        server, address = web_server.launch(self.cluster, picture=False)
-        self.addCleanup(server.kill)
+        site = self.start_web()
 
         def web_health() -> int:
-            try:
-                with urllib.request.urlopen(f"{address}/api/health", timeout=PATIENCE) as response:
-                    return int(response.status)
-            except urllib.error.HTTPError as error:
-                return error.code
+            return fetch(f"{site}/api/health", PATIENCE).status
         wait_until("/api/health succeeds", lambda: web_health() == 200, PATIENCE, 0.2)
         self.client.ask("health", "--wait", "20s")
         for node in self.cluster.nodes:

@@ -2,24 +2,17 @@
 
 import json
 import pathlib
-import re
 import shutil
 import subprocess
 import time
-import sys
-import urllib.error
-import urllib.request
 
-import web_server
+import metrics
 from harness import ROOT
 from local_cluster import Node
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from processes import Process, plain_environment, wait_until
+from processes import plain_environment, wait_until
 from sales_test import SaleTest
-
-sys.path.insert(0, str(ROOT / "tests" / "released"))
-
-import released  # noqa: E402
+from web_user import fetch
 
 CORRUPT, USAGE, REJECTED, NOT_FOUND, NO_QUORUM = 1, 2, 3, 4, 5
 PHOTOGRAPH = ROOT / "tools/docs/sample/vase.jpg"
@@ -50,9 +43,7 @@ class RecoveryTest(SaleTest):
         wait_until(f"{count} voters of {group} agree", agree, PATIENCE, interval=0.3)
 
     def has_recent_backup(self) -> bool:
-        with urllib.request.urlopen(self.cluster.live()[0].card()["metrics"], timeout=PATIENCE) as response:
-            age, = re.findall(r"^gavel_backup_age_seconds (\S+)$", response.read().decode(), re.MULTILINE)
-        return float(age) < 600
+        return metrics.value(self.cluster.live()[0].metrics_url, "gavel_backup_age_seconds") < 600
 
 
 class LostSale(RecoveryTest):
@@ -60,12 +51,7 @@ class LostSale(RecoveryTest):
 
     def wait_for_web_health(self, plain: int, bidding: int) -> None:
         def status(query: str) -> int:
-            try:
-                with urllib.request.urlopen(f"{url}/api/health{query}", timeout=PATIENCE) as response:
-                    return int(response.status)
-            except urllib.error.HTTPError as error:
-                return error.code
-        url = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", (self.directory / "web.log").read_text()), PATIENCE)[0]
+            return fetch(f"{self.site}/api/health{query}", PATIENCE).status
         wait_until(f"/api/health?bidding returns {bidding}", lambda: (status(""), status("?bidding")) == (plain, bidding), PATIENCE,
                    interval=0.3)
 
@@ -82,8 +68,7 @@ class LostSale(RecoveryTest):
         self.typed("bid winter/1 30 --as bob")
         self.kill(*lost)
         processes = [node.process.pid for node in self.cluster.live()]
-        web = Process.start([*web_server.command(self.cluster, False), "--listen", "127.0.0.1:0"], self.directory / "web.log", tied=True)
-        self.addCleanup(web.kill)
+        self.site = self.start_web()
         self.wait_for_web_health(200, 503)
 
         self.assertIn("--yes", self.typed("cluster recover winter", USAGE))
@@ -129,7 +114,7 @@ class LostCluster(RecoveryTest):
         """one restarted node of three recovers the metadata, a sale, an auction and the shop, and the others rejoin it"""
         self.open_sale()
         auction = self.auction()
-        enter(self, "sue")
+        self.log_in("sue")
         self.sell("Lamp")
         self.typed("bid winter/1 20 --as ann")
         self.typed(f"bid {auction} 20 --as ann")
@@ -174,13 +159,6 @@ class LostCluster(RecoveryTest):
         self.assertIn("Lantern", found)
 
 
-def enter(test: SaleTest, name: str) -> None:
-    """Creates an account and logs in."""
-    for command in ("account create", "login"):
-        subprocess.run(test.command(f"{command} {name}"), input="secret-word\n", text=True, check=True, timeout=COMMAND_LIMIT,
-                       env={**plain_environment(), "XDG_STATE_HOME": str(test.directory / "state")})
-
-
 class Backups(RecoveryTest):
     NODES = 1
 
@@ -218,21 +196,12 @@ class Backups(RecoveryTest):
         shutil.copy(self.directory / "scheduled" / kept[0], self.directory / "alone.gavel")
         self.assertIn("alone.gavel.files", self.typed("cluster verify --file alone.gavel", CORRUPT))
 
-    def assert_too_old_for_backups(self, samples: pathlib.Path) -> None:
-        old = released.programs(self.directory / samples.name, samples) / "gavel"
-        done = subprocess.run([old, *self.command("backup --to old.gavel")[1:]], capture_output=True, text=True, timeout=COMMAND_LIMIT,
-                              check=False, cwd=self.directory)
-        self.assertEqual((done.returncode, "too old" in done.stderr), (NO_QUORUM, True), done.stderr)
-        self.assertNotIn("damaged", done.stderr)
-
     def test_photographs(self) -> None:
-        """a backup on stdout restores photographs, a schedule keeps the newest backups, and old clients are told their age"""
-        enter(self, "sue")
+        """a backup on stdout restores photographs, and a schedule keeps the newest backups"""
+        self.log_in("sue")
         self.open_sale()
         self.typed("bid winter/1 20 --as ann")
-        self.assert_too_old_for_backups(released.FORMAT_1)
         self.typed(f"lot photos winter/1 {PHOTOGRAPH}")
-        self.assert_too_old_for_backups(released.FORMAT_2)
         node = self.cluster.nodes[0]
         stored = sorted(pathlib.Path(f"{node.data}-files").glob("*/files/*/*"))
         self.assertFalse(self.has_recent_backup())

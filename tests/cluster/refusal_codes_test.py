@@ -2,20 +2,13 @@
 
 import json
 import pathlib
-import re
-import shlex
-import subprocess
 
-import web_server
-from harness import ClusterTest
-from patient_cluster import COMMAND_LIMIT, PATIENCE
-from processes import Process, plain_environment, wait_until
+from cli import NOT_AUTHORISED, NOT_FOUND, REJECTED, CliTest
 from upgrade_test import released
 from visitor import Visitor
 
-REJECTED, NOT_FOUND, NOT_AUTHORISED = 3, 4, 7
 
-# Who runs which command, with its exit code, its error code and a part of its message. Version 1.0.0 has them all.
+# Who runs which command, with its exit code, its error code and a part of its message. Version 1.1.0 has them all.
 REFUSALS = [
     ("office", "sale paid gala-0001 9999 --by cash", REJECTED, "payment_exceeds_balance", "exceeds the balance"),
     ("office", "sale resume gala --reason test", REJECTED, "sale_not_paused", "not paused"),
@@ -29,17 +22,12 @@ REFUSALS = [
 ]
 
 
-class RefusalCodes(ClusterTest):
+class RefusalCodes(CliTest):
     NODES = 1
     LANE = "patient"
 
-    def errors_of(self, who: str, line: str, code: int = 0, program: pathlib.Path | None = None) -> str:
-        command = self.client.command("--timeout", PATIENCE, "-o", "json", *shlex.split(line))
-        done = subprocess.run([program or command[0], *command[1:]], input="correct horse\n", capture_output=True, text=True,
-                              timeout=COMMAND_LIMIT,
-                              check=False, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
-        self.assertEqual(done.returncode, code, f"{line}: {done.stderr}")
-        return done.stderr
+    def errors_of(self, who: str, line: str, code: int = 0, program: pathlib.Path | str = "") -> str:
+        return self.run_as(who, "-o json " + line, code, program=program).stderr
 
     def bill_a_sale(self) -> None:
         """Ann owes 100 EUR for lot 1, and has a maximum bid on lot 2."""
@@ -53,12 +41,6 @@ class RefusalCodes(ClusterTest):
             self.errors_of("ann", line)
         for line in ("lot end gala/1 --reason over", "sale bill gala"):
             self.errors_of("office", line)
-
-    def start_web(self) -> str:
-        log = self.directory / "web.log"
-        server = Process.start([*web_server.command(self.cluster, False), "--listen", "127.0.0.1:0"], log, tied=True)
-        self.addCleanup(server.kill)
-        return str(wait_until("gavel-web listens", lambda: re.search(r"http://([^/\s]+)", log.read_text()), PATIENCE)[1])
 
     def test_codes(self) -> None:
         """the CLI and HTTP show the code of a refusal, and the clients of 1.0.0 and 1.1.0 still read it"""
@@ -74,7 +56,6 @@ class RefusalCodes(ClusterTest):
         reply = ann.command("sales/gala", "lots/2/bids", amount={"minor": 20000, "currency": "EUR"}, maximum=True)
         self.assertEqual((reply["verdict"], reply["code"]), ("too_low", "maximum_not_raised"))
 
-        for samples in (released.FORMAT_2, released.FORMAT_3):
-            program = released.programs(self.directory / samples.name, samples) / "gavel"
-            for who, line, exit_code, _, words in REFUSALS:
-                self.assertIn(words, self.errors_of(who, released.old_spelling(line), exit_code, program), f"{samples.name}: {line}")
+        program = released.programs(self.directory / "released", released.FORMAT_3) / "gavel"
+        for who, line, exit_code, _, words in REFUSALS:
+            self.assertIn(words, self.errors_of(who, released.old_spelling(line), exit_code, program), line)

@@ -6,8 +6,9 @@ import shutil
 import threading
 
 import desk_test
+from cli import OperatorTest
 from client import EXIT_NOT_FOUND, EXIT_REJECTED
-from harness import SET_UP, ClusterTest, no_faults
+from harness import SET_UP, no_faults
 from local_cluster import LocalCluster
 from patient_cluster import PATIENCE
 from processes import Process, wait_until
@@ -15,16 +16,10 @@ from processes import Process, wait_until
 JOIN = 150
 
 
-class Restore(ClusterTest):
+class Restore(OperatorTest):
     LANE = "idle"
     NODES = 7  # three may go, and the directory lives
     OPTIONS = ("--hold-down", "1000", "--replace-after", "1")
-
-    def gavel(self, *arguments, code=0):
-        got, output, message = self.client.run(*arguments)
-        self.say(f"gavel {' '.join(map(str, arguments))}: exit code {got}: {(message or output).strip().splitlines()[-1:]}")
-        self.assertEqual(got, code, message)
-        return output + message
 
     def lose(self, auction, returns=0):
         """All members but one are killed, the leader among them, and the data of all but `returns` of those destroyed.

@@ -1,23 +1,21 @@
 """Nodes of the previous release beside today's. `make upgrade-trials` runs these tests, with GAVEL_RELEASED_BIN."""
 
 import json
-import shlex
-import subprocess
 from typing import Any
 
 import past_sale
 import plaintext_test
 from advice_nodes_test import NodeAdviceTest
+from cli import REJECTED, CliTest
+from client import Client
+from harness import APPROVING
 from local_cluster import Node
 from old_view_test import NOT_FOUND, UNAVAILABLE, OldViewTest
-from patient_cluster import COMMAND_LIMIT, PATIENCE
-from payment_test import Service
-from processes import plain_environment, wait_until
+from patient_cluster import PATIENCE
+from processes import wait_until
 from rolling import restart
 from upgrade_test import MixedCluster, MixedClusterTest, released
 
-PASSWORD = "correct horse battery"
-REJECTED = 3
 GROUPS = ("directory", "house/people", "house/ledger", "shop/customers", "shop/products")
 
 
@@ -41,31 +39,26 @@ class RollingUpgradeTest(MixedClusterTest):
         self.say(f"{node.name} leads {', '.join(groups)}")
 
 
-class UpgradeWithBooks(RollingUpgradeTest):
+class UpgradeWithBooks(CliTest, RollingUpgradeTest):
     LANE = "patient"
     RECORDS = False
     OPTIONS = (*RollingUpgradeTest.OPTIONS, *past_sale.OPTIONS)
     maxDiff = None
 
-    def make_cluster(self) -> MixedCluster:
-        cluster = super().make_cluster()
-        payment = Service(self.directory)
-        payment.start("--cluster", cluster.name, "--approve", "100")
-        self.addCleanup(payment.kill)
-        cluster.options += ["--payment", payment.address()]
+    PAYMENT = APPROVING
+    STDIN = 2 * CliTest.STDIN
+
+    def setUp(self) -> None:
         self.uses_released_client = True
         self.sales: list[str] = []
-        return cluster
+        super().setUp()
+
+    def client_of(self, who: str) -> Client:
+        return self.cluster.released_client() if self.uses_released_client else self.client
 
     def gavel(self, line: str, who: str = "office", code: int = 0) -> Any:
         """Runs a command with that user's login, and returns its JSON."""
-        client = self.cluster.released_client() if self.uses_released_client else self.client
-        done = subprocess.run(client.command("--timeout", PATIENCE, "-o", "json", *shlex.split(line)), input=f"{PASSWORD}\n" * 2,
-                              capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
-        self.say(f"{who}$ gavel {line}")
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return json.loads(done.stdout) if code == 0 else None
+        return self.json_as(who, line, code)
 
     def open_house(self) -> None:
         for name, role in (("office", "house"), ("ann", "bidder"), ("sue", "seller")):

@@ -12,10 +12,11 @@ import pathlib
 import sys
 import unittest
 
-from ports import release_ports
-
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE), str(HERE.parents[1] / "tools" / "cluster")]
+
+from ports import release_ports  # noqa: E402
+
 SKIPPED = 77
 
 

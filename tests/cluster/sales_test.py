@@ -3,24 +3,16 @@
 import csv
 import json
 import pathlib
-import shlex
 import shutil
 import subprocess
-import sys
 import time
 from decimal import Decimal
-from typing import Any
 
-from harness import ROOT, ClusterTest, no_faults
-from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster
-from payment_test import Service
+from cli import REJECTED, UNKNOWN, USAGE, OneUserTest
+from harness import APPROVING, ROOT, no_faults
+from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
-from tmux import Tmux
 
-sys.path.insert(0, str(ROOT / "tests" / "terminal"))
-from terminal import Terminal  # noqa: E402
-
-USAGE, REJECTED, NOT_FOUND, UNKNOWN = 2, 3, 4, 6
 CATALOGUE = """Winterauktion;;;;;
 
 Los-Nr.;Titel;Ausruf (€);Limit;Einlieferer;Bild
@@ -31,35 +23,16 @@ Los-Nr.;Titel;Ausruf (€);Limit;Einlieferer;Bild
 PICTURE = (ROOT / "tools/docs/sample/logo.png").read_bytes()
 
 
-class SaleTest(ClusterTest):
+class SaleTest(OneUserTest):
     LANE = "patient"
     NODES = 3
-
-    def command(self, line: str) -> list[str]:
-        return self.client.command(*([] if "--timeout" in line else ["--timeout", PATIENCE]), *shlex.split(line))
-
-    def run_line(self, line: str, code: int = 0) -> subprocess.CompletedProcess[str]:
-        done = subprocess.run(self.command(line), input="", capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                              cwd=self.directory,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state"), "TZ": "Asia/Tokyo"})
-        self.say(f"$ gavel {line}\n{'' if line.startswith('-o') else done.stdout[:1500]}{done.stderr}")
-        self.assertEqual(done.returncode, code)
-        return done
-
-    def typed(self, line: str, code: int = 0) -> str:
-        done = self.run_line(line, code)
-        return done.stdout + done.stderr
-
-    def data(self, line: str) -> Any:
-        return json.loads(self.run_line("-o json " + line).stdout)
+    STDIN = ""
+    VARIABLES = {"TZ": "Asia/Tokyo"}
 
     def exported(self, what: str) -> list[dict[str, str]]:
         self.typed(f"sale export winter {what} {what}.csv")
         with open(self.directory / f"{what}.csv", encoding="utf-8-sig", newline="") as file:
             return list(csv.DictReader(file))
-
-    def terminal(self, line: str) -> Terminal:
-        return Terminal(self.command(line), XDG_STATE_HOME=str(self.directory / "state"), NO_COLOR="1")
 
     def background(self, line: str, name: str) -> tuple[subprocess.Popen[bytes], pathlib.Path]:
         with open(self.directory / name, "ab") as out:
@@ -79,15 +52,7 @@ class SaleTest(ClusterTest):
 
 class Week(SaleTest):
     OPTIONS = (*SaleTest.OPTIONS, "--retain-closed", "1")
-
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        self.payment = Service(self.directory)
-        self.payment.start("--cluster", cluster.name, "--approve", "100")
-        self.addCleanup(self.payment.kill)
-        self.paid_at = self.payment.address()
-        cluster.options += ["--payment", self.paid_at]
-        return cluster
+    PAYMENT = APPROVING
 
     def test_week(self) -> None:
         """a sale goes from a spreadsheet through bids and corrections to paid invoices, and into its archive"""
@@ -119,7 +84,7 @@ class Week(SaleTest):
         self.payment.kill()
         self.typed("sale pay winter-0003 --as bob --timeout 1", UNKNOWN)
         self.kill(self.leader("winter"))
-        self.payment.start("--cluster", self.cluster.name, "--approve", "100", listen=self.paid_at)
+        self.restart_payment(*APPROVING)
         wait_until("it is paid", lambda: self.data("sale invoices winter")[2]["state"] == "settled", PATIENCE, interval=0.2)
         self.assertEqual(list(self.payment.journal().values()), ["approved"])
         self.assertEqual([(row["payout"], row["buyer_paid"]) for row in self.exported("settlements")],
@@ -192,8 +157,7 @@ class Terminals(SaleTest):
         """a clerk sells by single keys, while one bidder looks at the whole screen and another sits in a shell"""
         self.winter("--patience 3s")
         self.typed("sale start winter --live")
-        clerk, view = (self.enterContext(Tmux(self.command(line), {"XDG_STATE_HOME": str(self.directory / "state")}))
-                       for line in ("sale clerk winter", "sale view winter --as ann"))
+        clerk, view = (self.screen(line) for line in ("sale clerk winter", "sale view winter --as ann"))
         shell = self.terminal("shell --as ann")
 
         def press(keys: str, shown: str) -> None:

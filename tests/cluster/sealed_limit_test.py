@@ -1,8 +1,8 @@
 """A bidding limit reveals no sealed bid to a clerk."""
 
 import people_test
+from cli import REJECTED
 from harness import no_faults
-from people_test import REJECTED
 
 
 @no_faults

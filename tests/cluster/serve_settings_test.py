@@ -3,7 +3,6 @@
 import contextlib
 import json
 import os
-import pathlib
 import shutil
 import signal
 import socket
@@ -13,6 +12,7 @@ import unittest
 from typing import Iterator
 from unittest import mock
 
+import procfs
 from advice_test import FAKETIME
 from processes import Process
 from served import DOMAIN, PATIENCE, Served, ServeTest, until
@@ -182,8 +182,7 @@ class Settings(ServeTest):
         self.assertTrue(list(self.directory.glob(f"shared/certificates/**/{DOMAIN}.key")))
 
         def upstream_connections() -> int:
-            rows = [line.split() for line in pathlib.Path("/proc/net/tcp").read_text().splitlines()]
-            return len({row[1] for row in rows if row[2:4] == [f"0100007F:{house.port + 13:04X}", "01"]})
+            return len({one.local for one in procfs.connections(os.getpid()) if one.remote == f"0100007F:{house.port + 13:04X}"})
         web, links = house.children()["gavel-web"], [connect() for _ in range(12)]
         with paused(web):
             for link in links:

@@ -2,13 +2,13 @@
 
 import json
 import os
-import pathlib
 import shutil
 import signal
 import ssl
 import subprocess
 from unittest import mock
 
+import procfs
 from alerted import wait_for_finding
 from processes import Process, stat_of
 from served import ADVICE, DOMAIN, Served, ServeTest, until
@@ -19,7 +19,7 @@ class OneMachine(ServeTest):
         """gavel serve starts a secure house, restarts its programs, and survives a move and a restore"""
         with mock.patch.dict(os.environ, AWS_SECRET_ACCESS_KEY="for-the-node"):
             house = Served(self, "north").start("--set backups.every=0 --set payment.provider=simulator")
-        self.assertEqual([b"for-the-node" in pathlib.Path(f"/proc/{house.children()[name]}/environ").read_bytes()
+        self.assertEqual(["for-the-node" in procfs.read(house.children()[name], "environ")
                           for name in ("gavel-node", "gavel-web", "gavel-mail")], [True, False, False])
         house.refuses("sale add may May", 7, "log", "stranger")
         house.refuses(f"serve {house.folder}", 3, "another gavel serve is running")

@@ -2,7 +2,6 @@
 
 import json
 import pathlib
-import re
 import shlex
 import shutil
 import signal
@@ -15,9 +14,10 @@ from corruption_reports import fail_on_corruption
 from patient_cluster import PATIENCE
 from ports import own_ports
 from local_cluster import programs_directory
-from processes import Process, plain_environment, wait_until
+from processes import run_program, wait_until
+from served_machine import ServedMachine
+from web_user import PASSWORD
 
-PASSWORD = "seven green umbrellas"
 DOMAIN = "bid.example"
 PHOTO = pathlib.Path(__file__).resolve().parents[2] / "tools/docs/sample/clock.jpg"
 ADVICE = {"no_off_site_copy", "no_monitor"}  # These findings fail no check.
@@ -27,40 +27,29 @@ def until(what: str, condition: Callable[[], Any]) -> Any:
     return wait_until(what, condition, PATIENCE, interval=0.1)
 
 
-class Served:
-    """One machine of a house. `prefix` runs its commands in a network namespace."""
-
+class Served(ServedMachine):
     def __init__(self, test: "ServeTest", name: str, prefix: Sequence[str] = ()) -> None:
-        self.test, self.name, self.prefix = test, name, list(prefix)
-        self.folder = test.directory / name
-        self.log = test.directory / f"{name}.log"
-        self.port = test.first_port + 16 * len(test.houses)
+        super().__init__(test.directory / name, test.first_port + 16 * len(test.houses), prefix)
+        self.test = test
         self.https_port = self.port + 15
         self.authority = self.folder / "caddy/storage/pki/authorities/local/root.crt"
-        self.process: Any = None
-        self.ready: dict[str, Any] = {}
         test.houses.append(self)
 
     def arguments(self, options: str) -> str:
         """Caddy always stays on loopback and uses its own authority."""
-        return (f"serve {self.folder} {options} --name {self.name} --listen 127.0.0.1:{self.port + 13} --set machine.port={self.port}"
-                f" --set site.authority=internal --set machine.bind=127.0.0.1 --set site.http-port={self.port + 14}"
-                f" --set site.https-port={self.https_port}")
+        return (f"{super().arguments(options)} --set site.authority=internal --set machine.bind=127.0.0.1"
+                f" --set site.http-port={self.port + 14} --set site.https-port={self.https_port}")
 
     def start(self, options: str = "") -> "Served":
         self.launch(options)
         return self.wait_until_ready()
 
-    def launch(self, options: str = "") -> None:
+    def launch(self, options: str = "", env: dict[str, str] | None = None) -> None:
         self.test.corruption.check()
-        self.log.unlink(missing_ok=True)
-        self.process = Process.start(self.command(self.arguments(options) + " -o jsonl"), self.log, tied=True)
+        super().launch(options, env)
 
     def wait_until_ready(self) -> "Served":
-        def announcement() -> Any:
-            self.test.assertTrue(self.process.alive(), self.log.read_text())
-            return re.search(r"(?m)^\{.*\}$", self.log.read_text())
-        self.ready = json.loads(until(f"{self.name} is ready", announcement)[0])
+        self.wait_for_announcement(PATIENCE)
         until("the site responds", lambda: self.http("/api/health")[0] == 200)
         return self
 
@@ -69,27 +58,17 @@ class Served:
         self.test.assertTrue(self.process.wait_gone(PATIENCE))
         self.test.assertEqual(self.process.exit_code(), 0)
 
-    def children(self) -> dict[str, int]:
-        """The process IDs of all descendants, by program. The agent is "gavel"."""
-        table = [line.split()[:3] for line in subprocess.check_output(["ps", "-eo", "pid=,ppid=,comm="], text=True).splitlines()]
-        found: dict[str, int] = {}
-        for _ in range(2):
-            parents = {self.process.pid, *found.values()}
-            found = {**{name: int(pid) for pid, parent, name in table if int(parent) in parents}, **found}
-        return found
-
-    def command(self, line: str) -> list[str]:
-        return [*self.prefix, str(self.test.programs / "gavel"), *shlex.split(line)]
+    def program(self) -> pathlib.Path:
+        return self.test.programs / "gavel"
 
     def run(self, line: str, user: str = "") -> "subprocess.CompletedProcess[str]":
         """Runs the client as that user, or as the operator."""
         env = self.folder / "env"
-        environment = {**plain_environment(), "XDG_STATE_HOME": str(self.test.directory / "state" / (user or "operator"))}
+        environment = {"XDG_STATE_HOME": str(self.test.directory / "state" / (user or "operator"))}
         environment.update(word.partition("=")[::2] for word in (shlex.split(env.read_text())[1:] if env.exists() else []))
         if user:
             environment["GAVEL_KEY"] = str(self.folder / "keys/cluster.pub")
-        return subprocess.run(self.command("--timeout 30s " + line), input=PASSWORD + "\n", env=environment, cwd=self.test.directory,
-                              text=True, capture_output=True, timeout=PATIENCE, check=False)
+        return run_program(self.command("--timeout 30s " + line), PATIENCE, PASSWORD + "\n", self.test.directory, environment)
 
     def ask(self, line: str, user: str = "") -> Any:
         run = self.run(line + " -o json", user)

@@ -1,8 +1,6 @@
 """Logins, links, the second factor and the clerk role, through the command line and real processes."""
 
 import base64
-import email
-import email.policy
 import hmac
 import json
 import os
@@ -10,15 +8,15 @@ import re
 import struct
 import subprocess
 import time
-from typing import Any
 
 import keys_test
+import mail_service
+from cli import USAGE, REJECTED, NOT_AUTHORISED
 from live_files import contents_under
 from patient_cluster import PATIENCE
-from processes import Process, plain_environment, wait_until
+from processes import wait_until
 
 PASSWORD, NEXT_PASSWORD = "planted horse battery", "planted staple again"
-USAGE, REJECTED, NOT_FOUND, NOT_AUTHORISED = 2, 3, 4, 7
 
 
 def totp_code(secret: str, steps_ahead: int = 0) -> str:
@@ -29,23 +27,17 @@ def totp_code(secret: str, steps_ahead: int = 0) -> str:
 
 class SignIn(keys_test.KeyedClusterTest):
     LANE = "patient"
+    STDIN = ""
 
     def start(self, who: str, line: str, stdin: int = subprocess.PIPE) -> subprocess.Popen[str]:
         """Each `who` is a machine with its own state directory."""
-        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", PATIENCE, *line.split())
         self.say(f"{who}$ gavel {line}")
-        return subprocess.Popen(command, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
-                                env={**plain_environment(), "XDG_STATE_HOME": str(self.path("people") / who)})
+        return subprocess.Popen(self.command(line, who), stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
+                                env=self.environment(who))
 
     def typed(self, who: str, line: str, *stdin: str, code: int = 0) -> str:
-        with self.start(who, line) as process:
-            out, errors = process.communicate("".join(one + "\n" for one in stdin), timeout=PATIENCE)
-        self.say((out + errors)[:400])
-        self.assertEqual(process.returncode, code)
-        return errors if code else out
-
-    def data(self, who: str, line: str) -> Any:
-        return json.loads(self.typed(who, "-o json " + line))
+        done = self.run_as(who, line, code, "".join(one + "\n" for one in stdin))
+        return done.stderr if code else done.stdout
 
     def enable_totp(self, who: str) -> tuple[str, list[str]]:
         with self.start(who, "-o json account totp enable") as process:
@@ -58,11 +50,8 @@ class SignIn(keys_test.KeyedClusterTest):
 
     def link(self, path: str) -> str:
         def find() -> str | None:
-            for file in self.path("mail").glob("*.eml"):
-                body = email.message_from_bytes(file.read_bytes(), policy=email.policy.default).get_body(("plain",))
-                if body and (found := re.search(rf"http\S*{path}\?token=\w+", body.get_content())):
-                    return found[0]
-            return None
+            texts = map(mail_service.text_of, mail_service.messages_in(self.path("mail")))
+            return next((link for text in texts for link in re.findall(rf"http\S*{path}\?token=\w+", text)), None)
         return wait_until(f"a message with a link to {path}", find, PATIENCE)
 
     def test_sign_in(self) -> None:
@@ -76,9 +65,7 @@ class SignIn(keys_test.KeyedClusterTest):
         self.check_second_factor()
 
     def check_links_and_logins(self) -> None:
-        mail = Process.start([str(self.cluster.programs / "gavel-mail"), *self.with_key("ops.key").options, "--site",
-                              "http://127.0.0.1:8080", "--folder", str(self.path("mail"))], self.path("mail.log"), True)
-        self.addCleanup(mail.kill)
+        mail_service.launch(self.cluster, "http://127.0.0.1:8080")
         self.typed("phone", "account create Łukasz", PASSWORD)
         self.assertIn("logged in as Łukasz", self.typed("phone", "login łukasz --remember", PASSWORD))
         self.assertEqual(self.data("office", "account set ŁUKASZ --limit 500")["account"], "Łukasz")

@@ -1,49 +1,22 @@
 """A slip of the hand costs nothing: prompts at a terminal, the logged-in name, and advice for the wrong kind of thing."""
 
-import json
 import shlex
-import subprocess
-import sys
 import time
-from typing import Any
 
-from harness import ROOT, ClusterTest
-from patient_cluster import COMMAND_LIMIT, PATIENCE
-from processes import plain_environment
+from cli import NOT_FOUND, REJECTED, OneUserTest
 from serve_settings_test import paused
 from tmux import Tmux
 
-sys.path.insert(0, str(ROOT / "tests" / "terminal"))
-from terminal import Terminal  # noqa: E402
-
-REJECTED, NOT_FOUND = 3, 4
-PASSWORD = "a good password\n"
+PASSWORD = OneUserTest.STDIN
 LOOK = 0.6  # seconds; longer than the reaction time that the clerk's desk allows for
 
 
-class Slips(ClusterTest):
+class Slips(OneUserTest):
     LANE = "patient"
     NODES = 1
     RECORDS = False
-
-    def command(self, line: str) -> list[str]:
-        return self.client.command("--timeout", PATIENCE, *shlex.split(line))
-
-    def script(self, line: str, code: int = 0, stdin: str = "") -> str:
-        done = subprocess.run(self.command(line), input=stdin, capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False,
-                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")})
-        self.assertEqual(done.returncode, code, f"{line}: {done.stdout}{done.stderr}")
-        return done.stdout + done.stderr
-
-    def data(self, line: str) -> Any:
-        return json.JSONDecoder().raw_decode(self.script("-o json " + line))[0]
-
-    def terminal(self, line: str) -> Terminal:
-        return Terminal(self.command(line), XDG_STATE_HOME=str(self.directory / "state"), NO_COLOR="1")
-
-    def screen(self, line: str, **environment: str) -> Tmux:
-        return self.enterContext(Tmux(["env", *(f"{name}={value}" for name, value in environment.items()), *self.command(line)],
-                                      {"XDG_STATE_HOME": str(self.directory / "state")}))
+    STDIN = ""
+    script = OneUserTest.typed
 
     def answer(self, line: str, question: str, answer: str) -> None:
         terminal = self.terminal(line)
@@ -64,10 +37,6 @@ class Slips(ClusterTest):
         self.script("lot add winter/1 --title Lamp --start 200 --buy-now 500 --seller sue")
         self.script("sale register winter --accept --as ann")
         self.script("sale start winter " + start)
-
-    def log_in(self, name: str) -> None:
-        self.script(f"account create {name}", stdin=PASSWORD)
-        self.script(f"login {name}", stdin=PASSWORD)
 
     def test_load(self) -> None:
         """a load generator prompts at a terminal, and runs as before in a script"""
@@ -283,8 +252,7 @@ class Slips(ClusterTest):
         """keys that the clerk typed during a read that timed out place no bid when the cluster returns"""
         self.sale("--live")
         self.script("sale clerk winter", stdin="n")
-        clerk = self.enterContext(Tmux(self.client.command("--timeout", 4, "sale", "clerk", "winter"),
-                                       {"XDG_STATE_HOME": str(self.directory / "state")}))
+        clerk = self.screen("--timeout 4 sale clerk winter")
         clerk.wait_for("asking 200.00")
         self.pause(*self.cluster.nodes)
         clerk.type("1xff")  # The invalid amount makes the desk read the lot again.

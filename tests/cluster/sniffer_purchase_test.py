@@ -1,8 +1,7 @@
 """Checks what gavel-sniff shows of a purchase on a running cluster."""
 
-from harness import ClusterTest, no_faults
-from patient_cluster import PATIENCE, PatientCluster
-from payment_test import Service
+from harness import APPROVING, ClusterTest, no_faults
+from patient_cluster import PATIENCE
 from processes import wait_until
 from purchases_test import BUY, CENTS, DIRECTORY_GROUP, OPEN_STANDING, REGISTER_ITEM, Shopper
 from sniffer_test import Sniffer
@@ -12,14 +11,7 @@ from sniffer_test import Sniffer
 class SniffedPurchase(ClusterTest):
     NODES = 3
     LANE = "patient"
-
-    def make_cluster(self) -> PatientCluster:
-        cluster = super().make_cluster()
-        payment = Service(self.directory)
-        payment.start("--cluster", cluster.name, "--approve", "100")
-        self.addCleanup(payment.kill)
-        cluster.options += ["--payment", payment.address()]
-        return cluster
+    PAYMENT = APPROVING
 
     def test_follow(self) -> None:
         """--follow shows all four commits of a purchase, and no line shows an account or a purchase key"""

@@ -2,11 +2,12 @@
 
 import collections
 import json
-import pathlib
+import os
 import signal
 import subprocess
 import time
 
+import procfs
 from harness import ClusterTest
 from local_cluster import programs_directory
 from patient_cluster import PATIENCE
@@ -16,14 +17,6 @@ from slow_test import ANSWER, CALL, MARK
 from zmtp import Gateway
 
 LANES = {"batch", "order", "ack", "beat", "unicast", "client", "beacon"}
-
-
-def resident(process):
-    """Bytes of memory that a process has."""
-    for line in pathlib.Path(f"/proc/{process.pid}/status").read_text().splitlines():
-        if line.startswith("VmRSS:"):
-            return int(line.split()[1]) * 1024
-    raise AssertionError(f"process {process.pid} has no memory")
 
 
 class Sniffer:
@@ -152,7 +145,7 @@ class Sniffers(ClusterTest):
         sniffer = self.sniffer("stopped", "-o", "jsonl", "lane=order")
         wait_until("it sniffs", sniffer.rows, PATIENCE)
         rate_before = self.rate(load, 100)
-        before = [resident(node.process) for node in self.cluster.nodes]
+        before = [procfs.memory_bytes(node.process.pid) for node in self.cluster.nodes]
         listeners = self.listeners()
         sniffer.process.send(signal.SIGSTOP)
         # A node closes the connection of who takes nothing for five seconds, and frees its queue.
@@ -162,7 +155,7 @@ class Sniffers(ClusterTest):
             if len(rates) <= 4:
                 self.fill_socket_buffers(auction)
             rates.append(self.rate(load, 100))
-            grown += [(resident(node.process) - was) / 2**20 for node, was in zip(self.cluster.nodes, before)]
+            grown += [(procfs.memory_bytes(node.process.pid) - was) / 2**20 for node, was in zip(self.cluster.nodes, before)]
             self.assertLess(len(rates), 100, "the nodes hold on to the stopped sniffer")
         rate = sum(rates) / len(rates)
         self.say(f"{rate_before:.0f} bids a second beside a sniffer, {rate:.0f} beside a stopped one; "
@@ -195,9 +188,4 @@ class Sniffers(ClusterTest):
     def listeners(self):
         """Connections at the nodes' PUB sockets."""
         ports = {int(node.address("pub").rpartition(":")[2]) for node in self.cluster.nodes}
-        established = "01"
-        count = 0
-        for line in pathlib.Path("/proc/net/tcp").read_text().splitlines()[1:]:
-            local, state = line.split()[1], line.split()[3]
-            count += state == established and int(local.rpartition(":")[2], 16) in ports
-        return count
+        return sum(int(one.local.rpartition(":")[2], 16) in ports for one in procfs.connections(os.getpid()))

@@ -8,8 +8,8 @@ import urllib.parse
 import urllib.request
 from typing import Any
 
-from patient_cluster import PATIENCE
-from payment_test import ROOT, Service
+from local_cluster import ROOT
+from patient_cluster import PATIENCE, PatientPayment
 
 KEY, SECRET = "sk_test_mock", "whsec_mock"
 CREATE, READ, EXPIRE = "POST /v1/checkout/sessions", "GET /v1/checkout/sessions/ID", "POST /v1/checkout/sessions/ID/expire"
@@ -30,16 +30,14 @@ class Stripe:
         self.options = ["--provider", "stripe", "--stripe-api", self.url, "--stripe-key", str(directory / "stripe.key"),
                         "--http", "127.0.0.1", "--site-url", "https://auctions.example/",
                         "--stripe-webhook-secret", str(directory / "webhook.secret"), *options]
-        self.service = Service(directory)
+        self.service = PatientPayment(directory)
         test.addCleanup(self.service.kill)
-        self.address = "127.0.0.1"
+        self.address = self.service.address
         self.webhook = ""
 
     def start_service(self, *options: str, webhooks: bool = True) -> None:
         """Kills the service first if it is running."""
-        self.service.kill()
-        self.service.start(*self.options, *options, listen=self.address)
-        self.address = str(self.service.address())
+        self.service.restart(*self.options, *options)
         self.webhook = json.loads((self.service.data / "payment.json").read_text())["http"] + "/stripe/webhook"
         self.do("webhook", **({"url": self.webhook} if webhooks else {}))
 

@@ -2,7 +2,6 @@
 
 import pathlib
 import shutil
-import subprocess
 import tempfile
 import time
 import unittest
@@ -10,7 +9,7 @@ from typing import Any
 
 from patient_cluster import COMMAND_LIMIT, PATIENCE
 from payment_test import PROGRAM, VERDICTS
-from processes import plain_environment, wait_until
+from processes import run_program, wait_until
 from stripe_mock import CREATE, EXPIRE, READ, REFUND, Stripe
 from zmtp import Peer, sealed, unpack
 
@@ -255,8 +254,7 @@ class Adapter(unittest.TestCase):
     def test_wrong_setup(self) -> None:
         """a wrong key, a journal of another provider and missing options are reported without the secret"""
         def refusal(*options: str) -> tuple[int, str]:
-            done = subprocess.run([PROGRAM, "--data-dir", self.stripe.service.data, "--listen", "127.0.0.1", *options],
-                                  env=plain_environment(), capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
+            done = run_program([PROGRAM, "--data-dir", self.stripe.service.data, "--listen", "127.0.0.1", *options], COMMAND_LIMIT)
             return done.returncode, done.stderr
 
         key = self.directory / "stripe.key"

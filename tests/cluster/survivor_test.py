@@ -5,6 +5,7 @@ import pathlib
 import shutil
 
 from checks import compare
+from cli import OperatorTest
 from client import EXIT_NOT_FOUND, bid_of
 from harness import ClusterTest
 from patient_cluster import PATIENCE, PatientCluster
@@ -19,16 +20,10 @@ def digests(directory: pathlib.Path) -> dict[str, str]:
             for path in sorted(directory.rglob("*")) if path.is_file()}
 
 
-class Survivor(ClusterTest):
+class Survivor(OperatorTest):
     LANE = "patient"
     NODES = 3
     OPTIONS = (*ClusterTest.OPTIONS, "--retain-closed", "1")
-
-    def gavel(self, *arguments: object, code: int = 0) -> str:
-        got, output, message = self.client.run(*arguments)
-        self.say(f"gavel {' '.join(map(str, arguments))}: exit code {got}\n{message or output}")
-        self.assertEqual(got, code, message)
-        return output + message
 
     def test_survivor(self) -> None:
         """the data of one node of three found a cluster with every acknowledged bid in it, once, and bidding goes on"""

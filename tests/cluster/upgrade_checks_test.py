@@ -5,10 +5,9 @@ import re
 import subprocess
 
 import upgrade_test
-from harness import ROOT
+from harness import APPROVING, ROOT
 from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
-from payment_test import Service
 from upgrade_test import MixedCluster, released
 
 PAGE = ROOT / "tools/docs/CHANGELOG.md"
@@ -79,14 +78,10 @@ class DamagedRecords(upgrade_test.MixedClusterTest):
     LANE = "patient"
     NODES = 1
     RECORDS = False
+    PAYMENT = APPROVING
 
     def make_cluster(self) -> MixedCluster:
-        cluster = MixedCluster(self.directory, self.OPTIONS, released.FORMAT_3)
-        payment = Service(self.directory)
-        payment.start("--cluster", cluster.name, "--approve", "100")
-        self.addCleanup(payment.kill)
-        cluster.options += ["--payment", payment.address()]
-        return cluster
+        return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_3)
 
     def shell(self, script: str) -> str:
         programs = self.cluster.programs if self.cluster.upgraded else self.cluster.released

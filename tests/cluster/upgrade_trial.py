@@ -7,7 +7,6 @@ import concurrent.futures
 import json
 import os
 import pathlib
-import shlex
 import shutil
 import subprocess
 import threading
@@ -58,8 +57,8 @@ class Machine(Served):
         super().__init__(test, name)
         self.programs = programs
 
-    def command(self, line: str) -> list[str]:
-        return [str(self.programs / "gavel"), *shlex.split(line)]
+    def program(self) -> pathlib.Path:
+        return self.programs / "gavel"
 
     def arguments(self, options: str) -> str:
         """After the first start, the command has no options, as in the systemd unit."""

@@ -34,7 +34,7 @@ class WithdrawnKey(WatcherTest, KeyedClusterTest):
 
     def test_withdrawn_key(self) -> None:
         """operators can list the clients with the former key, and a watcher says so when that key is withdrawn"""
-        self.keygen(self.path("new.key"), "--after", self.path("house.key"), "--operator", self.path("new-ops.key"))
+        self.cluster.keygen("new.key", "--after", "house.key", "--operator", "new-ops.key")
         auction = self.auction()
         self.cluster.options = self.cluster.options[:-2]
         self.roll("with both keys", "--key", str(self.path("new.key")), "--former-key", str(self.path("house.key")))

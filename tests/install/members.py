@@ -15,7 +15,7 @@ import unittest.mock
 from collections.abc import Callable
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / "tests/cluster"), str(ROOT / "client/python")]
+sys.path[:0] = [str(ROOT / "tools/cluster"), str(ROOT / "client/python")]
 import gavel  # noqa: E402
 from ports import own_ports  # noqa: E402, F401
 

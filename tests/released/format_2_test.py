@@ -16,8 +16,7 @@ sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for fo
 
 from corruption_reports import fail_on_corruption  # noqa: E402
 from local_cluster import Node  # noqa: E402
-from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster  # noqa: E402
-from processes import Process, wait_until  # noqa: E402
+from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster, PatientPayment  # noqa: E402
 
 
 class Format2(unittest.TestCase):
@@ -92,11 +91,10 @@ class Format2(unittest.TestCase):
 
     def test_the_payment_service_opens_its_journal(self) -> None:
         self.make_cluster(self.directory)
-        data = self.directory / "payment"
-        service = Process.start([str(self.cluster.programs / "gavel-payment"), "--data-dir", str(data), "--listen", "127.0.0.1",
-                                 "--cluster", "samples", "--provider", "simulator"], self.directory / "payment.log", tied=True)
+        service = PatientPayment(self.directory)
         self.addCleanup(service.kill)
-        wait_until("it listens", (data / "payment.json").exists, PATIENCE)
+        service.restart("--cluster", "samples")
+        self.assertTrue(service.journal())
 
 
 if __name__ == "__main__":

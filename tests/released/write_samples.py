@@ -7,8 +7,6 @@
 import argparse
 import contextlib
 import datetime
-import email
-import email.policy
 import hashlib
 import json
 import lzma
@@ -22,16 +20,18 @@ import subprocess
 import sys
 import tempfile
 import time
-import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "tools/cluster"), str(ROOT / "tests/cluster")]
 
+import mail_service  # noqa: E402
 import web_server  # noqa: E402
 from local_cluster import LocalCluster  # noqa: E402
+from payment_service import PaymentService  # noqa: E402
 from processes import Failure, Process, wait_until  # noqa: E402
+from web_user import WebUser  # noqa: E402
 
 PASSWORD = "correct horse"
 GUEST = "bidder-000000016"  # The site generates such names for guests.
@@ -348,7 +348,7 @@ class House:
     def __init__(self, directory: pathlib.Path) -> None:
         self.directory = directory
         self.cluster = LocalCluster(directory, "samples", tied=True, options=("--key", directory / "house.key", "--retain-closed", 1))
-        self.payment: Process | None = None
+        self.payment = PaymentService(directory)
 
     def launch(self, line: str) -> "subprocess.Popen[str]":
         return subprocess.Popen(self.cluster.client().command("-o", "json", "--timeout", 60, *shlex.split(line)), cwd=self.directory,
@@ -368,12 +368,9 @@ class House:
     def start(self) -> None:
         self.gavel("cluster keygen house.key --operator ops.key --web web.key --payment pay.key")
         self.cluster.operators_key = self.directory / "ops.key"
-        card = self.directory / "payment/payment.json"
-        self.payment = Process.start([str(self.cluster.programs / "gavel-payment"), "--data-dir", str(card.parent), "--cluster", "samples",
-                                      "--listen", "127.0.0.1", "--approve", "100", "--key", str(self.directory / "pay.key")],
-                                     self.directory / "payment.log", tied=True)
-        wait_until("the payment service listens", card.exists, 30)
-        self.cluster.options = [*map(str, self.cluster.options), "--payment", json.loads(card.read_text())["endpoint"][len("tcp://"):]]
+        self.payment.start([str(self.cluster.programs / "gavel-payment"), "--cluster", "samples", "--approve", "100",
+                            "--key", str(self.directory / "pay.key")], True, 30)
+        self.cluster.options = [*map(str, self.cluster.options), "--payment", self.payment.address]
         self.cluster.prefix = lambda node: [*FAKE_CLOCK, "FAKETIME=-400d"]
         self.cluster.start(3)
         self.cluster.wait_joined(60)
@@ -391,26 +388,14 @@ class House:
             wait_until("the e-mail is sent", lambda: not self.gavel("mail list"), 60, interval=0.3)
         finally:
             sender.end(30)
-        messages = (email.message_from_bytes(file.read_bytes(), policy=email.policy.default) for file in folder.glob("*.eml"))
-        return {message["To"].addresses[0].username: link for message in messages
-                for link in re.findall(r"http://\S+token=\S+", message.get_body(("plain",)).get_content())}
+        return {message["To"].addresses[0].username: link for message in mail_service.messages_in(folder)
+                for link in re.findall(r"http://\S+token=\S+", mail_service.text_of(message))}
 
     @contextlib.contextmanager
-    def web_site(self) -> Iterator[Callable[..., Any]]:
-        """Runs gavel-web, and yields a function that posts to its API."""
-        log = self.directory / "web.log"
-        log.unlink(missing_ok=True)
-        options = ["--key", str(self.directory / "web.key"), "--listen", "127.0.0.1:0"]
-        server = Process.start([*web_server.command(self.cluster, picture=False), *options], log, tied=True)
-
-        def post(path: str, login: str = "", **fields: Any) -> Any:
-            headers = {"Content-Type": "application/json", "Gavel-Token": "1", **({"Authorization": f"Bearer {login}"} if login else {})}
-            request = urllib.request.Request(f"{site.rstrip('/')}/api/{path}", json.dumps(fields).encode(), headers)
-            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as response:
-                return json.load(response)
+    def web_site(self) -> Iterator[WebUser]:
+        server, site = web_server.launch(self.cluster, False, ["--key", str(self.directory / "web.key")], timeout=30)
         try:
-            site = wait_until("gavel-web listens", lambda: web_server.address_of(self.cluster), 30)
-            yield post
+            yield WebUser(site, lambda: 60)
         finally:
             server.end(30)
 
@@ -418,18 +403,18 @@ class House:
         links = self.send_mail()
         self.gavel(f"account accept {links['ola']} --same-person --as {GUEST}")
         self.gavel(f"account accept {links['gina']} --same-person --as gina")
-        with self.web_site() as post:
-            post("person/reset", email="gina@example.org")
-            post("account/sign-in/reset-link", token=self.send_mail()["gina"].partition("token=")[2])
+        with self.web_site() as user:
+            user.post("person/reset", email="gina@example.org")
+            user.post("account/sign-in/reset-link", token=self.send_mail()["gina"].partition("token=")[2])
 
     def sell_below_reserve(self) -> None:
         """Leaves steps that a clerk can undo: a floor bid of 120, asking prices of 140 and 150, and the sale to a walk-in."""
         self.output_of("sale clerk salon", typed="n120af140a150a160auq")
-        with self.web_site() as post:
-            login = post("account/sign-in", name="office", password=PASSWORD)["token"]
-            post("sales/salon/paddles", login, person=9, paddle=1, seen={"paddle": 0})
-            post("sales/salon/lots/1/knock-down", login, leading=1)
-            post("sales/salon/desk", login, call="hammer", lot="1", paddle=1, leading=1, below_reserve="Agreed")
+        with self.web_site() as user:
+            user.log_in("account/sign-in", "office", PASSWORD)
+            user.post("sales/salon/paddles", person=9, paddle=1, seen={"paddle": 0})
+            user.post("sales/salon/lots/1/knock-down", leading=1)
+            user.post("sales/salon/desk", call="hammer", lot="1", paddle=1, leading=1, below_reserve="Agreed")
 
     def mark_advance(self) -> None:
         (cheque,) = (line for line in self.gavel("ledger bank lines") if line["amount"] == "-61.00 EUR")
@@ -529,8 +514,8 @@ class House:
         for node in self.cluster.live()[2:]:
             node.process.kill()
         self.cluster.stop(30)
-        if self.payment:
-            self.payment.end(30)
+        if self.payment.process:
+            self.payment.process.end(30)
 
 
 def pack(archive: pathlib.Path, directory: pathlib.Path, names: list[str]) -> None:

@@ -1,4 +1,4 @@
-// Gives each test process its own ports. tests/cluster/ports.py claims the same blocks, and explains them.
+// Gives each test process its own ports. tools/cluster/ports.py claims the same blocks, and explains them.
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';

@@ -7,7 +7,7 @@ import json
 import subprocess
 import time
 
-from processes import Failure, plain_environment, wait_until
+from processes import Failure, run_program, wait_until
 
 EXIT_REJECTED, EXIT_NOT_FOUND, EXIT_NO_QUORUM, EXIT_UNKNOWN = 3, 4, 5, 6
 
@@ -37,9 +37,7 @@ class Client:
 
     def run(self, *arguments, timeout=30):
         """(exit code, stdout, stderr), whatever came of it."""
-        # Linux shares the CPU between sessions first. Without its own, a client gets far less than each node.
-        done = subprocess.run(self.command(*arguments), capture_output=True, text=True, timeout=timeout, check=False,
-                              stdin=subprocess.DEVNULL, env=plain_environment(), start_new_session=True)
+        done = run_program(self.command(*arguments), timeout)
         return done.returncode, done.stdout, done.stderr
 
     def ask(self, *arguments, timeout=30):
@@ -57,6 +55,11 @@ class Client:
             return None
 
     # -- the cluster
+
+    def add_account(self, name, role, password, timeout=30):
+        done = run_program(self.command("account", "add", name, "--role", role), timeout, password + "\n")
+        if done.returncode != 0:
+            raise ClientError(done.returncode, done.stderr)
 
     def add_item(self, title, start="10.00", increment="0.50", *more):
         """Its id."""

@@ -38,8 +38,7 @@ class Commerce:
         self.sales = self.purchases = 0
         self.failure: Exception | None = None
         self.over = threading.Event()
-        self.server, url = web_server.launch(cluster, picture=False)  # as on a public address
-        self.address = url.removeprefix("http://").rstrip("/")
+        self.server, self.site = web_server.launch(cluster, picture=False)  # as on a public address
         self.lane = threading.Thread(target=self._run, daemon=True)
         self.lane.start()
 
@@ -61,7 +60,7 @@ class Commerce:
 
     def _run(self) -> None:
         try:
-            seller, *bidders = (Visitor(self.address, name) for name in ("sue", "ann", "bob"))
+            seller, *bidders = (Visitor(self.site, name) for name in ("sue", "ann", "bob"))
             self._insist("account", "set", seller.name, "--role", "seller")
             while not self.over.is_set():
                 self._sell(f"sale-{self.sales + 1}", seller, bidders)

@@ -102,6 +102,10 @@ class Node:
         card = self.card_of_any_life()
         return card["endpoints"][socket_name].removeprefix("tcp://") if card else None
 
+    @property
+    def metrics_url(self):
+        return self.card()["metrics"]
+
     def log_tail(self, lines=5):
         try:
             return "\n".join(self.log.read_text(errors="replace").splitlines()[-lines:])
@@ -322,8 +326,8 @@ class LocalCluster:
         for node in self.nodes:
             if node.process is not None:
                 node.process.kill()
-        if self.payment and self.payment.process:
-            self.payment.process.kill()
+        if self.payment:
+            self.payment.kill()
         self.web_group.stop(patience=0)
         if self.web:
             self.web.kill()

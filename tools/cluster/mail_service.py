@@ -1,8 +1,10 @@
 """Starts gavel-mail beside a local cluster. Without further options, it writes each message to DIRECTORY/mail."""
 
+import email
+import email.policy
 import os
 import pathlib
-from typing import Sequence
+from typing import Any, Sequence
 
 from local_cluster import LocalCluster
 from processes import Failure, Process, wait_until
@@ -10,6 +12,14 @@ from processes import Failure, Process, wait_until
 
 def folder_of(cluster: LocalCluster) -> pathlib.Path:
     return pathlib.Path(cluster.directory) / "mail"
+
+
+def messages_in(folder: pathlib.Path) -> list[Any]:
+    return [email.message_from_bytes(file.read_bytes(), policy=email.policy.default) for file in folder.glob("*.eml")]
+
+
+def text_of(message: Any) -> str:
+    return str(message.get_body(("plain",)).get_content())
 
 
 def launch(cluster: LocalCluster, site: str, options: Sequence[str] = ()) -> Process:

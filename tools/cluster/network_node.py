@@ -11,6 +11,7 @@ from typing import Any
 
 import join_code
 import network_interfaces
+import procfs
 from local_cluster import ROOT, LocalCluster, programs_directory
 from processes import Failure, plain_environment, stat_of, stop_with_terminal
 
@@ -91,7 +92,7 @@ def card() -> dict[str, Any]:
 
 def is_running() -> bool:
     try:
-        return os.fsencode(DATA) in pathlib.Path(f"/proc/{card()['pid']}/cmdline").read_bytes().split(b"\0")
+        return str(DATA) in procfs.read(card()["pid"], "cmdline").split("\0")
     except (OSError, KeyError):
         return False
 

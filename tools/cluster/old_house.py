@@ -6,9 +6,7 @@ Each house is one temporary node and one web server. tools/bench/README.md descr
 
 import argparse
 import concurrent.futures
-import ctypes
 import datetime
-import http.client
 import itertools
 import json
 import os
@@ -16,10 +14,8 @@ import pathlib
 import random
 import re
 import shutil
-import socket
 import statistics
 import struct
-import subprocess
 import sys
 import tempfile
 import time
@@ -29,15 +25,16 @@ from typing import Any, NamedTuple
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 sys.dont_write_bytecode = True
 
+import metrics  # noqa: E402
+import procfs  # noqa: E402
 import web_server  # noqa: E402
 from local_cluster import ROOT, LocalCluster  # noqa: E402
-from processes import Failure, Process, plain_environment, wait_until  # noqa: E402
+from processes import Failure, Process, wait_until  # noqa: E402
+from web_user import PASSWORD, WebUser, body_of, fetch  # noqa: E402
 
 PATIENCE = 300  # seconds
-PASSWORD = "correct horse battery"
 CACHE_SECONDS = 2.1  # The web server shares a node's response for up to two seconds.
 STALE_SECONDS = 10.5  # After this time, a search waits for an update of the index.
-METRICS_SECONDS = 0.11  # A node reuses its metrics for 100 ms.
 OPEN_SALES = 2
 CATALOGUES = 20
 CONSIGNORS = 20
@@ -76,40 +73,16 @@ class SaleSize(NamedTuple):
 
 
 def cpu_ms(process: Process) -> float:
-    """The CPU time of all threads. The counters in /proc are too coarse for one request."""
-    clock = ctypes.c_int()
-    if ctypes.CDLL(None).clock_getcpuclockid(process.pid, ctypes.byref(clock)) != 0:
-        raise Failure(f"process {process.pid} has exited")
-    return 1000 * time.clock_gettime(clock.value)
+    return 1000 * procfs.cpu_seconds(process.pid)
 
 
 def resident_mb(process: Process) -> float:
-    return int(re.findall(r"VmRSS:\s*(\d+)", pathlib.Path(f"/proc/{process.pid}/status").read_text())[0]) * 1024 / 1e6
+    return procfs.memory_bytes(process.pid) / 1e6
 
 
 def read_mb(*pids: int) -> float:
     """What the processes and their finished children have read from files, whether cached or not."""
-    return sum(int(re.findall(r"rchar: (\d+)", pathlib.Path(f"/proc/{pid}/io").read_text())[0]) for pid in pids) / 1e6
-
-
-def free_address() -> str:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return f"127.0.0.1:{probe.getsockname()[1]}"
-
-
-def fetch(address: str, path: str, token: str = "", body: Any = None) -> str:
-    connection = http.client.HTTPConnection(address, timeout=PATIENCE)
-    headers = {"Content-Type": "application/json", "Gavel-Token": "1"} | ({"Authorization": f"Bearer {token}"} if token else {})
-    try:
-        connection.request("POST" if body else "GET", path, body and json.dumps(body), headers)
-        response = connection.getresponse()
-        text = response.read().decode()
-    finally:
-        connection.close()
-    if response.status != 200:
-        raise Failure(f"{path} returned {response.status}: {text}")
-    return text
+    return sum(procfs.number(pid, "rchar", "io") for pid in pids) / 1e6
 
 
 def noise_png(chance: random.Random) -> bytes:
@@ -142,9 +115,8 @@ def write_spreadsheets(directory: pathlib.Path, size: SaleSize) -> None:
 class House:
     def __init__(self, directory: pathlib.Path, size: SaleSize) -> None:
         self.size = size
-        self.metrics, self.site = free_address(), free_address()
-        self.cluster = LocalCluster(directory, tied=True, options=["--metrics", self.metrics, "--retain-closed", "1s"])
-        self.tokens = {"": ""}
+        self.cluster = LocalCluster(directory, tied=True, options=["--metrics", "127.0.0.1", "--retain-closed", "1s"])
+        self.users: dict[str, WebUser] = {}
         self.figures: dict[str, list[float]] = {}
 
     @property
@@ -157,17 +129,13 @@ class House:
     def ask(self, *arguments: object) -> Any:
         return self.cluster.client().ask("--timeout", 60, *arguments, timeout=PATIENCE)
 
-    def as_office(self, path: str, body: Any = None) -> Any:
-        return json.loads(fetch(self.site, path, self.tokens["office"], body))
-
     def fill(self, archived: int, current: int) -> None:
         self.cluster.start(1)
         self.cluster.wait_joined()
         self.ask("person", "add", "--name", "Dealer")
         self.ask("person", "import", self.cluster.directory.parent / "consignors.csv", "--yes")
         for name, role in (("office", "house"), ("regular", "bidder"), ("newcomer", "bidder")):
-            subprocess.run(self.cluster.client().command("account", "add", name, "--role", role), input=PASSWORD + "\n", text=True,
-                           capture_output=True, env=plain_environment(), check=True)
+            self.cluster.client().add_account(name, role, PASSWORD, PATIENCE)
         self.start_site()
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
             for done, _ in enumerate(pool.map(lambda age: self.add_sale(age, age >= current), reversed(range(archived + current))), 1):
@@ -198,8 +166,8 @@ class House:
         for paddle in range(3, self.size.buyers + 3):
             details = {"name": f"Buyer {sale} {paddle}", "email": f"buyer{paddle}@{sale}.example",
                        "billing": {"street": f"{sale} Lane {paddle}", "postcode": "10115", "city": "Berlin", "country": "DE"}}
-            person = self.as_office("/api/people", {"people": [{"details": details}]})["ids"][0]
-            self.as_office(f"/api/sales/{sale}/paddles", {"person": person, "paddle": paddle})
+            person = self.users["office"].post("people", people=[{"details": details}])["ids"][0]
+            self.users["office"].post(f"sales/{sale}/paddles", person=person, paddle=paddle)
 
     def add_photos(self, sale: str) -> None:
         if self.size.photos == 0:
@@ -216,15 +184,11 @@ class House:
         noon = int(datetime.datetime.combine(day, datetime.time(12), datetime.timezone.utc).timestamp()) * 1000
         self.ask("sale", "bill", sale, "--yes")
         self.ask("ledger", "settle", sale)
-        for document in self.as_office(f"/api/sales/{sale}/documents")["documents"][0 if weeks % 5 else 1:]:
-            self.as_office("/api/ledger/payments", {"document": document["number"], "date": noon, "force": True})
+        for document in self.users["office"].get(f"sales/{sale}/documents")["documents"][0 if weeks % 5 else 1:]:
+            self.users["office"].post("ledger/payments", document=document["number"], date=noon, force=True)
 
     def hosted_sales(self) -> int:
-        return len(set(re.findall(r'group="(week\d+)"', fetch(self.metrics, "/metrics"))))
-
-    def requests(self) -> float:
-        time.sleep(METRICS_SECONDS)
-        return float(re.findall(r"^gavel_calls_total (\S+)", fetch(self.metrics, "/metrics"), re.M)[0])
+        return len(set(re.findall(r'group="(week\d+)"', metrics.read(self.cluster.node(1).metrics_url))))
 
     def measure_start(self) -> None:
         self.node.end(PATIENCE)
@@ -236,25 +200,24 @@ class House:
         self.record("node: memory after start-up, MB", resident_mb(self.node))
 
     def start_site(self) -> None:
-        log = self.cluster.directory / "web.log"
-        log.unlink(missing_ok=True)
-        self.cluster.web = Process.start([*web_server.command(self.cluster, False), "--node", self.cluster.node(1).address(),
-                                          "--listen", self.site, "--rate", "100000"], log, tied=True)
-        wait_until("gavel-web listens", lambda: "serves" in log.read_text(), PATIENCE)
-        for name in ("office", "regular", "newcomer"):
-            self.tokens[name] = json.loads(fetch(self.site, "/api/account/login", body={"name": name, "password": PASSWORD}))["token"]
+        options = ["--node", self.cluster.node(1).address(), "--rate", "100000"]
+        self.cluster.web, site = web_server.launch(self.cluster, False, options, timeout=PATIENCE)
+        self.users = {name: WebUser(site, lambda: PATIENCE) for name in ("", "office", "regular", "newcomer")}
+        for name in filter(None, self.users):
+            self.users[name].log_in("account/login", name)
 
     def visit(self, name: str) -> None:
         visitor, paths = PAGES[name]
+        user = self.users[visitor]
         for path in paths:
-            fetch(self.site, path, self.tokens[visitor])
+            body_of(fetch(user.site + path, PATIENCE, headers=user.headers), path)
 
     def measure_page(self, name: str) -> None:
-        requests = self.requests()
+        requests = metrics.requests(self.cluster.node(1).metrics_url)
         before = cpu_ms(self.node) + cpu_ms(self.cluster.web)
         self.visit(name)
         self.record(f"{name}, CPU ms", cpu_ms(self.node) + cpu_ms(self.cluster.web) - before)
-        self.record(f"{name}, requests", self.requests() - requests)
+        self.record(f"{name}, requests", metrics.requests(self.cluster.node(1).metrics_url) - requests)
 
     def measure_health(self) -> None:
         before = cpu_ms(self.node)
@@ -276,7 +239,7 @@ class House:
     def search(self, query: str) -> tuple[float, Any]:
         """The milliseconds until the response, and the response."""
         start = time.monotonic()
-        text = fetch(self.site, f"/api/lots?{query}")
+        text = self.users[""].request(f"lots?{query}")
         return 1000 * (time.monotonic() - start), json.loads(text)
 
 

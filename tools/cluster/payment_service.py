@@ -28,19 +28,27 @@ class PaymentService:
         program = programs / "gavel-payment"
         if not os.access(program, os.X_OK):
             raise Failure(f"there is no gavel-payment in {programs}: run `make build` first, or set GAVEL_BIN")
-        command = [str(program), "--data-dir", str(self.data), "--listen", self.address, "--cluster", cluster, "--provider", "simulator"]
-        self.process = process = Process.start(command, self.log, tied)
+        self.start([str(program), "--cluster", cluster, "--provider", "simulator"], tied, 10)
+
+    def start(self, command: list[str], tied: bool, timeout: float) -> None:
+        """Adds its data directory and its address to the command."""
+        self.process = Process.start([*command, "--data-dir", str(self.data), "--listen", self.address], self.log, tied)
 
         def listens() -> str | None:
-            if not process.alive():
+            if not self.alive():
                 raise Failure(f"the payment service exited; see {self.log}")
-            return self._endpoint(process.pid)
-        self.address = wait_until("the payment service listens", listens, 10)
+            return self.endpoint()
+        self.address = wait_until("the payment service listens", listens, timeout)
 
-    def _endpoint(self, pid: int) -> str | None:
-        """"host:port" of that life of it; None until it listens."""
+    def endpoint(self) -> str | None:
+        """Its "host:port" while it listens, and otherwise None."""
         try:
             card = json.loads((self.data / "payment.json").read_text())
         except (OSError, ValueError):
             return None
-        return str(card["endpoint"]).removeprefix("tcp://") if card["pid"] == pid else None
+        listens = self.process is not None and card["pid"] == self.process.pid and self.process.alive()
+        return str(card["endpoint"]).removeprefix("tcp://") if listens else None
+
+    def kill(self) -> None:
+        if self.process:
+            self.process.kill()

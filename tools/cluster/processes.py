@@ -6,10 +6,11 @@ program since. Nothing in here ever signals a process that does not match both.
 
 import ctypes
 import os
-import pathlib
 import signal
 import subprocess
 import time
+
+import procfs
 
 PR_SET_PDEATHSIG = 1
 POLL_INTERVAL, LONGEST_PAUSE = 0.02, 0.5  # seconds
@@ -45,11 +46,18 @@ def plain_environment():
     return {name: value for name, value in os.environ.items() if not name.startswith("GAVEL_")}
 
 
+def run_program(command, timeout, stdin="", cwd=None, env=None):
+    """Runs a command to its end, and captures its output as text. `env` adds environment variables."""
+    # Linux shares the CPU between sessions first. Without its own, a client gets far less than each node.
+    return subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=timeout, check=False, cwd=cwd,
+                          env=plain_environment() | (env or {}), start_new_session=True)
+
+
 def stat_of(pid):
     """(state, start time in clock ticks since boot), or None if there is no such process. A process whose first thread is
     gone and others are not (one may be in the middle of a sync) still holds its files: it counts as running."""
     try:
-        fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+        fields = procfs.stat_fields(pid)
     except OSError:
         return None
     state, threads, started = fields[0], int(fields[17]), int(fields[19])

@@ -1,10 +1,7 @@
 """Opens the sample sale of tools/docs/sample on a local cluster, with accounts to try it."""
 
-import subprocess
-
-from client import Client, ClientError
+from client import Client
 from local_cluster import ROOT
-from processes import plain_environment
 
 SALE = "sample"
 SAMPLE = ROOT / "tools/docs/sample"
@@ -12,13 +9,6 @@ CATALOGUE = SAMPLE / "lots.csv"
 PASSWORD = "going-twice"
 ROLES = {"ann": "bidder", "ben": "bidder", "office": "house"}
 BIDDERS = {"ann": "Ann Lee", "ben": "Ben Okafor"}
-
-
-def add_account(client: Client, name: str, role: str) -> None:
-    done = subprocess.run(client.command("account", "add", name, "--role", role), input=f"{PASSWORD}\n", text=True,
-                          capture_output=True, timeout=30, check=False, env=plain_environment())
-    if done.returncode != 0:
-        raise ClientError(done.returncode, done.stderr)
 
 
 def set_profile(client: Client) -> None:
@@ -29,7 +19,7 @@ def set_profile(client: Client) -> None:
 
 def create(client: Client) -> None:
     for name, role in ROLES.items():
-        add_account(client, name, role)
+        client.add_account(name, role, PASSWORD)
     for name, full_name in BIDDERS.items():
         person = client.ask("person", "add", "--name", full_name, "--email", f"{name}@example.org")
         client.ask("person", "link", person["id"], name)

@@ -5,7 +5,6 @@ Uses the programs in $GAVEL_BIN or build/bin, including gavel-bench. Takes about
 """
 
 import os
-import pathlib
 import pty
 import select
 import signal
@@ -17,6 +16,7 @@ import time
 from typing import Callable
 
 import faults
+import procfs
 from bidders import Bidders
 from local_cluster import LocalCluster
 
@@ -85,8 +85,7 @@ def measure_load(cluster: LocalCluster, screen: Screen) -> None:
                 times.append(1000 * screen.seconds_until(text, keys))
                 os.write(screen.terminal, REDRAW.encode())
                 alarms += screen.read(0.1, "FAULT:")
-    status = pathlib.Path(f"/proc/{screen.process.pid}/status").read_text()
-    peak = int(status.partition("VmHWM:")[2].split()[0]) // 1024
+    peak = procfs.peak_bytes(screen.process.pid) >> 20
     print(f"{len(times)} keys: median {statistics.median(times):.0f} ms, 95th percentile {statistics.quantiles(times, n=20)[-1]:.0f} ms, "
           f"slowest {max(times):.0f} ms; peak memory {peak} MB; {alarms} screens showed a fault")
 

@@ -28,6 +28,7 @@ import signal
 import statistics
 import time
 
+import procfs
 from account import Account
 from client import DIRECTORY, ClientError
 from commerce import Commerce
@@ -64,29 +65,6 @@ COLUMNS = {"memory": Column("MB", share=0.12, sale=1024 / MB, slot=1024 / MB), "
 
 # ---- what a process takes
 
-def status_field(pid, name):
-    for line in pathlib.Path(f"/proc/{pid}/status").read_text().splitlines():
-        if line.startswith(name + ":"):
-            return int(line.split()[1])
-    raise Failure(f"/proc/{pid}/status has no {name}")
-
-
-def files_of(pid):
-    """(open files, TCP connections among them)"""
-    ours = set()
-    count = 0
-    for entry in pathlib.Path(f"/proc/{pid}/fd").iterdir():
-        count += 1
-        try:
-            target = str(entry.readlink())
-        except OSError:
-            continue
-        if target.startswith("socket:["):
-            ours.add(target[8:-1])
-    lines = pathlib.Path(f"/proc/{pid}/net/tcp").read_text().splitlines()[1:]
-    return count, sum(1 for line in lines if line.split()[9] in ours and line.split()[3] == "01")
-
-
 def bytes_under(directory):
     """What the files in it take on the disk."""
     total = 0
@@ -100,9 +78,10 @@ def bytes_under(directory):
 
 def sample(node):
     pid = node.process.pid
-    files, connections = files_of(pid)
-    files -= 2 * len(list((node.data / "log").glob("segment-*")))  # each is open twice, and is judged with the log
-    return {"memory": status_field(pid, "VmRSS") / 1024, "threads": status_field(pid, "Threads"), "files": files,
+    targets = procfs.open_files(pid)
+    connections = sum(f"socket:[{one.inode}]" in targets for one in procfs.connections(pid))
+    files = len(targets) - 2 * len(list((node.data / "log").glob("segment-*")))  # each is open twice, and is judged with the log
+    return {"memory": procfs.number(pid, "VmRSS") / 1024, "threads": procfs.number(pid, "Threads"), "files": files,
             "connections": connections, "log": bytes_under(node.data / "log") / MB,
             "archive": bytes_under(node.data / "archive") / MB}
 
@@ -139,7 +118,7 @@ class Watch:
         row = {name: statistics.median(one[name] for one in self.samples) for name in self.samples[0]}
         self.samples = []
         row |= {"time": time.monotonic() - self.start, "sales": sales, "bids": bids, **self.logs(),
-                "web": status_field(self.web.pid, "VmRSS") / 1024}
+                "web": procfs.number(self.web.pid, "VmRSS") / 1024}
         self.rows.append(row)
         self.say(f"{row['time']:6.0f} {sales:8} {bids:8} {row['memory']:10.1f} {row['files']:6.0f} {row['threads']:7.0f} "
                  f"{row['connections']:11.0f} {row['log']:7.1f} {row['directory']:16.0f} {row['shop']:10.0f} "

@@ -7,7 +7,7 @@ import selectors
 import threading
 import time
 
-from zmtp import Peer, sealed, unpack
+from zmtp import CLIENT_LEVEL, Peer, sealed, unpack
 
 HELLO, WELCOME, PING, REDIRECT, BYE = 60, 61, 69, 73, 74
 
@@ -49,7 +49,7 @@ class Viewer:
         self._say(PING, [1])
 
     def _say(self, kind, body):
-        self.peer.send(sealed(kind, body, self.cluster, sender=self.client))
+        self.peer.send(sealed(kind, body, self.cluster, sender=self.client, incarnation=CLIENT_LEVEL))
 
 
 class Viewers:

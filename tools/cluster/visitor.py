@@ -1,56 +1,43 @@
-"""Somebody at gavel-web, by tools/docs/reference/http-api.md: logged in, and with commands that count once however often they are sent."""
-
-from __future__ import annotations
+"""A logged-in user of the HTTP API who repeats requests during an outage. Each command is applied once."""
 
 import http.client
 import json
 import socket
 from typing import Any
 
-from processes import Failure, wait_until
+from processes import wait_until
+from web_user import PASSWORD, Response, WebUser, body_of
 
 PATIENCE = 90  # seconds
 LATER = (429, 503, 504)
-SERVICE_SAID_NO = 409
 
 
-class Visitor:
-    def __init__(self, address: str, name: str) -> None:
-        """`address`: "host:port" of the web server. Opens an account."""
-        self.address, self.name = address, name
-        self.headers = {"Content-Type": "application/json", "Gavel-Token": "1"}
+class Visitor(WebUser):
+    def __init__(self, site: str, name: str) -> None:
+        """Creates the account if it does not exist."""
+        super().__init__(site, lambda: PATIENCE)
+        self.name = name
         self.sessions: dict[str, tuple[str, int]] = {}
-        account = {"name": name, "password": "correct horse"}
-        self._call("account/create", account)
-        self.headers["Authorization"] = "Bearer " + self._call("account/login", account)["token"]
-
-    def get(self, path: str) -> Any:
-        return self._call(path)
+        self.post("account/create", name=name, password=PASSWORD)
+        self.log_in("account/login", name)
 
     def command(self, scope: str, path: str, **fields: Any) -> Any:
-        """What the service said, a refusal too. `scope`: "shop", or "sales/winter"."""
-        session, number = self.sessions.get(scope) or (self._call(f"{scope}/sessions", {})["session"], 0)
+        """Returns the service's reply, which may be a refusal. `scope` is "shop", or like "sales/winter"."""
+        session, number = self.sessions.get(scope) or (self.post(f"{scope}/sessions")["session"], 0)
         self.sessions[scope] = session, number + 1
-        return self._call(f"{scope}/{path}", fields, {"Gavel-Request": f"{session}/{number + 1}"})
+        return json.loads(self.request(f"{scope}/{path}", json.dumps(fields).encode(), {"Gavel-Request": f"{session}/{number + 1}"}))
 
     def watch(self, path: str) -> socket.socket:
-        """A WebSocket that nobody reads, as that of a page in a pocket."""
-        connection = http.client.HTTPConnection(self.address, timeout=PATIENCE)
+        """Opens a WebSocket, and reads nothing from it."""
+        connection = http.client.HTTPConnection(self.site.removeprefix("http://"), timeout=PATIENCE)
         connection.request("GET", f"/api/{path}", headers={"Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13",
                                                            "Sec-WebSocket-Key": "A" * 22 + "=="})
         return connection.sock
 
-    def _call(self, path: str, body: Any = None, headers: dict[str, str] | None = None) -> Any:
-        def answered() -> list[Any]:
-            connection = http.client.HTTPConnection(self.address, timeout=PATIENCE)
-            try:
-                connection.request("GET" if body is None else "POST", f"/api/{path}", None if body is None else json.dumps(body),
-                                   self.headers | (headers or {}))
-                response = connection.getresponse()
-                status, said = response.status, json.load(response)
-            finally:
-                connection.close()
-            if status not in (200, SERVICE_SAID_NO, *LATER):
-                raise Failure(f"{self.name} at /api/{path}: {status} {said}")
-            return [] if status in LATER else [said]
-        return wait_until(f"/api/{path} is answered", answered, PATIENCE, 0.2)[0]
+    def request(self, path: str, body: bytes | None = None, headers: dict[str, str] | None = None) -> bytes:
+        """Also returns a service's refusal."""
+        def final_response() -> Response | None:
+            response = self.send(path, body, headers)
+            return None if response.status in LATER else response
+        response = wait_until(f"/api/{path} responds", final_response, PATIENCE, 0.2)
+        return response.body if response.status == http.client.CONFLICT else body_of(response, f"/api/{path} for {self.name}")

@@ -1,6 +1,7 @@
 """gavel-web beside a local cluster, with the cluster's picture for everybody on this machine."""
 
 import os
+from collections.abc import Sequence
 from urllib.parse import urlsplit
 
 from local_cluster import LocalCluster
@@ -20,12 +21,13 @@ def launch_group(cluster: LocalCluster, count: int) -> list[str]:
     return cluster.web_group.launch([*command(cluster), "--allow-faults"], count)
 
 
-def launch(cluster: LocalCluster, picture: bool = True) -> tuple[Process, str]:
-    """At a free port, until this process ends. Returns its address when it listens."""
+def launch(cluster: LocalCluster, picture: bool = True, options: Sequence[str] = (), timeout: float = 10) -> tuple[Process, str]:
+    """Starts a server on a free port, until this process ends. Returns its URL when it listens."""
     cluster.directory.mkdir(parents=True, exist_ok=True)
     log = cluster.directory / "web.log"
-    process = Process.start([*command(cluster, picture), "--listen", "127.0.0.1:0"], log, tied=True)
-    return process, wait_until("gavel-web listens", lambda: ADDRESS.search(log.read_text()), 10)[0]
+    logged = len(log.read_text()) if log.exists() else 0
+    process = Process.start([*command(cluster, picture), "--listen", "127.0.0.1:0", *options], log, tied=True)
+    return process, wait_until("gavel-web listens", lambda: ADDRESS.search(log.read_text(), logged), timeout)[0]
 
 
 def address_of(cluster: LocalCluster) -> str | None:

@@ -170,6 +170,7 @@ class Publisher(Peer):
             self.socket.close()
 
 
+CLIENT_LEVEL = 3  # The lowest feature level that a gateway accepts.
 INSISTS = 99  # times that it was sent to another gateway already: it wants this one, full or not
 
 
@@ -204,7 +205,7 @@ class Gateway:
                 return body
 
     def _send(self, kind, body):
-        self.peer.send(sealed(kind, body, self.cluster, sender=self.client))
+        self.peer.send(sealed(kind, body, self.cluster, sender=self.client, incarnation=CLIENT_LEVEL))
 
     def _answer(self, kind):
         while True:

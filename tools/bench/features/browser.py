@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 from typing import Any
 
-import usage
+import procfs
 from house import PATIENCE, House
 from processes import Failure
 from web_user import PASSWORD
@@ -13,7 +13,7 @@ from web_user import PASSWORD
 
 class Browser:
     def __init__(self, house: House, user: str) -> None:
-        self.house, self.site = house, f"http://{house.machines[0].site}"
+        self.house, self.site = house, house.machines[0].site
         self.driver = subprocess.Popen(["node", pathlib.Path(__file__).with_name("page_driver.mjs"), self.site], text=True,
                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         house.cleanup.callback(self.driver.communicate, timeout=PATIENCE)
@@ -21,7 +21,7 @@ class Browser:
                  "body": json.dumps({"name": user, "password": PASSWORD, "remember": True})}
         if not self.call("evaluate", f"fetch('/api/account/sign-in', {json.dumps(login)}).then(response => response.ok)"):
             raise Failure(f"{user} cannot log in with the browser")
-        self.pid = usage.descendants(self.driver.pid)[0]
+        self.pid = procfs.children(self.driver.pid)[0]
 
     def call(self, method: str, *parameters: Any) -> Any:
         """Calls a method of Playwright's Page. Returns its result, unless that is an object."""

@@ -73,7 +73,7 @@ def add_photographs(sale: str) -> Callable[[Bench], None]:
             else:
                 for file in files:
                     bench.house.admin.request(f"sales/{sale}/lots/{file.stem}/photos?name={file.name}", file.read_bytes(),
-                                              "application/octet-stream")
+                                              {"Content-Type": "application/octet-stream"})
         expect("photographs", len(photographs_of(bench, sale)), len(files))
     return action
 

@@ -5,19 +5,18 @@ import json
 import math
 import os
 import pathlib
-import re
 import shlex
 import signal
 import subprocess
 import time
 from typing import Any
 
-import usage
 from awkward_bucket import REGION, AwkwardBucket
 from delay_proxy import DelayProxy
 from local_cluster import programs_directory
 from ports import own_ports
 from processes import Failure, Process, plain_environment, wait_until
+from served_machine import SITE_OFFSET, ServedMachine
 from web_user import PASSWORD, WebUser
 
 PATIENCE = 60  # seconds
@@ -27,27 +26,15 @@ ROUND_TRIP = 0.02  # seconds
 S3_KEYS = {"AWS_ACCESS_KEY_ID": "bench", "AWS_SECRET_ACCESS_KEY": "bench"}
 
 
-class Machine:
+class Machine(ServedMachine):
     """It has the default settings, except for its ports, its metrics, its number of auctions, mail and card payments."""
 
     def __init__(self, folder: pathlib.Path, *options: str) -> None:
-        self.folder, self.port = folder, own_ports(15)
-        self.site, self.metrics = f"127.0.0.1:{self.port + 13}", f"127.0.0.1:{self.port + 14}"
-        self.log = folder.with_suffix(".log")
-        self.process = Process.start(
-            [programs_directory() / "gavel", "serve", folder, "-o", "jsonl", "--name", folder.name, "--listen", self.site,
-             "--set", f"machine.port={self.port}", "--set", f"machine.options=--metrics {self.metrics} --slots 1000",
-             "--set", "mail.options=--cluster unused", "--set", "payment.provider=simulator", *options],
-            self.log, tied=True, env=S3_KEYS)
-
-    def announcement(self) -> Any:
-        if not self.process.alive():
-            raise Failure(f"gavel serve has exited: {self.log.read_text()[-500:]}")
-        found = re.search(r"(?m)^\{.*\}$", self.log.read_text())
-        return found and json.loads(found[0])
-
-    def pids(self, program: str) -> list[int]:
-        return [pid for pid in usage.descendants(self.process.pid) if usage.program_of(pid) == program]
+        super().__init__(folder, own_ports(SITE_OFFSET + 2))
+        self.site, metrics = f"http://127.0.0.1:{self.port + SITE_OFFSET}", f"127.0.0.1:{self.port + SITE_OFFSET + 1}"
+        self.metrics_url = f"http://{metrics}/metrics"
+        self.launch(f"--set 'machine.options=--metrics {metrics} --slots 1000' --set 'mail.options=--cluster unused' "
+                    f"--set payment.provider=simulator {shlex.join(options)}", S3_KEYS)
 
 
 class House:
@@ -87,7 +74,8 @@ class House:
         machine = Machine(self.folder / f"n{len(self.machines) + 1}", *options)
         self.machines.append(machine)
         self.cleanup.callback(machine.process.end, PATIENCE)
-        return wait_until("gavel serve is ready", machine.announcement, self.seconds_left())
+        machine.wait_for_announcement(self.seconds_left())
+        return machine.ready
 
     def bucket(self) -> AwkwardBucket:
         """Starts a stand-in for S3 in this script's memory."""
@@ -105,16 +93,22 @@ class House:
     def start_mail(self) -> Process:
         """The house's own gavel-mail looks for another cluster, so that its work does not count for other features."""
         first = self.machines[0]
-        return Process.start([programs_directory() / "gavel-mail", "--site", f"http://{first.site}", "--folder", self.folder / "mail"],
+        return Process.start([programs_directory() / "gavel-mail", "--site", first.site, "--folder", self.folder / "mail"],
                              self.folder / "mail.log", tied=True, env=self.environment(OPERATOR))
 
     def restart(self, program: str) -> None:
         """Returns when `gavel serve` has started the program again, and the site works."""
         machine = self.machines[0]
-        old = machine.pids(program)[0]
+        old = machine.children()[program]
         os.kill(old, signal.SIGTERM)
-        wait_until(f"{program} runs again", lambda: set(machine.pids(program)) - {old}, PATIENCE)
-        wait_until("the site works", self.admin.is_logged_in, PATIENCE)
+        wait_until(f"{program} runs again", lambda: machine.children().get(program, old) != old, PATIENCE)
+        wait_until("the site works", self.admin_is_logged_in, PATIENCE)
+
+    def admin_is_logged_in(self) -> bool:
+        try:
+            return bool(self.admin.get("account")["account"])
+        except (Failure, OSError):
+            return False
 
     def delayed(self, port: int, count: int = 1) -> str:
         """Returns a host at which these ports of 127.0.0.1 are ROUND_TRIP away."""

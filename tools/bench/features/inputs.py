@@ -1,5 +1,6 @@
 """The sizes of a run, and its made-up spreadsheets and photographs."""
 
+import base64
 import csv
 import dataclasses
 import datetime
@@ -43,6 +44,10 @@ class Size:
 
     def paddle_for(self, lot: int) -> int:
         return (lot - 1) % self.buyers + 1
+
+
+def encoded(file: pathlib.Path) -> str:
+    return base64.b64encode(file.read_bytes()).decode()
 
 
 def iban(serial: int) -> str:

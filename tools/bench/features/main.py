@@ -15,7 +15,7 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path += [str(HERE.parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
+sys.path.append(str(HERE.parents[2] / "tools/cluster"))
 sys.dont_write_bytecode = True
 
 import bidding_rows  # noqa: E402

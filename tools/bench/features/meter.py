@@ -2,16 +2,14 @@
 
 import contextlib
 import dataclasses
-import http.client
-import re
 import resource
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
-import usage
-from house import PATIENCE, House
+import metrics
+import procfs
+from house import House
 
-METRICS_SECONDS = 0.11  # A node reuses its metrics for 100 ms.
 ROLES = {"gavel-node": "node", "gavel-web": "web"}
 
 
@@ -34,25 +32,19 @@ class Meter:
         self.last_scrape = 0.0
 
     def _roles(self) -> dict[int, str]:
-        roles = {pid: "client" for client in self.clients for pid in (client, *usage.descendants(client))}
+        roles = {pid: "client" for client in self.clients for pid in (client, *procfs.descendants(client))}
         for machine in self.house.machines:
-            for pid in (machine.process.pid, *usage.descendants(machine.process.pid)):
-                roles[pid] = ROLES.get(usage.program_of(pid), "other")
+            for pid in (machine.process.pid, *procfs.descendants(machine.process.pid)):
+                roles[pid] = ROLES.get(procfs.program_of(pid), "other")
         return roles
 
     def _requests(self) -> tuple[int, int]:
         """The requests that the nodes have received, and those that the rate limit has refused."""
-        time.sleep(max(0, self.last_scrape + METRICS_SECONDS - time.monotonic()))
-        text = ""
-        for machine in self.house.machines:
-            with contextlib.closing(http.client.HTTPConnection(machine.metrics, timeout=PATIENCE)) as connection:
-                connection.request("GET", "/metrics")
-                text += connection.getresponse().read().decode()
+        time.sleep(max(0, self.last_scrape + metrics.CACHE_SECONDS - time.monotonic()))
+        text = "".join(metrics.read(machine.metrics_url) for machine in self.house.machines)
         self.last_scrape = time.monotonic()
-
-        def total(name: str) -> int:
-            return int(sum(map(float, re.findall(rf"(?m)^{re.escape(name)} (\S+)", text))))
-        return total("gavel_calls_total"), total('gavel_calls_refused_total{reason="rate"}')
+        calls, limited = (sum(metrics.values(text, name)) for name in ("gavel_calls_total", 'gavel_calls_refused_total{reason="rate"}'))
+        return int(calls), int(limited)
 
     @contextlib.contextmanager
     def measure(self, cost: Cost) -> Iterator[None]:
@@ -60,9 +52,10 @@ class Meter:
         requests, limited = self._requests()
         roles = self._roles()
         for pid in roles:
-            usage.reset_peak(pid)
-        web_before = max((usage.peak_megabytes(pid) for pid, role in roles.items() if role == "web"), default=0)
-        cpu_before = {pid: usage.cpu_seconds(pid) for pid in roles}
+            with contextlib.suppress(OSError):
+                procfs.reset_peak(pid)
+        web_before = max((_or_zero(procfs.peak_bytes, pid) / 1e6 for pid, role in roles.items() if role == "web"), default=0)
+        cpu_before = {pid: _or_zero(procfs.cpu_seconds_with_children, pid) for pid in roles}
         self.house.client_megabytes = 0
         commands_before, start = _cpu_of_commands(), time.monotonic()
         try:
@@ -72,11 +65,18 @@ class Meter:
             cost.cpu_seconds = {"client": _cpu_of_commands() - commands_before, "node": 0, "web": 0, "other": 0}
             cost.peak_megabytes = {"client": self.house.client_megabytes, "node": 0, "web": 0, "other": 0}
             for pid, role in self._roles().items():
-                cost.cpu_seconds[role] += usage.cpu_seconds(pid) - cpu_before.get(pid, 0)
-                cost.peak_megabytes[role] = max(cost.peak_megabytes[role], usage.peak_megabytes(pid))
+                cost.cpu_seconds[role] += _or_zero(procfs.cpu_seconds_with_children, pid) - cpu_before.get(pid, 0)
+                cost.peak_megabytes[role] = max(cost.peak_megabytes[role], _or_zero(procfs.peak_bytes, pid) / 1e6)
             cost.web_added_megabytes = max(0, cost.peak_megabytes["web"] - web_before)
         requests_after, limited_after = self._requests()
         cost.requests, cost.limited = max(0, requests_after - requests), max(0, limited_after - limited)
+
+
+def _or_zero(read: Callable[[int], float], pid: int) -> float:
+    """A short-lived process can exit after it is listed."""
+    with contextlib.suppress(OSError):
+        return read(pid)
+    return 0
 
 
 def _cpu_of_commands() -> float:

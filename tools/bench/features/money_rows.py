@@ -6,10 +6,10 @@ from typing import Any
 
 from file_rows import stored_files
 from house import PATIENCE
+from inputs import encoded
 from processes import wait_until
 from sale_rows import SALE, download
 from scenario import BROWSER, CLI, HTTP, Bench, expect
-from web_user import encoded
 
 CHECKOUTS = 5
 MOST_TRANSFERS = 400  # In one payout run

@@ -4,9 +4,8 @@ import pathlib
 from collections.abc import Callable
 
 from house import House
-from inputs import MATERIALS, iban
+from inputs import MATERIALS, encoded, iban
 from scenario import CLI, Bench, expect
-from web_user import encoded
 
 SALE = "winter"
 

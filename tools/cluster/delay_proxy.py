@@ -22,6 +22,7 @@ class DelayProxy:
 
     def forward(self, listen: Address, target: Address, round_trip: float) -> None:
         """Forwards connections with a round trip of that many seconds."""
+        assert self.process.stdout
         print(json.dumps([listen, target, round_trip]), file=self.process.stdin, flush=True)
         if not self.process.stdout.readline():
             raise OSError(f"the proxy cannot listen at {listen}")
