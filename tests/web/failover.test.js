@@ -69,7 +69,7 @@ test('a client with one address sends no health check', async t => {
 
 test('a board resumes on another server, from its last place and with its login', async t => {
   const [first, second] = [await stub(t), await stub(t)];
-  const client = new Gavel([first.url, second.url], { WebSocket, ordered: true, token: 'secret' });
+  const client = new Gavel([first.url, second.url], { ordered: true, token: 'secret' });
   const watch = await client.watch('/api/sales/winter');
   t.after(() => watch.close());
   await until(() => watch.board.place === '2');

@@ -7,7 +7,6 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import WebSocket from 'ws';
 import { Gavel } from '../../client/js/src/gavel.js';
 import { ownPorts } from './ports.js';
 
@@ -161,7 +160,7 @@ export class House {
 
   /** Logged in, and registered for the sale. @param {string | string[]} servers @param {string} name @param {string} [sale] */
   async client(servers, name, sale) {
-    const gavel = new Gavel(servers, { WebSocket, ordered: true });
+    const gavel = new Gavel(servers, { ordered: true });
     await gavel.post('/api/account/create', { name, password }).catch(error => error.verdict === 'name_taken' || Promise.reject(error));
     await gavel.logIn(name, password);
     if (sale) await gavel.command(`/api/sales/${sale}/register`, { revision: (await gavel.get(`/api/sales/${sale}`)).sale.revision });

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import WebSocket from 'ws';
 import { browserFor, goToLot, logIn, look, placeBid, press, shows } from './browser.js';
 import { eur, inHouse, until } from './house.js';
 
@@ -104,8 +103,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     const deep = `{"open":${'['.repeat(12000)}${']'.repeat(12000)}}`;
     for (const [text, code] of [['bid 100', 1008], [manyKeys, 1008], [deep, 1008], ['x'.repeat(30000), 1009]]) {
       const socket = new WebSocket(`${url.replace('http', 'ws')}${api}?feed=selective`);
-      socket.on('message', data => JSON.parse(data).order?.length === numbers.length && socket.send(text));
-      assert.equal((await once(socket, 'close'))[0], code);
+      socket.onmessage = ({ data }) => JSON.parse(data).order?.length === numbers.length && socket.send(text);
+      assert.equal((await once(socket, 'close'))[0].code, code);
     }
   });
 

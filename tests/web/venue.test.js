@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import WebSocket from 'ws';
 import { eur, inHouse, until } from './house.js';
 
 await inHouse({ nodes: 1 }, async house => {
@@ -30,13 +29,13 @@ await inHouse({ nodes: 1 }, async house => {
       assert.equal(response.status, 200, `${path}: ${await response.text()}`);
     }
     const socket = new WebSocket(`${url.replace('http', 'ws')}${api}?feed=selective&from=${place}`, { headers });
-    socket.on('message', data => {
+    socket.addEventListener('message', ({ data }) => {
       const { views, ack } = JSON.parse(data);
       if (ack) socket.send(JSON.stringify({ ack }));
       if (views?.[1]?.bids) sawBid.add(phone);
     });
     await once(socket, 'open');
-    house.atEnd.push(() => socket.terminate());
+    house.atEnd.push(() => socket.close());
     socket.send(JSON.stringify({ selection: 1, lots: ['1'] }));
   }));
   await guests[0].command(`${api}/lots/1/bids`, { amount: eur(100) });

@@ -1,10 +1,9 @@
 // Bids up to a limit, and tells how it stands until the lot ends.
 //   PASSWORD=… node bid.js http://127.0.0.1:7480 ann winter 12A 40000
-import WebSocket from 'ws';
 import { Gavel } from 'gavel-client';
 
 const [server, name, id, lot, most] = process.argv.slice(2);
-const gavel = new Gavel(server, { WebSocket });
+const gavel = new Gavel(server);
 await gavel.logIn(name, process.env.PASSWORD ?? '');
 
 const sale = await gavel.watch(`/api/sales/${id}`);

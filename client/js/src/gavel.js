@@ -164,6 +164,8 @@ export class Gavel {
    */
   async watch(path, options = {}) {
     const Socket = this.#options.WebSocket ?? WebSocket;
+    // The class of Node.js accepts headers in place of the protocols, where a browser would throw.
+    const isNodeClass = Socket === globalThis.WebSocket && globalThis.navigator?.userAgent?.startsWith('Node.js');
     let server = '';
     const empty = options.selective && options.catalogue === false && { place: 'now', now: -Infinity };
     const read = (/** @type {boolean} */ afterBreak) => {
@@ -175,7 +177,8 @@ export class Gavel {
       if (failures > 0 && !options.selective) this.#demote(server);
       server = this.#servers[0];
       const url = urlOf(server, `${path}?from=${place}${selective ? '&feed=selective' : ''}`);
-      return new Socket(url.href.replace(/^http/, 'ws'), [], { headers: this.#authorization() });
+      const settings = { headers: this.#authorization() };
+      return new Socket(url.href.replace(/^http/, 'ws'), isNodeClass ? settings : [], settings);
     }, options.selective ? read : undefined);
   }
 
