@@ -247,7 +247,7 @@ let failure = '';
 async function refresh() {
   if (!account.me || requested || document.hidden) return;
   try {
-    await read($('own').hidden);
+    await read(Boolean($('own').hidden));
     if ($('notice').textContent === failure) fill($('notice'));
     failure = '';
   } catch (error) {

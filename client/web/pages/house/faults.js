@@ -33,7 +33,7 @@ fill(
           ? await gavel
               .post('/api/house/faults', {
                 node,
-                fault: /** @type {Lowercase<keyof outcomes>} */ (fault.toLowerCase()),
+                fault: /** @type {Lowercase<keyof typeof outcomes>} */ (fault.toLowerCase()),
               })
               .then(() => `${node} ${outcome}.`, explain)
           : 'Select a node first.',

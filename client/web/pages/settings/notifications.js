@@ -18,7 +18,7 @@ const mailKinds = {
 /** Changes are sent one at a time, in the order of the taps. */
 let queue = Promise.resolve();
 
-/** @param {keyof mailKinds} kind @param {HTMLInputElement} box */
+/** @param {keyof typeof mailKinds} kind @param {HTMLInputElement} box */
 function save(kind, box) {
   const wanted = box.checked;
   queue = queue
@@ -44,7 +44,7 @@ export async function drawNotifications(person) {
         checkbox(label, {
           name: kind,
           checked: chosen?.on.some(one => one === kind) && '',
-          onchange: (/** @type {any} */ event) => save(/** @type {keyof mailKinds} */ (kind), event.target),
+          onchange: (/** @type {any} */ event) => save(/** @type {keyof typeof mailKinds} */ (kind), event.target),
         }),
       ),
     ),

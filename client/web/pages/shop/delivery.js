@@ -35,7 +35,7 @@ export async function recipientForm() {
   return {
     element: el(
       'div.stack',
-      checkbox(t('Deliver to me'), { checked: !fields.hidden && '', onchange: () => show(fields.hidden) }),
+      checkbox(t('Deliver to me'), { checked: !fields.hidden && '', onchange: () => show(Boolean(fields.hidden)) }),
       collects,
       fields,
     ),
