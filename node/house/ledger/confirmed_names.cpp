@@ -35,6 +35,7 @@ void ConfirmedNames::remember(const std::string& sale_id, const std::vector<Sale
     if (name.empty() || party.former.empty()) continue;
     recall_typed_name(sale_id, party);
     put_row(rows_, rows_.find(sale_id, party.paddle, name), Row{sale_id, party.paddle, name, {wire::encode(party)}});
+    indexes_.discard(sale_id);
   }
 }
 
@@ -48,6 +49,7 @@ void ConfirmedNames::remember_for_archive(const std::string& sale_id, const Sale
     add_former_key(known, earlier.key);
   }
   put_row(rows_, before, Row{sale_id, party.paddle, name, {wire::encode(known)}});
+  indexes_.discard(sale_id);
 }
 
 std::vector<SaleParty> ConfirmedNames::reassigned_paddles(const std::string& sale_id) const {
@@ -99,6 +101,7 @@ void ConfirmedNames::follow_links(const ResolveKey& resolve) {
     }
     if (party != before) rows_.update(row, {row.sale, row.paddle, row.name, {wire::encode(party)}});
   }
+  indexes_.discard_restored_sales();  // Only their rosters recall these rows.
 }
 
 }  // namespace gavel::ledger

@@ -9,14 +9,16 @@
 
 #include "common/house/ledger/parties.hpp"
 #include "common/wire/party.hpp"
+#include "node/house/ledger/sale_indexes.hpp"
 #include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 
 class ConfirmedNames {
  public:
-  ConfirmedNames(SQLite::Database& database, shop::RowSum& sum)
-      : rows_(database, sum),
+  ConfirmedNames(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& indexes)
+      : indexes_(indexes),
+        rows_(database, sum),
         all_(database, "ORDER BY sale, paddle, name"),
         of_paddles_(database, "WHERE sale = ? AND paddle > 0 AND name = ? ORDER BY paddle") {}
 
@@ -48,6 +50,7 @@ class ConfirmedNames {
 
   void recall_typed_name(const std::string& sale_id, SaleParty& party) const;
 
+  SaleIndexes& indexes_;
   shop::Table<Row> rows_;
   shop::Selection<Row> all_;
   shop::Selection<Row> of_paddles_;

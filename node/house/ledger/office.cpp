@@ -39,9 +39,12 @@ struct OfficeRow {
   GAVEL_FIELDS(kind, sale, name, record);
 };
 
-struct Office::Tables {
-  Tables(SQLite::Database& database, shop::RowSum& sum)
-      : rows(database, sum),
+/// Every write passes put() or remove(), which keep the sales' indexes current.
+class Office::Tables {
+ public:
+  Tables(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& indexes)
+      : indexes_(indexes),
+        rows_(database, sum),
         page(database, "WHERE kind = ? AND sale = ? ORDER BY length(name), name LIMIT ? OFFSET ?"),
         pledges(database, "WHERE kind = 'pledge' ORDER BY sale, name"),
         of_lot(database, "WHERE kind = 'delivery' AND sale = ?1 AND name >= ?2 AND name < ?2 || '!'"),
@@ -57,7 +60,7 @@ struct Office::Tables {
   }
   template <class Record>
   std::optional<Record> find(const std::string& kind, const std::string& sale, const std::string& name) const {
-    const auto row = rows.find(kind, sale, name);
+    const auto row = rows_.find(kind, sale, name);
     return row ? std::optional(decoded<Record>(*row)) : std::nullopt;
   }
   /// A negative limit means all.
@@ -69,21 +72,42 @@ struct Office::Tables {
     return records;
   }
   void put(const OfficeRow& row) {
-    if (const auto before = rows.find(row.kind, row.sale, row.name))
-      rows.update(*before, row);
-    else
-      rows.insert(row);
+    const auto before = rows_.find(row.kind, row.sale, row.name);
+    before ? rows_.update(*before, row) : rows_.insert(row);
+    update_indexes(row, before ? &*before : nullptr, &row);
   }
   bool remove(const std::string& kind, const std::string& sale, const std::string& name) {
-    const auto row = rows.find(kind, sale, name);
-    if (row) rows.remove(*row);
-    return row.has_value();
+    const auto row = rows_.find(kind, sale, name);
+    if (!row) return false;
+    rows_.remove(*row);
+    update_indexes(*row, &*row, nullptr);
+    return true;
   }
+  std::uint64_t sum_of_hashes() const { return rows_.count(); }
   std::uint64_t count(const std::string& kind, const std::string& sale) const {
     return size.value_or(std::uint64_t{0}, kind, sale);
   }
 
-  shop::Table<OfficeRow> rows;
+ private:
+  /// `before` is null for a new row, and `after` for a removed one.
+  void update_indexes(const OfficeRow& row, const OfficeRow* before, const OfficeRow* after) {
+    if (row.kind == "last extra" || row.kind == "pledge" || row.kind == "delivery") return;  // No index reads these.
+    if (row.sale.empty()) {
+      const auto tax_in = [](const OfficeRow* one) { return (one ? decoded<Settings>(*one) : Settings()).tax; };
+      indexes_.on_terms_changed();
+      if (row.kind == "settings" && row.name.empty() && tax_in(before) != tax_in(after)) indexes_.discard_all();
+    } else if (row.kind != "extra" || (before != nullptr && after != nullptr)) {
+      indexes_.discard(row.sale);
+    } else if (const auto index = indexes_.find(row.sale)) {
+      const auto extra = decoded<Extra>(row);
+      after != nullptr ? index->add(extra) : index->remove_extra(extra.id);
+    }
+  }
+
+  SaleIndexes& indexes_;
+  shop::Table<OfficeRow> rows_;  ///< It creates the table, so it must precede the queries.
+
+ public:
   shop::Selection<OfficeRow> page;
   shop::Selection<OfficeRow> pledges;
   shop::Selection<OfficeRow> of_lot;     ///< The name of a returned lot's record continues with a space.
@@ -167,7 +191,7 @@ std::string name_with_holder(const Agreement& agreement) {
 }  // namespace
 
 Office::Office(SQLite::Database& database, shop::RowSum& sum, Store& store)
-    : tables_(std::make_unique<Tables>(database, sum)), store_(store) {
+    : tables_(std::make_unique<Tables>(database, sum, store.indexes())), store_(store) {
   store_.read_entries_with([this](const std::string& sale) {
     return SaleIndex::Entries{tables_->all<Extra>("extra", sale), tables_->all<Agreement>("agreement", sale)};
   });
@@ -290,12 +314,10 @@ std::vector<Delivery> Office::deliveries(const std::string& sale, const std::vec
 
 bool Office::remove_extra(const std::string& sale, std::uint64_t id) {
   tables_->remove("pledge", sale, std::to_string(id));
-  if (!tables_->remove("extra", sale, std::to_string(id))) return false;
-  if (const auto index = store_.indexes().find(sale)) index->remove_extra(id);
-  return true;
+  return tables_->remove("extra", sale, std::to_string(id));
 }
 
-std::uint64_t Office::count() const { return tables_->rows.count(); }
+std::uint64_t Office::count() const { return tables_->sum_of_hashes(); }
 
 OfficeReply Office::on(const Context& context, const PutSettings& put) {
   if (auto valid = check_settings(put.settings); !valid) return refusal(valid.error());
@@ -304,8 +326,6 @@ OfficeReply Office::on(const Context& context, const PutSettings& put) {
                      OfficeRefused{"another user changed the ledger's settings at the same time; try again"});
   if (const Settings old = settings(); has(context.level, Feature::fixed_terms) && old.tax != put.settings.tax)
     tables_->put({"tax table", "", std::to_string(old.revision), {wire::encode(old.tax)}});
-  store_.indexes().on_terms_changed();
-  if (put.settings.tax != settings().tax) store_.indexes().discard_all();
   Settings next = put.settings;
   ++next.revision;
   tables_->put({"settings", "", "", {wire::encode(next)}});
@@ -327,7 +347,6 @@ OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
   extra.id = tables_->find<LastExtra>("last extra", extra.sale, "").value_or(LastExtra()).id + 1;
   tables_->put({"last extra", extra.sale, "", {wire::encode(LastExtra{extra.id})}});
   tables_->put({"extra", extra.sale, std::to_string(extra.id), {wire::encode(extra)}});
-  if (const auto index = store_.indexes().find(extra.sale)) index->add(extra);
   return OfficeDone{.extra = extra.id};
 }
 
@@ -418,7 +437,6 @@ OfficeReply Office::on(const Context& context, const PutAgreement& put) {
   Agreement agreement = put.agreement;
   for (const auto& valid : {check_sale(agreement.sale), check_agreement(agreement, settings().tax)})
     if (!valid) return refusal(valid.error());
-  store_.indexes().discard(agreement.sale);
   agreement.party = without_details(agreement.party);
   std::string name = name_of(agreement);
   bool existed = false;
@@ -438,7 +456,7 @@ OfficeReply Office::on(const Context& context, const PutAgreement& put) {
         tables_->put({row.kind, row.sale, row.name, {wire::encode(earlier)}});
         continue;
       }
-      tables_->rows.remove(row);
+      tables_->remove(row.kind, row.sale, row.name);
       existed = true;
     }
   } else {
@@ -573,7 +591,6 @@ OfficeReply Office::on(const Context& /*context*/, const SetStandingTerms& set) 
     terms.vat = stored.front().vat;
   if (terms.vat == ConsignorVat::by_vat_id) terms.vat.reset();
   if (!terms.commission) terms.currency.clear();
-  store_.indexes().on_terms_changed();
   for (const std::uint64_t id : store_.parties().ids_of(terms.person))
     tables_->remove("standing", "", std::to_string(id));
   if (!terms.commission && !terms.vat) return OfficeDone{};

@@ -73,7 +73,7 @@ class Office {
   OfficeAnswer on(const AskTaxTable& ask) const;
   OfficeAnswer on(const AskSaleEntries& ask) const;
 
-  struct Tables;
+  class Tables;
   std::unique_ptr<Tables> tables_;
   Store& store_;
 };

@@ -51,7 +51,6 @@ void remember_confirmation(Store& store, const std::string& sale_id, const Docum
     if (row.paddle != 0 && row.person != 0) party.former.push_back(PartyKey::of_account(row.account));
   }
   store.results().confirmed_names().remember_for_archive(sale_id, party);
-  store.indexes().discard(sale_id);
 }
 
 /// The list must fit into a query, so it has only the latest sales.
@@ -119,10 +118,7 @@ Recipients recipients_of(const Store& store, const std::string& sale_id) {
 }
 
 LinksFollowed follow_link_changes(Store& store, const LinkChanges& changes) {
-  if (store.parties().may_end_link(changes)) {
-    store.results().confirmed_names().follow_links(store.parties().resolver());
-    store.indexes().discard_restored_sales();
-  }
+  if (store.parties().may_end_link(changes)) store.results().confirmed_names().follow_links(store.parties().resolver());
   std::vector<PartyTable::Unlinked> unlinked;
   const std::uint64_t version = store.parties().follow(changes, unlinked);
   for (const auto& [document, account] : unlinked) {

@@ -13,7 +13,7 @@ Results::Results(SQLite::Database& database, shop::RowSum& sum, SaleIndexes& ind
       sales_(database, sum),
       pages_(database, sum),
       pieces_(database, sum),
-      confirmed_(database, sum),
+      confirmed_(database, sum, indexes),
       all_sales_(database, "ORDER BY sale"),
       pages_of_(database, "WHERE sale = ? ORDER BY page"),
       page_before_(database, "WHERE sale = ? AND page < ? ORDER BY page DESC LIMIT 1"),
