@@ -5,7 +5,6 @@
 
 #include "common/base/digest.hpp"
 #include "common/wire/limits.hpp"
-#include "common/wire/unavailable.hpp"
 
 namespace gavel::group {
 namespace {
@@ -106,8 +105,6 @@ void ClientServer::greet(TimePoint at, BytesView routing_id, const wire::Hello& 
   if (const auto* former = front_.clients.find(routing_id); former != nullptr && former->id != hello.client)
     front_.forget(routing_id);
   if (hello.for_visitors) return refuse(routing_id, not_understood("a library group serves no web server"), level);
-  if (level < wire::kUnavailableSince)
-    return refuse(routing_id, not_understood("a client must announce feature level 3 or higher"), level);
   front_.update_clients(welcome(), Out{*this});
   if (front_.clients.welcome(at, routing_id, hello, level) == nullptr)
     return refuse(routing_id, Front::too_many_clients(), level);
@@ -166,8 +163,7 @@ void ClientServer::take(const Sender& sender, std::span<wire::Call> calls) {
   const std::string cause = unavailability(sender.at);
   for (wire::Call& call : calls) {
     auto refusal = check(sender, call);
-    if (!refusal && !cause.empty())
-      gateway::mark_unavailable(refusal.emplace(front_.busy(call)), cause, sender.client.level);
+    if (!refusal && !cause.empty()) gateway::mark_unavailable(refusal.emplace(front_.busy(call)), cause);
     if (!refusal) refusal = submit(sender, call);
     if (refusal) front_.gathered.add(sender.routing_id, *std::move(refusal));
   }

@@ -39,7 +39,7 @@ Calls::Attached Calls::attach(const Waiter& waiter, const wire::Call& call, bool
   return Attached::yes;
 }
 
-order::SubmitId Calls::begin(TimePoint at, Waiter waiter, const wire::Call& call) {
+order::SubmitId Calls::begin(TimePoint at, Waiter waiter, const wire::Call& call, Consumer consumer) {
   if (free_.empty()) {
     free_.push_back(places_.size());
     places_.emplace_back();
@@ -50,7 +50,7 @@ order::SubmitId Calls::begin(TimePoint at, Waiter waiter, const wire::Call& call
   const order::SubmitId id{++begun_ * kMost + place};
   const bool commands = call.kind == wire::CallKind::command;
   if (commands) next_[place] = std::exchange(chain_of(call), static_cast<Link>(place + 1));
-  places_[place] = {id, at, call.group, call.session, call.number, call.kind, std::move(waiter), {}};
+  places_[place] = {id, at, call.group, call.session, call.number, call.kind, consumer, std::move(waiter), {}};
   return id;
 }
 

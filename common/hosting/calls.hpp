@@ -30,6 +30,9 @@ inline bool is_read(const wire::Call& call) {
   return call.kind == wire::CallKind::query || call.kind == wire::CallKind::local;
 }
 
+/// The part of a host that gets a call's response first. The host defines the values, and 0 is the client.
+enum class Consumer : std::uint8_t;
+
 struct Waiter {
   Bytes routing_id;
   std::uint64_t call = 0;
@@ -53,7 +56,7 @@ class Calls {
   /// client's, for nobody has looked yet whose session it is.
   Attached attach(const Waiter& waiter, const wire::Call& call, bool own);
   /// Not while full(). The IDs count up from zero, and a host keeps its other IDs above 2^60.
-  order::SubmitId begin(TimePoint at, Waiter waiter, const wire::Call& call);
+  order::SubmitId begin(TimePoint at, Waiter waiter, const wire::Call& call, Consumer consumer = {});
   struct UnderWay {
     order::SubmitId id;
     TimePoint since;
@@ -61,6 +64,7 @@ class Calls {
     SessionId session;  ///< commands only, as the number
     RequestNumber number;
     wire::CallKind kind = wire::CallKind::query;
+    Consumer consumer = {};
     Waiter waiter;
     std::vector<Waiter> others;  ///< that repeated the command
     bool is_command() const { return kind == wire::CallKind::command; }

@@ -33,6 +33,13 @@ wire::RequestKind request_kind_for(wire::CallKind kind) {
 
 }  // namespace
 
+wire::Refused too_old(Level client) {
+  return {"this client is too old: it announces feature level " + std::to_string(client) + ", and must announce " +
+              std::to_string(kOldestClientLevel) +
+              " or higher. Upgrade it. If you wrote it, see \"Feature levels\" in WIRE.md",
+          wire::RefusedFor::not_understood};
+}
+
 std::optional<wire::Answer> objection_to(const wire::Call& call) {
   if (call.body.size() > wire::kMaxRequestBytes)
     return declined(call, wire::AnswerStatus::malformed,
@@ -93,10 +100,10 @@ wire::Answer response_for(order::Answered&& answered) {
   return response;
 }
 
-void mark_unavailable(wire::Answer& response, std::string cause, Level client) {
+void mark_unavailable(wire::Answer& response, std::string cause) {
   response.message = std::move(cause);
   response.retry_after = std::max(response.retry_after, kUnavailablePause);
-  if (client >= wire::kUnavailableSince) response.body = wire::kUnavailable;
+  response.body = wire::kUnavailable;
 }
 
 }  // namespace gavel::gateway

@@ -22,6 +22,10 @@ class Replica;
 
 namespace gavel::gateway {
 
+/// Clients of a lower feature level cannot leave a host that has no quorum, so their Hello is refused.
+inline constexpr Level kOldestClientLevel = 3;
+wire::Refused too_old(Level client);
+
 // Each of these returns the refusal of a message that is invalid in any group, or nothing.
 std::optional<wire::Answer> objection_to(const wire::Call& call);
 std::optional<wire::Refused> objection_to(const wire::Credential& credential);
@@ -41,7 +45,7 @@ wire::Request request_for(wire::Call&& call);
 /// Turns a replica's answer into a response, which still lacks the call's ID.
 wire::Answer response_for(order::Answered&& answered);
 /// Marks a `busy` response, so that the client tries another host.
-void mark_unavailable(wire::Answer& response, std::string cause, Level client);
+void mark_unavailable(wire::Answer& response, std::string cause);
 
 /// How long a request waits before its client learns of a delay, and how often that is repeated. Both together must be
 /// shorter than a client's first attempt.
@@ -84,7 +88,10 @@ class Front {
     const Level level = std::max(static_cast<Level>(announced), kFirstLevel);
     auto message = opened->template body<wire::FromClient>();
     if (!message) return not_understood(message.error().message, level, wire::RefusalKind::malformed);
-    if (std::holds_alternative<wire::Hello>(*message)) return Received{*std::move(message), level};
+    if (std::holds_alternative<wire::Hello>(*message)) {
+      if (level < kOldestClientLevel) return tl::unexpected<Rejected>({too_old(level), level});
+      return Received{*std::move(message), level};
+    }
     Client* client = clients.find(routing_id);
     if (client == nullptr)
       return tl::unexpected<Rejected>({{"this gateway does not know the client, or has dropped it; send Hello first",
@@ -141,9 +148,9 @@ class Front {
     return client.calls >= most || calls.full_for(call) ? Entry::full : Entry::fresh;
   }
 
-  order::SubmitId begin(TimePoint at, Client& client, Waiter waiter, const wire::Call& call) {
+  order::SubmitId begin(TimePoint at, Client& client, Waiter waiter, const wire::Call& call, Consumer consumer = {}) {
     ++client.calls;
-    return calls.begin(at, std::move(waiter), call);
+    return calls.begin(at, std::move(waiter), call, consumer);
   }
 
   /// Queues the call for its local replica, which gets all calls of a turn together.
@@ -235,8 +242,7 @@ class Front {
     const wire::Welcome previous = std::exchange(welcome_, welcome);
     const auto is_known = [&](const std::string& host) { return std::ranges::contains(previous.gateways, host); };
     if (welcome.cluster == previous.cluster && std::ranges::all_of(welcome.gateways, is_known)) return;
-    for (const auto& [routing_id, client] : clients.all())
-      if (client.level > kFirstLevel) send(routing_id, welcome, client.level, out);
+    for (const auto& [routing_id, client] : clients.all()) send(routing_id, welcome, client.level, out);
   }
 
   /// Sends a frame from `gathered`, whose responses already fit their client's level.
@@ -254,7 +260,7 @@ class Front {
 
  private:
   wire::Envelope envelope_;
-  wire::Welcome welcome_;  ///< Every client above level 1 knows these hosts and this identity.
+  wire::Welcome welcome_;  ///< Every client knows these hosts and this identity.
 };
 
 }  // namespace gavel::gateway

@@ -3,11 +3,13 @@
 
 #include <cstdint>
 
+#include "common/wire/codec.hpp"
 #include "common/wire/layout.hpp"
 
 namespace gavel::requests {
 
-/// Null if no service has such a message.
+// Both return null if no service has such a message.
+const wire::FamilyTable* family_of(std::uint64_t kind);
 const wire::Layout* layout_of(std::uint64_t kind);
 
 }  // namespace gavel::requests

@@ -11,8 +11,6 @@ namespace gavel::wire {
 /// The body of such a response: the MessagePack string "unavailable". The response's message gives the cause, such as a
 /// missing quorum. The client should try another gateway, because this one may be on the wrong side of a partition.
 inline constexpr std::string_view kUnavailable = "\xabunavailable";
-/// Clients of a lower level leave a gateway only when it is silent.
-inline constexpr Level kUnavailableSince = 3;
 
 inline bool is_unavailable(const Answer& answer) {
   return answer.status == AnswerStatus::busy && answer.body == kUnavailable;

@@ -61,11 +61,10 @@ bool AccountsWatch::can_read_from_peer(TimePoint now, GroupId accounts) {
   return !failed_ && now < asked_at_ + kAccountsReadInterval;
 }
 
-bool AccountsWatch::on_answer(const wire::Answer& answer) {
-  if (!pending_ || answer.id != pending_.value) return false;
+void AccountsWatch::on_answer(order::SubmitId id, const wire::Answer& answer) {
+  if (id != pending_) return;
   pending_ = {};
   failed_ = answer.status != wire::AnswerStatus::ok;
-  return true;
 }
 
 }  // namespace gavel::gateway

@@ -14,8 +14,7 @@ class AccountsWatch {
 
   /// `sites_down`: no machine serves visitors (site_reports.hpp), which is an outage too.
   void run(Now now, bool sites_down, host::NodeEffects& effects);
-  /// Returns false unless this is the response to the watch's own read.
-  bool on_answer(const wire::Answer& answer);
+  void on_answer(order::SubmitId id, const wire::Answer& answer);
 
  private:
   /// `closes_soon`: a deadline is close enough to be worth a read from a peer.

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "common/base/allowance.hpp"
+#include "common/hosting/calls.hpp"
 #include "common/hosting/clients.hpp"
 #include "common/wire/shop/account.hpp"
 
@@ -25,13 +26,17 @@ struct Client : BasicClient {
   std::optional<shop::Caller> log_in;  ///< as it says, with the digest of the session's id
   Allowances allowances;               ///< of calls
   Allowance attention;                 ///< of frames that are read, and of refusals
-  bool for_visitors = false;           ///< it is a web server
   bool uploads = false;                ///< Its previous request was a piece of a file that it may upload.
   std::uint64_t last_kind = 0;         ///< The kind of its previous query to a sale.
   /// While a VisitorCall is handled: the visitor's address. `owner` and `log_in` are the visitor's then, too.
   std::optional<std::string> visitor;
   wire::KeyUsed key_used = wire::KeyUsed::none;
   std::string address;
+  /// Set if the client is another node, which passes on the calls of its own clients.
+  std::optional<wire::Member> node;
+
+  /// How many calls it may have in flight.
+  std::size_t max_calls() const { return node || for_visitors ? Calls::kMostPassed : Calls::kMostOfOne; }
 };
 
 using Clients = ClientTable<Client>;

@@ -165,7 +165,7 @@ Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, host::
   return {};
 }
 
-// ---- names and responses ----------------------------------------------------------------------------------------
+// ---- names ------------------------------------------------------------------------------------------------------
 
 void Desk::correct_case(wire::Call& call) const {
   const auto correct = [&](std::string& name) {
@@ -190,17 +190,6 @@ void Desk::correct_case(wire::Call& call) const {
       },
       *message);
   call.body = wire::encode_any(*message);
-}
-
-void Desk::fit_to_level(Bytes& response, Level level) {
-  using Grown = std::variant<customers::SessionNow, customers::AccountNow, customers::Accounts, customers::Refused>;
-  if (level >= kLevel || !wire::claims_to_be<Grown>(response)) return;
-  auto decoded = wire::decode_any<Grown>(response);
-  if (!decoded) return;
-  // Version 1.0.0 knows no later refusal, but its new passwords can be refused as too short or too common.
-  auto* refused = std::get_if<customers::Refused>(&*decoded);
-  if (level < 3 && refused && refused->refusal > shop::Refusal::forbidden) refused->refusal = shop::Refusal::bad_field;
-  response = wire::encode_any_at(*decoded, std::max<Level>(level, 2));
 }
 
 }  // namespace gavel::gateway

@@ -36,9 +36,6 @@ class Desk {
   /// Checks a call to a group for which serves() is true, and removes the secrets that must not be replicated.
   Seen look_at(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
 
-  /// Removes from an account or a session in a response the fields that a client of this level cannot decode.
-  static void fit_to_level(Bytes& response, Level level);
-
  private:
   ServiceKind service_of(GroupId group) const;
   Seen look_at_customers(Now now, wire::Call& call, Place place, host::NodeEffects& effects);

@@ -2,6 +2,8 @@
 // protocol, and this class adds what only an auction node has: many groups, access control (guard.hpp), redirects
 // (balancer.hpp), forwarding to other nodes (passing.hpp) and operators' requests (operations.hpp). A client can harm
 // only itself, because whatever it sends is refused or bounded.
+//
+// Each job has a source file gateway_*.cpp: frames, routes, responses, forwarding, watches and balancing.
 #pragma once
 
 #include <functional>
@@ -28,6 +30,9 @@
 #include "node/host/unavailability.hpp"
 
 namespace gavel::gateway {
+
+/// Who gets a call's response first. It then passes through the values before that one.
+enum class Consumer : std::uint8_t { client, staff_log, ledger_relay };
 
 class Gateway {
  public:
@@ -102,6 +107,17 @@ class Gateway {
     no_room
   };
 
+  /// Where the Front puts its frames.
+  struct ClientOutlet {
+    host::NodeEffects& effects;
+    host::Counters& counters;
+
+    void operator()(BytesView routing_id, Bytes&& frame) const {
+      effects.clients.push_back({Bytes(routing_id), std::move(frame)});
+      counters.count_out(effects.clients.back().frame);
+    }
+  };
+
   void greet(Now now, BytesView routing_id, const wire::Hello& hello, Level level, host::NodeEffects& effects);
   wire::Welcome welcome(Now now) const;
   void on(Now now, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects);
@@ -152,15 +168,22 @@ class Gateway {
   /// `request` is the decoded call, if it has a password. Without a `replica`, the call is passed to another node.
   void submit(Now now, BytesView routing_id, Client& client, wire::Call& call, desk::Request* request,
               const order::Replica* replica, host::NodeEffects& effects);
+  /// Makes the call pending, and chooses its Consumer.
+  order::SubmitId begin_call(Now now, Client& client, Waiter&& waiter, const wire::Call& call,
+                             host::NodeEffects& effects);
 
+  /// A client with such a routing ID could receive the responses to another node's calls.
+  static bool is_reserved_for_nodes(BytesView routing_id);
   void on(Now now, const wire::Member& from, wire::PassedCalls& passed, host::NodeEffects& effects);
   void on(Now now, const wire::Member& from, wire::PassedAnswers& passed, host::NodeEffects& effects);
   /// What became of a call that was passed on.
   void on_passed_answer(Now now, wire::Answer answer, host::NodeEffects& effects);
   void on_hash_failed(Now now, const host::Hashed& hashed, host::NodeEffects& effects);
+  /// Ends a client's call.
   void finish(Now now, order::SubmitId id, wire::Answer&& message);
-  /// To a client, or to a node that passed on what its clients asked.
-  void send_answers(BytesView routing_id, const wire::ToClient& answers, host::NodeEffects& effects);
+  /// Gives a response to the part of the gateway that sent the request.
+  void finish_own_request(order::SubmitId id, const wire::Answer& response);
+  void send_to_node(const wire::Member& node, const wire::ToClient& answers, host::NodeEffects& effects);
   Client* find(BytesView routing_id);
   wire::Answer busy(const wire::Call& call);
   /// Sends a response to a request that goes no further. A `busy` response gets the root cause, if there is one.
@@ -177,9 +200,8 @@ class Gateway {
   };
   Doubt doubt_about_directory(Now now) const;
   void answer_locally(Now now, BytesView routing_id, const Client& client, const wire::Call& call);
-  void answer(BytesView routing_id, wire::Answer&& answer);
-  /// The same, for a client whose feature level is already known.
-  void answer_at(Level level, BytesView routing_id, wire::Answer&& answer);
+  /// Fits the response to the client's feature level, and queues it for the end of the turn.
+  void answer(BytesView routing_id, const Client& client, wire::Answer&& response);
   void answer_waiter(const Waiter& waiter, wire::Answer&& message);
   void finish_lists(std::vector<SaleLists::Finished> finished);
   Watches::Push pusher(Now now, host::NodeEffects& effects);
@@ -199,8 +221,7 @@ class Gateway {
   std::string slow_disk_suffix(Now now, GroupId group) const;
 
   // Archived sales (gateway_archives.cpp).
-  void take_for_archive(Now now, BytesView routing_id, Client& client, wire::Call& call, bool passed_here,
-                        host::NodeEffects& effects);
+  void take_for_archive(Now now, BytesView routing_id, Client& client, wire::Call& call, host::NodeEffects& effects);
   void finish_archive_read(Now now, ArchiveCache::Finished finished);
   void serve_archives(Now now, host::NodeEffects& effects);
 

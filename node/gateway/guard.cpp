@@ -147,14 +147,12 @@ std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& cl
 
 // ---- permissions ------------------------------------------------------------------------------------------------
 
-std::optional<wire::Answer> Guard::forbid(const Client& client, const wire::Call& call, RefusalCode code,
-                                          std::string why, bool needs_log_in) {
+std::optional<wire::Answer> Guard::forbid(const wire::Call& call, RefusalCode code, std::string why,
+                                          bool needs_log_in) {
   if (why.empty()) return {};
   ++counters_.calls_forbidden;
-  const auto status =
-      needs_log_in && client.level >= 3 ? wire::AnswerStatus::needs_log_in : wire::AnswerStatus::forbidden;
-  return with_code(code,
-                   declined(call, client.level > kFirstLevel ? status : wire::AnswerStatus::malformed, std::move(why)));
+  const auto status = needs_log_in ? wire::AnswerStatus::needs_log_in : wire::AnswerStatus::forbidden;
+  return with_code(code, declined(call, status, std::move(why)));
 }
 
 wire::Answer Guard::wait(const wire::Call& call, std::string_view why) {
@@ -175,7 +173,7 @@ std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint
   const requests::Row& row = requests::row_of(kind);
   actor_ = actor_of(row, sender_of(client), client.log_in);
   const Error denial = access::denial_of(row.permission, sender_of(client), {});
-  return forbid(client, call, denial.refusal, denial.message);
+  return forbid(call, denial.refusal, denial.message);
 }
 
 }  // namespace gavel::gateway

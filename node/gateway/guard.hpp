@@ -73,7 +73,7 @@ class Guard {
   std::uint32_t heeded_rate() const;
   std::optional<wire::Answer> charge(TimePoint at, Client& client, const wire::Call& call);
   std::optional<wire::Answer> charge_visitor(TimePoint at, const Client& client, const wire::Call& call);
-  std::optional<wire::Answer> forbid(const Client& client, const wire::Call& call, RefusalCode code, std::string why,
+  std::optional<wire::Answer> forbid(const wire::Call& call, RefusalCode code, std::string why,
                                      bool needs_log_in = false);
   wire::Answer wait(const wire::Call& call, std::string_view why);
   /// A node that has just started may not yet have applied the rule that requires accounts.

@@ -9,7 +9,6 @@
 #include "node/access/house/people_rules.hpp"
 #include "node/access/rules.hpp"
 #include "node/gateway/guard.hpp"
-#include "node/gateway/older_clients.hpp"
 #include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
@@ -27,7 +26,6 @@ class Guard::Admission final : public access::NodeFacts {
     if (auto response = guard_.check_draft(now_, client_, call_, effects_)) return response;
     if (!has_request()) return check_new_session();
     if (is_filtered_list()) return filter_list();
-    if (auto response = hide_newer_groups()) return response;
     if (auto response = wait_for_settings()) return response;
     if (carries_own_login()) return {};
     if (auto response = authenticate()) return response;
@@ -48,7 +46,7 @@ class Guard::Admission final : public access::NodeFacts {
     if (call_.kind != wire::CallKind::open || !client_.visitor || !client_.log_in) return {};
     if (auto response = find_login()) return response;
     if (sender_.log_in) return {};
-    return guard_.forbid(client_, call_, "no_session"_code, "a command needs " + std::string(wire::kLacksLogIn), true);
+    return guard_.forbid(call_, "no_session"_code, "a command needs " + std::string(wire::kLacksLogIn), true);
   }
 
   /// Everybody may list sales, but the list depends on who asks.
@@ -59,11 +57,6 @@ class Guard::Admission final : public access::NodeFacts {
   Response filter_list() {
     return kind_ == directory::AskSales::kKind ? guard_.check_sales_query(now_, client_, call_, effects_)
                                                : guard_.check_archives_query(now_, client_, call_, effects_);
-  }
-
-  Response hide_newer_groups() const {
-    if (call_.group != kDirectoryGroup || directory_ == nullptr) return {};
-    return standing_for(metadata(), guard_.replicas_.find(kDirectoryGroup)->replica->commit(), client_.level, call_);
   }
 
   Response wait_for_settings() {
@@ -101,7 +94,7 @@ class Guard::Admission final : public access::NodeFacts {
     const Error denial = access::denial_of(row_.permission, sender_, metadata().rules);
     if (denial.message.empty()) return {};
     const bool lacks_log_in = row_.permission.depends_on_rules() && sender_.needs_account && !sender_.log_in;
-    return guard_.forbid(client_, call_, denial.refusal, denial.message, lacks_log_in);
+    return guard_.forbid(call_, denial.refusal, denial.message, lacks_log_in);
   }
 
   Response apply_service_rules() {
@@ -119,7 +112,7 @@ class Guard::Admission final : public access::NodeFacts {
                                   .node = *this,
                                   .names = guard_.names_};
     if (is_clerk())
-      if (auto response = guard_.forbid(client_, call_, "admin_required"_code, access::limit_clerk(row_, call_.body)))
+      if (auto response = guard_.forbid(call_, "admin_required"_code, access::limit_clerk(row_, call_.body)))
         return response;
     guard_.actor_ = actor_of(row_, sender_, client_.log_in);
     client_.uploads = kind_ == files::PutPiece::kKind;
@@ -143,7 +136,7 @@ class Guard::Admission final : public access::NodeFacts {
                                     : "this node is still comparing the sale with the ledger. Both need a quorum");
     if (!found.reply.empty()) return respond_with({access::Denial::Type::reply, {}, std::move(found.reply)});
     if (found.objection.empty()) return {};
-    if (found.is_forbidden) return guard_.forbid(client_, call_, "admin_required"_code, std::move(found.objection));
+    if (found.is_forbidden) return guard_.forbid(call_, "admin_required"_code, std::move(found.objection));
     return declined(call_, wire::AnswerStatus::malformed, std::move(found.objection));
   }
 
@@ -174,7 +167,7 @@ class Guard::Admission final : public access::NodeFacts {
 
   Response respond_with(access::Denial denial) {
     if (denial.type == access::Denial::Type::forbidden)
-      return guard_.forbid(client_, call_, denial.code, std::move(denial.text));
+      return guard_.forbid(call_, denial.code, std::move(denial.text));
     if (denial.type == access::Denial::Type::busy) return guard_.wait(call_, denial.text);
     wire::Answer reply;
     reply.id = call_.id;

@@ -103,18 +103,17 @@ void LogIns::expect(Now now, const shop::Caller& by, host::NodeEffects& effects)
   find(now, by, effects);
 }
 
-bool LogIns::on_answer(const wire::Answer& answer) {
-  const auto question = questions_.extract(order::SubmitId{answer.id});
-  if (!question) return false;
+void LogIns::on_answer(order::SubmitId id, const wire::Answer& answer) {
+  const auto question = questions_.extract(id);
+  if (!question) return;
   const auto found = known_.find(question.mapped().session);
-  if (found == known_.end() || found->second.asked != question.mapped().at) return true;
+  if (found == known_.end() || found->second.asked != question.mapped().at) return;
   Known& known = found->second;
   known.asked = kNever;
-  if (answer.status != wire::AnswerStatus::ok || answer.body.empty()) return true;  // Empty: the read failed there.
+  if (answer.status != wire::AnswerStatus::ok || answer.body.empty()) return;  // Empty: the read failed there.
   known.said = question.mapped().at;
   known.slot = {};
   known.session = session_in(answer.body);
-  return true;
 }
 
 void LogIns::forget_idle(TimePoint at) {

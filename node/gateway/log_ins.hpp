@@ -45,8 +45,7 @@ class LogIns {
   Found find(Now now, const shop::Caller& by, host::NodeEffects& effects);
   /// Call it when a client presents a login. It discards any cached response from another node, and checks again.
   void expect(Now now, const shop::Caller& by, host::NodeEffects& effects);
-  /// Returns false if the response is not for one of this object's queries.
-  bool on_answer(const wire::Answer& answer);
+  void on_answer(order::SubmitId id, const wire::Answer& answer);
   /// Call it periodically to evict logins that are no longer looked up.
   void forget_idle(TimePoint at);
 

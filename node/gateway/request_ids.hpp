@@ -19,16 +19,19 @@ enum class Requester : std::uint8_t {
   nobody  ///< The response is dropped.
 };
 
+inline constexpr std::uint64_t kIdsPerRequester = std::uint64_t{1} << 60U;
+
+constexpr Requester requester_of(order::SubmitId id) { return static_cast<Requester>(id.value / kIdsPerRequester); }
+
 template <Requester kRequester>
 class RequestIds {
  public:
   constexpr order::SubmitId next() { return {kFirst + ++count_}; }
-  static constexpr bool contains(order::SubmitId id) { return id.value - kFirst < kRange; }
 
  private:
-  static constexpr std::uint64_t kRange = std::uint64_t{1} << 60U;
-  static constexpr std::uint64_t kFirst = kRange * static_cast<std::uint64_t>(kRequester);
-  static_assert(kFirst + kRange <= host::kProposalBit, "the host's own proposals use the IDs from kProposalBit on");
+  static constexpr std::uint64_t kFirst = kIdsPerRequester * static_cast<std::uint64_t>(kRequester);
+  static_assert(kFirst + kIdsPerRequester <= host::kProposalBit,
+                "the host's own proposals use the IDs from kProposalBit on");
 
   std::uint64_t count_ = 0;
 };

@@ -135,11 +135,14 @@ void StaffLog::record_rows(Entry batch, BytesView reply) {
   }
 }
 
-void StaffLog::settle(order::SubmitId id, const wire::Answer& response) {
-  if (auto entry = expected_.extract(id); entry && is_success(response, entry.mapped().reply_kind))
+void StaffLog::finish(order::SubmitId call, const wire::Answer& response) {
+  if (auto entry = expected_.extract(call); entry && is_success(response, entry.mapped().reply_kind))
     entry.mapped().row_subjects.empty() ? record(std::move(entry.mapped()))
                                         : record_rows(std::move(entry.mapped()), response.body);
-  else if (response.status == wire::AnswerStatus::ok && wire::claimed_kind(response.body) != customers::Refused::kKind)
+}
+
+void StaffLog::on_answer(order::SubmitId id, const wire::Answer& response) {
+  if (response.status == wire::AnswerStatus::ok && wire::claimed_kind(response.body) != customers::Refused::kKind)
     unconfirmed_.erase(id);
 }
 

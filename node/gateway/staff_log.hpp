@@ -49,10 +49,10 @@ class StaffLog {
   void record(Entry entry);
   /// Keeps the entry until its call has a response.
   void expect(order::SubmitId call, Entry entry) { expected_.emplace(call, std::move(entry)); }
-  /// Call it with each final response.
-  void on_response(order::SubmitId id, const wire::Answer& response) {
-    if (!expected_.empty() || !unconfirmed_.empty()) settle(id, response);
-  }
+  /// Records the call's expected entry, if there is one and the call has succeeded.
+  void finish(order::SubmitId call, const wire::Answer& response);
+  /// The accounts' response to an entry.
+  void on_answer(order::SubmitId id, const wire::Answer& response);
   /// A node without a replica of the accounts passes its entries on as queries, because commands need a session.
   static bool is_passed_entry(const wire::Call& call);
   void take_passed(const wire::Call& call);
@@ -70,7 +70,6 @@ class StaffLog {
 
   std::optional<Entry> describe(Now now, Actor actor, const requests::LogEntry& logged, host::NodeEffects& effects);
   void check_login(Now now, Actor& actor, host::NodeEffects& effects);
-  void settle(order::SubmitId id, const wire::Answer& response);
   void record_rows(Entry batch, BytesView reply);
   void add(Bytes command);
   std::optional<GroupId> accounts_group() const;

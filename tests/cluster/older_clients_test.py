@@ -1,9 +1,6 @@
-"""Older programs keep working beside built-in groups that they do not know, and leave a node that is cut off."""
+"""The clients of earlier releases, with today's node."""
 
-import faults
 from harness import ClusterTest
-from patient_cluster import PATIENCE
-from processes import wait_until
 from upgrade_test import released
 
 
@@ -11,19 +8,17 @@ class OlderClients(ClusterTest):
     NODES = 1
     LANE = "patient"
 
-    def test_people_group(self) -> None:
-        """a 1.0.0 client uses accounts, rooms, likes and the shop beside the people group, and is too old to back it up"""
-        old = self.cluster.client()
-        old.program = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
+    def test_refused(self) -> None:
+        """the clients of 0.1.0 and 1.0.0 are told to upgrade, and place no bid"""
         auction = self.auction()
-        self.client.ask("person", "add", "--name", "Ann Lee")
-        wait_until("the people group is listed", lambda: "house/people" in self.client.run("status")[1], PATIENCE)
-        for command in ("status", "health", "account list", "rooms", f"like {auction}", "likes", "buyer search lamps"):
-            code, output, errors = old.run(*command.split())
-            self.assertEqual(code, 0, f"{command}: {output}{errors}")
-        code, _, errors = old.run("backup", "--to", self.directory / "old.gavel")
-        self.assertNotEqual(code, 0)
-        self.assertIn("too old", errors)
+        old = self.cluster.client()
+        for samples in (released.FORMAT_1, released.FORMAT_2):
+            old.program = str(released.programs(self.directory / samples.name, samples) / "gavel")
+            code, _, errors = old.run("--timeout", 5, "--as", "ann", "bid", auction, "11.00")
+            self.say(f"{samples.name}: exit code {code}\n{errors}")
+            self.assertNotEqual(code, 0)
+            self.assertIn("must announce 3 or higher. Upgrade it", errors)
+        self.assertEqual(self.client.ask("auction", "history", auction), [])
 
     def test_closed_period(self) -> None:
         """an older client is too old to back up a ledger with a closed period, and does not call it corrupt"""
@@ -35,23 +30,3 @@ class OlderClients(ClusterTest):
         self.assertNotEqual(code, 0)
         self.assertIn("too old", errors)
         self.assertNotIn("corrupt", errors)
-
-
-class CutOffNode(ClusterTest):
-    NODES = 3
-    LANE = "idle"
-
-    def test_bids_leave(self) -> None:
-        """a 1.0.0 client leaves a node that knows that it is cut off, and each of its bids counts once"""
-        auction = self.auction()
-        cut_off, *others = self.cluster.nodes
-        current, old = self.cluster.client([cut_off]), self.cluster.client([cut_off])
-        old.program = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
-        faults.partition(self.cluster, ([cut_off], others))
-        wait_until("the node knows that it is cut off", lambda: "no quorum" in current.run("-v", "auction", "show", auction)[2], PATIENCE)
-        amounts = ["11.00", "12.00", "13.00"]
-        for number, amount in enumerate(amounts):
-            code, output, errors = old.run("--timeout", 20, "--as", f"bidder{number}", "bid", auction, amount)
-            self.assertEqual(code, 0, output + errors)
-        faults.heal(self.cluster)
-        self.assertEqual([bid["amount"] for bid in self.client.ask("auction", "history", auction)], [f"{amount} EUR" for amount in amounts])

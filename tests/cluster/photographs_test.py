@@ -322,21 +322,17 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
         self.assertEqual([name for name, _ in self.photos("winter/1")], ["original.jpg"])
 
     def test_upgrade(self) -> None:
-        """pictures of 1.0.0 are read as before after the upgrade, and an import adds its photograph only if that differs"""
-        vase, lamp = self.picture("vase.png", 21), self.picture("lamp.png", 22)
+        """pictures of 1.0.0 are read as before after the upgrade, and new ones need libvips"""
+        vase = self.picture("vase.png", 21)
+        self.picture("lamp.png", 22)
         (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Vase,10,vase.png\n")
-
-        def check_stored_as_is(lot: str, original: pathlib.Path) -> None:
-            self.typed(f"lot picture {lot} saved")
-            self.assertEqual((self.directory / "saved").read_bytes(), original.read_bytes())
-
-        for line in ("sale add winter Winter", "sale import winter lots.csv",
-                     "sale add spring Spring", "sale import spring lots.csv", "lot correct spring/1 --picture lamp.png"):
-            self.typed(line)
+        self.typed("sale add winter Winter")
+        self.typed("sale import winter lots.csv")
         self.upgrade_all()
         self.assertIn("0 added, 1 unchanged", self.typed("sale import winter lots.csv"))
         self.typed("lot photos winter/1 lamp.png")
-        check_stored_as_is("winter/1", vase)
+        self.typed("lot picture winter/1 saved")
+        self.assertEqual((self.directory / "saved").read_bytes(), vase.read_bytes())
 
         (self.directory / "more.csv").write_text("Lot,Title,Start,Picture\n2,Lamp,10,lamp.png\n")
         for line in ("lot photos winter/1 vase.png", "lot add winter/2 --title Lamp --start 10 --picture lamp.png",
@@ -344,9 +340,3 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
             self.assertIn("libvips-tools", self.typed(line, REJECTED, PATH="/nonexistent"))
         self.assertEqual([(row["lot"], row["picture"]) for row in self.data("lot list winter")], [("1", "vase.png")])
         self.typed("lot add winter/2 --title Lamp --start 10 --picture https://example.org/lamp.png", PATH="/nonexistent")
-
-        self.typed("lot photos spring/1 lamp.png")
-        check_stored_as_is("spring/1", lamp)
-        self.typed("sale import spring lots.csv")
-        self.assertEqual(self.data("lot show spring/1")["picture"], "lamp.png")
-        self.assertEqual(self.photos("spring/1"), [("lamp.png", 22), ("vase.png", 21)])

@@ -277,25 +277,25 @@ TEST_CASE("no released message gets round a second factor") {
   CHECK(site.send(desk::Enter{"office", {kOtherPassword}, site.new_session()}) == "forbidden");
 }
 
-TEST_CASE("a released client can decode a clerk's account and a remembered login") {
+TEST_CASE("a client of level 3 can decode a cashier's account and login, and demote the cashier") {
   SignInSite site;
   const auto login = site.sign_up("carl");
-  const customers::SetRights promote{.name = "carl", .clerk = true};
-  CHECK(site.reply<customers::AccountNow>(site.tell(site.ops, site.people, promote)).account.profile.clerk);
+  const customers::SetRights promote{.name = "carl", .clerk = true, .cashier = true};
+  CHECK(site.reply<customers::AccountNow>(site.tell(site.ops, site.people, promote)).account.profile.cashier);
 
   Visitor old{1, "old", site.ops.key};
   site.world.client_sends_bytes(1, "old",
-                                wire::seal({"gavel", {}, {99}, {2}}, wire::FromClient(wire::Hello{{77}, "old"})));
+                                wire::seal({"gavel", {}, {99}, {3}}, wire::FromClient(wire::Hello{{77}, "old"})));
   for (const auto kind : {wire::CallKind::query, wire::CallKind::local}) {
     for (const customers::Question& question :
          {customers::Question(customers::AskAccounts{}), {customers::AskSession{login}}}) {
       const auto answer = site.world.call(1, "old", host::asking(site.people, kind, wire::encode_any(question)));
-      const auto decoded = wire::decode_any<customers::Answer>(answer.body, 2);
+      const auto decoded = wire::decode_any<customers::Answer>(answer.body, 3);
       REQUIRE(decoded);
       CHECK_FALSE(std::holds_alternative<customers::Refused>(*decoded));
     }
   }
-  CHECK(wire::decode_any<customers::Reply>(site.tell(old, site.people, customers::Stay{login}).body, 2));
+  CHECK(wire::decode_any<customers::Reply>(site.tell(old, site.people, customers::Stay{login}).body, 3));
   const customers::SetRights demote{"carl", shop::AccountRole::bidder};
   CHECK_FALSE(site.reply<customers::AccountNow>(site.tell(old, site.people, demote)).account.profile.clerk);
   CHECK_FALSE(

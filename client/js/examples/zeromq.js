@@ -13,7 +13,7 @@ const Kind = {
 const Call = { open: 1, command: 2, query: 3 };
 const Status = { ok: 1, expired: 2, stale: 3, busy: 4, unknown_group: 5, lost: 7 };
 const directory = 1;
-/** Below level 3, a gateway does not say that it has no quorum. */
+/** The lowest feature level that a gateway accepts. */
 const level = 3;
 /** The MessagePack string "unavailable", with its first byte. */
 const unavailable = Buffer.from('\xabunavailable', 'latin1');
@@ -85,7 +85,7 @@ class Client {
       if (!welcome) continue;
       this.wasWelcomed = true;
       this.roundTrip = (Date.now() - began) / 3;
-      if (welcome[3] >= 2) await this.send(Kind.Credential, [this.secret]);
+      await this.send(Kind.Credential, [this.secret]);
       await this.repeatWatch();
       return;
     }

@@ -55,19 +55,6 @@ Ruling require_draft(const Request& request, const char* why) {
   return Denial{Denial::Type::reply, {}, wire::encode_as<sale::Reply>(refused)};
 }
 
-/// Tells a sale whether the client is too old to know all fields of the command.
-Ruling mark_client_level(const Request& request) {
-  auto command = wire::decode_any<sale::Command>(request.body);
-  if (!command) return {};
-  std::visit(
-      [&](auto& one) {
-        if constexpr (requires { one.from_level_2; }) one.from_level_2 = request.client_level < 3;
-      },
-      *command);
-  request.body = wire::encode_any(*command);
-  return {};
-}
-
 Ruling check_sale_request(const Request& request) {
   switch (request.kind) {
     case sale::Pay::kKind:
@@ -76,11 +63,6 @@ Ruling check_sale_request(const Request& request) {
       return require_draft(request, "cannot delete or renumber lots: the sale is published. Withdraw a lot instead");
     case sale::SetCurrency::kKind:
       return require_draft(request, "cannot change the currency: the sale is published. Create a new sale instead");
-    case sale::PutLot::kKind:
-    case sale::Import::kKind:
-    case sale::SetTerms::kKind:
-    case sale::IssueInvoices::kKind:
-      return mark_client_level(request);
     default:
       return {};
   }

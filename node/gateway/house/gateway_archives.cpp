@@ -5,26 +5,22 @@
 
 namespace gavel::gateway {
 
-void Gateway::take_for_archive(Now now, BytesView routing_id, Client& client, wire::Call& call, bool passed_here,
+void Gateway::take_for_archive(Now now, BytesView routing_id, Client& client, wire::Call& call,
                                host::NodeEffects& effects) {
   // Older clients know this status from a retired sale. An empty query, like a mark, tests whether the group has a log.
   if ((call.kind != wire::CallKind::query && call.kind != wire::CallKind::local) || call.body.empty())
     return answer(
-        routing_id,
+        routing_id, client,
         with_code("sale_archived"_code,
                   declined(call, wire::AnswerStatus::unknown_group,
                            "sale " + archives_.archived_sale(call.group)->id +
                                " is archived and cannot change. To correct it, an operator must restore it")));
-  const auto most = passed_here || client.for_visitors ? Calls::kMostPassed : Calls::kMostOfOne;
   Waiter waiter{Bytes(routing_id), call.id, client.visit};
-  if (front_.enter(client, waiter, call, Front::Attach::never, most) == Front::Entry::full ||
+  if (front_.enter(client, waiter, call, Front::Attach::never, client.max_calls()) == Front::Entry::full ||
       !front_.gathered.has_room() || !archives_.has_room() || files_.is_setting_up())
-    return answer(routing_id, busy(call));
-  const auto id = front_.begin(now.at, client, std::move(waiter), call);
-  if (guard_.actor() && !passed_here)
-    if (auto entry = staff_log_.entry_for(now, *guard_.actor(), call, effects))
-      staff_log_.expect(id, *std::move(entry));
-  if (auto finished = archives_.take({id, std::move(call), !passed_here, now.at}, effects))
+    return answer(routing_id, client, busy(call));
+  const auto id = begin_call(now, client, std::move(waiter), call, effects);
+  if (auto finished = archives_.take({id, std::move(call), !client.node, now.at}, effects))
     finish_archive_read(now, *std::move(finished));
 }
 

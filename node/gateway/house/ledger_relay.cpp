@@ -4,11 +4,17 @@
 #include <utility>
 
 #include "common/wire/family.hpp"
+#include "common/wire/kind_ranges.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/host/listed_group.hpp"
 
 namespace gavel::gateway {
+
+bool LedgerRelay::may_take(const wire::Call& call) {
+  const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
+  return kind != sale::Bid::kKind && wire::service_of_kind(kind) == "sale";
+}
 
 bool LedgerRelay::refers_to_ledger(const wire::Answer& response) {
   const std::uint64_t kind = wire::claimed_kind(response.body).value_or(0);

@@ -20,6 +20,8 @@ class LedgerRelay {
   LedgerRelay(const host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered)
       : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered) {}
 
+  /// False if the response to this call cannot refer to the ledger.
+  static bool may_take(const wire::Call& call);
   static bool refers_to_ledger(const wire::Answer& response);
   /// Takes over a call whose response refers to the ledger.
   void take(TimePoint at, order::SubmitId id, GroupId group, const wire::Answer& response);
@@ -30,7 +32,8 @@ class LedgerRelay {
   std::vector<wire::Answer> run(Now now, host::NodeEffects& effects);
   /// Makes run() due if any call waits, so that it can time out.
   void tick() { is_due_ = !waiting_.empty(); }
-  /// Call it with each final response. The log index in it must be the sale's, not the ledger's.
+  /// Call it with the final response of each call that it may take. The log index in it must be the sale's, not the
+  /// ledger's.
   void finish(order::SubmitId id, wire::Answer& response);
 
  private:

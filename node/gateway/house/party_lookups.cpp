@@ -110,8 +110,7 @@ bool PartyLookups::pass_results(Now now, GroupId sale, Waiting& waiting, host::N
   return done != nullptr && done->verdict != sale::Verdict::busy;
 }
 
-bool PartyLookups::on_answer(order::SubmitId id, const wire::Answer& answer) {
-  if (!ids_.contains(id)) return false;
+void PartyLookups::on_answer(order::SubmitId id, const wire::Answer& answer) {
   for (auto& [command, waiting] : waiting_) {
     const auto query = std::ranges::find(waiting.queries, id, [](const auto& entry) { return entry.second.id; });
     if (query == waiting.queries.end()) continue;
@@ -120,7 +119,6 @@ bool PartyLookups::on_answer(order::SubmitId id, const wire::Answer& answer) {
     else
       waiting.queries.erase(query);
   }
-  return true;
 }
 
 }  // namespace gavel::gateway

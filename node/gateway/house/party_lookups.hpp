@@ -24,8 +24,7 @@ class PartyLookups {
                                   const DirectoryState* metadata, host::NodeEffects& effects);
   /// For a query to `group`. Returns nothing while a response is missing.
   std::optional<AccountLinks> links_of(Now now, GroupId group, const std::string& account, host::NodeEffects& effects);
-  /// Returns false if this is not the response to one of this object's queries.
-  bool on_answer(order::SubmitId id, const wire::Answer& answer);
+  void on_answer(order::SubmitId id, const wire::Answer& answer);
 
  private:
   static constexpr std::size_t kMostCommands = 1'024;

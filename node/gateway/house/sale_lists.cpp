@@ -35,13 +35,8 @@ std::optional<wire::Answer> SaleLists::take(Now now, BytesView routing_id, const
   const auto retry = [&call](std::string_view why) {
     return declined(call, wire::AnswerStatus::busy, std::string(why), LogIns::kMoment);
   };
-  if (wire::claimed_kind(call.body) == directory::AskSaleSummaries::kKind) {
-    directory::SaleSummaries all = summaries(now, effects);
-    // An older client rejects a field that it does not know.
-    if (!has(client.level, Feature::listed_pauses))
-      for (directory::SaleSummary& one : all.sales) one.paused = false;
-    return response_with(call.id, wire::encode_as<directory::Answer>(all));
-  }
+  if (wire::claimed_kind(call.body) == directory::AskSaleSummaries::kKind)
+    return response_with(call.id, wire::encode_as<directory::Answer>(summaries(now, effects)));
   if (waiting_.size() >= kMaxWaiting) return retry("too many requests are queued on this node");
   const auto [session, doubt] = client.log_in ? log_ins_.find(now, *client.log_in, effects) : LogIns::Found{};
   if (!doubt.empty()) return retry(doubt);

@@ -33,7 +33,6 @@ class SaleLists {
     Waiter waiter;
     wire::Answer response;
   };
-  static bool is_barrier(order::SubmitId id) { return RequestIds<Requester::sale_lists>::contains(id); }
   std::vector<Finished> on_barrier(order::SubmitId id, bool passed);
   /// Gives up on slow barriers. Their sales stay in the responses.
   std::vector<Finished> run(TimePoint at);

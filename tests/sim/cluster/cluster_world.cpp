@@ -233,7 +233,7 @@ void ClusterWorld::transfer(GroupId group, Uid to) {
   statistics.count(Fault::transfer);
   narrator.say(leader->uid, "is to hand group " + print(group) + " over to " + show(to));
   act_later(*leader, Duration(0), [this, leader, group, to](host::Node& it, host::NodeEffects& effects) {
-    const wire::Envelope envelope{"sim", {}, Uid{999}, {}};
+    const wire::Envelope envelope{"sim", {}, Uid{999}, {kLevel}};
     const auto routing = std::to_string(kClusterClients - 1) + ".operator";  // the answer finds nobody
     it.on_client_frame(now_at(*leader), routing, wire::seal(envelope, wire::Hello{ClientId{999}, "operator", false, 2}),
                        effects);

@@ -30,7 +30,6 @@ constexpr std::string_view kLegend =
 #   without a login   anonymous, expired login, operator, web server
 #   logged in         guest, bidder, bidder with an old login, seller, clerk, cashier, admin
 #   on the web        anonymous, bidder, admin through a web server of level 3
-#   old programs      anonymous at level 1, admin at level 2
 # Digests follow, each with the feature level from which it applies. A digest covers the verdict, the refusal code, the
 # rewritten body and the actor: for all users and several bodies, with and without a key and required accounts, in a
 # published, a draft and an archived sale. The line ends with all refusal codes that occur.
@@ -50,8 +49,7 @@ struct User {
 std::vector<std::vector<User>> user_columns() {
   return {{{}, {"expired"}, {"", Via::operator_key}, {"", Via::web_server}},
           {{"guest"}, {"ann"}, {"old"}, {"sid"}, {"clerk"}, {"cashier"}, {"boss"}},
-          {{"", Via::browser}, {"ann", Via::browser}, {"boss", Via::browser, 3}},
-          {{"", Via::client, 1}, {"boss", Via::client, 2}}};
+          {{"", Via::browser}, {"ann", Via::browser}, {"boss", Via::browser, 3}}};
 }
 
 template <class Message>
@@ -153,7 +151,6 @@ class Cluster {
                               wire::seal({"gavel", {}, {99}, {level}}, wire::FromClient(wire::Hello{{1}, "setup"})));
     for (const auto& service : kStandingServices)
       if (service.since <= level) send(kDirectoryGroup, directory::OpenStanding{std::string(service.name)});
-    if (level < 2) return;
     add_accounts();
     add_sales();
     // A node refuses an unknown login only after it has waited for it.

@@ -47,9 +47,7 @@ TEST_CASE("a connected client learns of a node that joins, once") {
   SmallWorld world;
   found_one(world);
   world.client_sends_bytes(1, "ann", wire::seal(wire::Envelope{"gavel", {}, {8}, {kLevel}}, wire::Hello{{8}, "ann"}));
-  world.client_sends_bytes(1, "old", wire::seal(wire::Envelope{"gavel", {}, {9}, {}}, wire::Hello{{9}, "old"}));
   REQUIRE(world.next<wire::Welcome>("ann"));
-  REQUIRE(world.next<wire::Welcome>("old"));
   world.start(2, false);
   const auto welcome = world.next<wire::Welcome>("ann");
   REQUIRE(welcome);
@@ -57,7 +55,6 @@ TEST_CASE("a connected client learns of a node that joins, once") {
         std::vector{world.node(1).setup().endpoints.client, world.node(2).setup().endpoints.client});
   world.kill(2);
   CHECK_FALSE(world.next<wire::Welcome>("ann"));
-  CHECK(world.received("old").empty());
 }
 
 TEST_CASE("another version or another cluster is refused by name") {

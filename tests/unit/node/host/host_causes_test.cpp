@@ -30,7 +30,7 @@ std::string cause_at(SmallWorld& world, std::uint64_t uid, GroupId group, wire::
       try_once(world, uid, client, host::asking(group, kind, shop ? asked(products::AskCategories{}) : Bytes()));
   if (!answer) return "no response";
   if (answer->status != wire::AnswerStatus::busy) return "served";
-  CHECK(wire::is_unavailable(*answer) == (level >= wire::kUnavailableSince));
+  CHECK(wire::is_unavailable(*answer));
   return answer->message;
 }
 
@@ -104,7 +104,7 @@ TEST_CASE("cause: a node that is to replace a replica of a sale without a quorum
   REQUIRE(members != sale.members);
   for (const Uid uid : members) {
     if (uid == sale.members[0] || uid == sale.members[1]) continue;
-    for (const Level level : {Level{2}, kLevel})
+    for (const Level level : {Level{3}, kLevel})
       CHECK_THAT(cause_at(world, uid.value, sale.group, wire::CallKind::query, level),
                  StartsWith("sale winter has no quorum: 2 of 4 replicas are up; start " +
                             either_of(sale.members[2], sale.members[3])));
@@ -124,7 +124,7 @@ TEST_CASE("cause: an auction without a quorum is named, also where its state nev
 }
 
 TEST_CASE("cause: a node that is cut off tells a waiting bid once, unless its client is older, and keeps the bid") {
-  const Level level = GENERATE(Level{2}, Level{3}, Level{4}, kLevel);
+  const Level level = GENERATE(Level{3}, Level{4}, kLevel);
   SmallWorld world;
   host::found_three(world);
   const GroupId group = host::start_auction(world, 1, 600s).group;
@@ -143,7 +143,7 @@ TEST_CASE("cause: a node that is cut off tells a waiting bid once, unless its cl
   world.at(1).cut_off = true;
   world.client_sends(1, "ann", bid);
   CHECK(statuses() == (is_told ? Statuses{wire::AnswerStatus::lost} : Statuses{}));
-  if (level >= wire::kUnavailableSince) CHECK(wire::is_unavailable(try_once(world, 1, "ann", bid).value()));
+  CHECK(wire::is_unavailable(try_once(world, 1, "ann", bid).value()));
 
   world.at(1).cut_off = false;
   CHECK(statuses() == (is_told ? Statuses{} : Statuses{wire::AnswerStatus::ok}));
@@ -172,9 +172,8 @@ TEST_CASE("cause: the metadata group and the built-in groups say that they have 
              StartsWith("the cluster's metadata group has no quorum: 1 of 3 replicas is up; start n2 or n3"));
   CHECK_THAT(cause_at(world, 1, market.wares),
              StartsWith("group shop/products has no quorum: 1 of 3 replicas is up; start n2 or n3"));
-  // Local reads need no quorum. A released client leaves a gateway only if that is silent, so its request still waits.
+  // Local reads need no quorum.
   CHECK(cause_at(world, 1, kDirectoryGroup, wire::CallKind::local) == "served");
-  CHECK(cause_at(world, 1, kDirectoryGroup, wire::CallKind::query, 2) == "no response");
 }
 
 TEST_CASE("cause: a gateway that forwards requests to the shop knows that the shop has no quorum") {

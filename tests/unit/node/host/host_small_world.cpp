@@ -4,6 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "common/hosting/front.hpp"
 #include "common/wire/envelope.hpp"
 #include "node/core/services.hpp"
 #include "tests/sim/pretended_hash.hpp"
@@ -73,7 +74,8 @@ bool SmallWorld::run_until(const std::function<bool()>& holds, Duration limit) {
 }
 
 void SmallWorld::client_sends(std::uint64_t uid, const std::string& client, const wire::FromClient& message) {
-  client_sends_bytes(uid, client, wire::seal(wire::Envelope{"gavel", {}, {99}, {}}, message));
+  client_sends_bytes(uid, client,
+                     wire::seal(wire::Envelope{"gavel", {}, {99}, {gateway::kOldestClientLevel}}, message));
 }
 
 void SmallWorld::client_sends_bytes(std::uint64_t uid, const std::string& client, const Bytes& frame) {

@@ -21,9 +21,9 @@ void restart(SmallWorld& world, std::uint64_t uid, const std::function<void(Node
   world.start(uid, false, change);
 }
 
-/// A client of that level, with or without a secret.
-void greet(SmallWorld& world, std::uint64_t uid, const std::string& client, Level level, const Bytes& secret) {
-  const wire::Envelope envelope{"gavel", {}, {99}, {level == kFirstLevel ? 0 : level}};
+/// A client with or without a secret.
+void greet(SmallWorld& world, std::uint64_t uid, const std::string& client, const Bytes& secret) {
+  const wire::Envelope envelope{"gavel", {}, {99}, {kLevel}};
   world.client_sends_bytes(uid, client, wire::seal(envelope, wire::Hello{{8}, client}));
   if (!secret.empty()) world.client_sends_bytes(uid, client, wire::seal(envelope, wire::Credential{secret}));
 }
@@ -139,7 +139,7 @@ TEST_CASE("a session serves only who opened it, and whoever has no secret goes o
   SmallWorld world;
   found_three(world);
   const auto auction = start_auction(world, 1, 600s);
-  greet(world, 1, "ann", kLevel, Bytes(16, 'a'));
+  greet(world, 1, "ann", Bytes(16, 'a'));
   const auto session = world.open_session(1, "ann", auction.group);
   const auto bid = [&](std::uint64_t uid, const std::string& client, SessionId under, std::uint64_t number) {
     return world.call(uid, client,
@@ -147,19 +147,19 @@ TEST_CASE("a session serves only who opened it, and whoever has no secret goes o
   };
   CHECK(bid(1, "ann", session, 1).status == wire::AnswerStatus::ok);
 
-  greet(world, 2, "eve", kLevel, Bytes(16, 'e'));
-  greet(world, 3, "released", kFirstLevel, {});
-  for (const auto& [uid, client] : {std::pair{2, "eve"}, std::pair{3, "released"}}) {
+  greet(world, 2, "eve", Bytes(16, 'e'));
+  greet(world, 3, "no secret", {});
+  for (const auto& [uid, client] : {std::pair{2, "eve"}, std::pair{3, "no secret"}}) {
     const auto answer = bid(static_cast<std::uint64_t>(uid), client, session, 4'000'000'000);
     CHECK(answer.status == wire::AnswerStatus::malformed);
     CHECK(answer.message.starts_with("that session belongs to another client; open a new session"));
   }
   CHECK(bid(1, "ann", session, 2).status == wire::AnswerStatus::ok);
-  greet(world, 3, "ann elsewhere", kLevel, Bytes(16, 'a'));
+  greet(world, 3, "ann elsewhere", Bytes(16, 'a'));
   CHECK(bid(3, "ann elsewhere", session, 3).status == wire::AnswerStatus::ok);
 
-  const auto open = world.open_session(3, "released", auction.group);
-  CHECK(bid(3, "released", open, 4).status == wire::AnswerStatus::ok);
+  const auto open = world.open_session(3, "no secret", auction.group);
+  CHECK(bid(3, "no secret", open, 4).status == wire::AnswerStatus::ok);
 }
 
 }  // namespace gavel::host

@@ -343,7 +343,7 @@ TEST_CASE("the upgrade changes no document, and lists the links that rest on a n
   room.bill_and_settle();
   const auto as_released = [&room] {
     Bytes page = room.ledger->query(wire::encode_as<ledger::Question>(ledger::AskDocuments{}));
-    gateway::fit_documents_to_level(page, 3);
+    gateway::fit_reply_to_level(page, 3);
     return page;
   };
   const Bytes before = as_released();
@@ -452,7 +452,7 @@ TEST_CASE("an extra line and an agreement without a key do not pass to a namesak
   CHECK(room.bill_and_settle() == (are_namesakes ? Totals{100, 100} : Totals{107, 50}));
 
   Bytes entries = room.ledger->query(wire::encode_as<ledger::OfficeQuestion>(ledger::AskSaleEntries{"winter"}));
-  gateway::fit_documents_to_level(entries, 3);
+  gateway::fit_reply_to_level(entries, 3);
   CHECK(wire::decode_any<ledger::OfficeAnswer>(entries, 3).has_value());
 }
 

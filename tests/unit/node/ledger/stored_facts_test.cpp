@@ -119,7 +119,7 @@ TEST_CASE("a payout run of a closed day moves to the first open day, unless staf
   Bytes reply = room.to_ledger(wire::encode_as<payouts::Command>(payouts::ConfirmPayoutRun{1}));
   CHECK(std::get<payouts::PayoutRun>(wire::decode_any<payouts::Reply>(reply).value()).moved_to == "2027-01-01");
   CHECK(room.last_row_of(2) == room.day(15) + std::chrono::hours(12));
-  gateway::fit_documents_to_level(reply, 6);
+  gateway::fit_reply_to_level(reply, 6);
   CHECK(wire::decode_any<payouts::Reply>(reply, 6).has_value());
 }
 
@@ -222,7 +222,7 @@ TEST_CASE("a client of level 6 can read waiting lots' settlements and terms with
   Bytes documents = room.ledger->query(wire::encode_as<ledger::Question>(ledger::AskDocuments{}));
   Bytes terms = room.ledger->query(wire::encode_as<ledger::OfficeQuestion>(ledger::AskStandingTerms{}));
   CHECK(!wire::decode_any<ledger::Answer>(documents, 6).has_value());
-  for (Bytes* response : {&documents, &terms}) gateway::fit_documents_to_level(*response, 6);
+  for (Bytes* response : {&documents, &terms}) gateway::fit_reply_to_level(*response, 6);
   CHECK(wire::decode_any<ledger::Answer>(documents, 6).has_value());
   CHECK(wire::decode_any<ledger::OfficeAnswer>(terms, 6).has_value());
 }
