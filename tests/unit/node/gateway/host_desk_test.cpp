@@ -99,7 +99,7 @@ TEST_CASE("what only nodes may say to the marketplace is refused, and so is what
   const auto before = market.world.node(1).replica(market.people)->digest();
   const auto is_refused = [&](wire::Call call) {
     const auto answer = market.world.call(1, "eve", std::move(call));
-    return answer.status == wire::AnswerStatus::malformed && answer.body.empty() &&
+    return answer.status == wire::AnswerStatus::forbidden && answer.body.empty() &&
            answer.message == "an internal message needs one of the cluster's own nodes";
   };
   for (const Bytes& body :
