@@ -1,28 +1,23 @@
 #include "tools/bench/cluster/own_cluster.hpp"
 
-#include <arpa/inet.h>
-#include <netinet/in.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <csignal>
 #include <fstream>
-#include <functional>
 #include <nlohmann/json.hpp>
-#include <sstream>
 #include <string_view>
-#include <thread>
 
 #include "client/print/advice.hpp"
 #include "client/print/failure.hpp"
 #include "client/remote/cluster.hpp"
-#include "client/remote/connection.hpp"
-#include "common/base/random.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_file.hpp"
 #include "tools/bench/cluster/build_warning.hpp"
 #include "tools/bench/cluster/ended_clusters.hpp"
+#include "tools/bench/cluster/folder.hpp"
+#include "tools/bench/cluster/ports.hpp"
+#include "tools/bench/cluster/status.hpp"
+#include "tools/bench/cluster/waiting.hpp"
+#include "tools/bench/report/files.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -32,42 +27,9 @@ namespace fs = std::filesystem;
 constexpr Duration kToServe = 15s;
 constexpr Duration kToEnd = 3s;
 
-/// A UDP port below the ephemeral ones on which nobody listens now.
-std::uint16_t free_beacon_port(Random& random) {
-  for (int attempt = 0; attempt < 200; ++attempt) {
-    const auto port = static_cast<std::uint16_t>(random.between(20'000, 29'999));
-    const int probe = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(port);
-    const bool free = ::bind(probe, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-    ::close(probe);
-    if (free) return port;
-  }
-  cli::fail_with(cli::Exit::internal, "no free UDP port between 20000 and 30000 for discovery");
-}
-
-std::string node_program(const std::string& given) {
-  const fs::path path =
-      given.empty() ? fs::read_symlink("/proc/self/exe").parent_path() / "gavel-node" : fs::path(given);
-  if (::access(path.c_str(), X_OK) != 0)
-    cli::fail_with(cli::Exit::usage,
-                   "cannot find " + path.string() + "; set the path of gavel-node with --node-program");
-  return path;
-}
-
 std::string written(const fs::path& file, const keys::Key& key) {
   if (const auto done = keys::write_key(file, key); !done) cli::fail_with(cli::Exit::internal, done.error().message);
   return file;
-}
-
-void wait_until(const std::string& what, Duration patience, const std::function<bool()>& condition) {
-  const TimePoint end = bus::steady_now() + patience;
-  while (!condition()) {
-    if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
-    if (bus::steady_now() >= end) cli::fail_with(cli::Exit::no_quorum, "timed out waiting until " + what);
-    std::this_thread::sleep_for(10ms);
-  }
 }
 
 /// What the process wrote of where it listens; nothing before.
@@ -90,18 +52,12 @@ std::string serves_at(const fs::path& data, pid_t process) {
 
 }  // namespace
 
-fs::path fresh_directory(const std::string& place) {
-  std::string path = (place.empty() ? fs::temp_directory_path() : fs::path(place)) / "gavel-bench.XXXXXX";
-  if (::mkdtemp(path.data()) == nullptr)
-    cli::fail_with(cli::Exit::usage, "cannot create a directory in " + fs::path(path).parent_path().string());
-  return path;
-}
-
 OwnCluster::OwnCluster(OwnClusterOptions options) : options_(std::move(options)) {
-  Random random(bus::random_seed());
-  options_.program = node_program(options_.program);
-  name_ = "bench-" + std::to_string(random.next() % 1'000'000'000);
-  beacon_port_ = free_beacon_port(random);
+  options_.program =
+      require_program(options_.program.empty() ? own_directory() / "gavel-node" : fs::path(options_.program),
+                      "set the path of gavel-node with --node-program");
+  name_ = "bench-" + std::to_string(bus::random_seed() % 1'000'000'000);
+  beacon_port_ = free_beacon_port();
   directory_ = fresh_directory(options_.place);
   try {
     if (options_.draws_key)
@@ -123,23 +79,22 @@ OwnCluster::OwnCluster(OwnClusterOptions options) : options_(std::move(options))
 
 OwnCluster::~OwnCluster() { end_all(); }
 
-std::string OwnCluster::program_beside(const char* name) const {
-  const fs::path program = fs::path(options_.program).parent_path() / name;
-  if (::access(program.c_str(), X_OK) != 0)
-    cli::fail_with(cli::Exit::usage, "cannot find " + program.string() + "; run `make build`");
-  return program;
+std::unique_ptr<Process> OwnCluster::launch_server(const std::string& name, keys::Holder holder,
+                                                   std::vector<std::string> command) const {
+  const auto program =
+      require_program(fs::path(options_.program).replace_filename("gavel-" + name), "run `make build`");
+  command.insert(command.begin(), {program, "--cluster", name_});
+  if (const auto house = keys::read_key(options_.key); house && house->key.holder == keys::Holder::nodes)
+    command.push_back("--key=" + written(directory_ / (name + ".key"), keys::share_of(house->key, holder)));
+  return std::make_unique<Process>(ProcessOptions{std::move(command), log_of(name)});
 }
 
 OwnCluster::Web OwnCluster::launch_web() {
-  std::vector<std::string> command{program_beside("gavel-web"), "--cluster", name_,        "--node",
-                                   nodes_.front().address,      "--listen",  "127.0.0.1:0"};
-  if (const auto house = keys::read_key(options_.key); house && house->key.holder == keys::Holder::nodes)
-    command.push_back("--key=" + written(directory_ / "web.key", keys::share_of(house->key, keys::Holder::web)));
-  web_ = std::make_unique<NodeProcess>(command, directory_ / "web.log");
+  web_ = launch_server("web", keys::Holder::web, {"--node", nodes_.front().address, "--listen", "127.0.0.1:0"});
   constexpr std::string_view kAt = "http://127.0.0.1:";
   std::string said;
-  wait_until("gavel-web listens", kToServe, [&] {
-    said = last_lines("web");
+  wait_or_fail("gavel-web listens", kToServe, [&] {
+    said = last_lines(log_of("web"));
     if (!web_->alive()) cli::fail_with(cli::Exit::internal, "gavel-web exited:" + said);
     return said.find(kAt) != std::string::npos;
   });
@@ -148,15 +103,12 @@ OwnCluster::Web OwnCluster::launch_web() {
 
 std::string OwnCluster::launch_payment() {
   const fs::path data = directory_ / "payment";
-  std::vector<std::string> command{
-      program_beside("gavel-payment"), "--data-dir", data, "--cluster", name_, "--listen", "127.0.0.1",
-      "--provider=simulator"};
-  if (const auto house = keys::read_key(options_.key); house && house->key.holder == keys::Holder::nodes)
-    command.push_back("--key=" + written(directory_ / "pay.key", keys::share_of(house->key, keys::Holder::payments)));
-  payment_ = std::make_unique<NodeProcess>(command, directory_ / "payment.log");
+  payment_ = launch_server("payment", keys::Holder::payments,
+                           {"--data-dir", data, "--listen", "127.0.0.1", "--provider=simulator"});
   nlohmann::json card;
-  wait_until("the payment service listens", kToServe, [&] {
-    if (!payment_->alive()) cli::fail_with(cli::Exit::internal, "gavel-payment exited:" + last_lines("payment"));
+  wait_or_fail("the payment service listens", kToServe, [&] {
+    if (!payment_->alive())
+      cli::fail_with(cli::Exit::internal, "gavel-payment exited:" + last_lines(log_of("payment")));
     card = card_of(data / "payment.json", payment_->pid());
     return !card.is_null();
   });
@@ -188,7 +140,7 @@ void OwnCluster::launch(Node& node, bool founds) {
   if (const auto share = share_of_processors(node); !share.empty())
     command.insert(command.end(), {"--cpus", bus::print(share)});
   command.insert(command.end(), options_.extra.begin(), options_.extra.end());
-  node.process = std::make_unique<NodeProcess>(command, directory_ / (node.name + ".log"));
+  node.process = std::make_unique<Process>(ProcessOptions{command, log_of(node.name)});
 }
 
 /// Empty: any. Whoever gives nodes an option of the same name has the say.
@@ -198,21 +150,10 @@ bus::Processors OwnCluster::share_of_processors(const Node& node) const {
   return bus::share_of(bus::usable_processors(), static_cast<std::size_t>(&node - nodes_.data()), options_.nodes);
 }
 
-std::string OwnCluster::last_lines(const std::string& name) const {
-  std::ifstream log(directory_ / (name + ".log"));
-  std::vector<std::string> lines;
-  for (std::string line; std::getline(log, line);) lines.push_back(line);
-  constexpr std::size_t kShown = 5;
-  std::string last;
-  for (std::size_t i = lines.size() < kShown ? 0 : lines.size() - kShown; i < lines.size(); ++i)
-    last += "\n  " + lines[i];
-  return last;
-}
-
 void OwnCluster::wait_serving(Node& node) {
-  wait_until(node.name + " is ready", kToServe, [&] {
+  wait_or_fail(node.name + " is ready", kToServe, [&] {
     if (!node.process->alive()) {
-      const std::string said = last_lines(node.name);
+      const std::string said = last_lines(log_of(node.name));
       cli::fail_with(cli::Exit::internal, node.name + " (" + options_.program + ") exited during startup" +
                                               (said.empty() ? " with no output: is it a gavel-node?" : ":" + said));
     }
@@ -223,15 +164,11 @@ void OwnCluster::wait_serving(Node& node) {
 
 void OwnCluster::wait_joined() {
   cli::Connection connection(settings({}), "tcp://" + nodes_.front().address);
-  wait_until("all nodes are voters in the metadata group", kToServe, [&] {
-    const auto outcome = connection.status();
-    const auto report = outcome.kind == client::OutcomeKind::ok ? wire::decode<wire::StatusReport>(outcome.body)
-                                                                : Result<wire::StatusReport>(fail(outcome.message));
-    if (!report) return false;
-    warn_of_quick_build(report->version);
-    for (const auto& group : report->groups)
-      if (group.group == kDirectoryGroup) return group.config.voters.size() == std::min<std::size_t>(nodes_.size(), 7);
-    return false;
+  wait_or_fail("all nodes are voters in the metadata group", kToServe, [&] {
+    const auto report = status_of(connection);
+    if (report) warn_of_quick_build(report->version);
+    const auto* metadata = group_in(report, kDirectoryGroup);
+    return metadata != nullptr && metadata->config.voters.size() == std::min<std::size_t>(nodes_.size(), 7);
   });
 }
 
@@ -277,7 +214,7 @@ void OwnCluster::end_all() {
     if (node.process) node.process->ask_to_end();
   const TimePoint until = bus::steady_now() + kToEnd;
   for (Node& node : nodes_)
-    if (node.process && !node.process->wait_gone(until)) node.process->kill();
+    if (node.process) node.process->kill(until - bus::steady_now());
   nodes_.clear();
   payment_.reset();
   if (!options_.keep) EndedClusters::of_this_run().add(directory_);

@@ -11,7 +11,8 @@
 
 #include "client/print/settings.hpp"
 #include "common/bus/processors.hpp"
-#include "tools/bench/cluster/node_process.hpp"
+#include "common/keys/key.hpp"
+#include "tools/bench/cluster/process.hpp"
 
 namespace gavel::bench {
 
@@ -38,9 +39,6 @@ struct OwnClusterOptions {
   /// The failure domain of each node. Empty if the nodes have no labels.
   std::vector<std::string> domains = {};
 };
-
-/// Creates a directory in `place`, or else in the system's temporary directory. Throws cli::Failure.
-std::filesystem::path fresh_directory(const std::string& place);
 
 class OwnCluster {
  public:
@@ -76,31 +74,32 @@ class OwnCluster {
   };
   /// A gavel-web beside the nodes; returns when it listens.
   Web launch_web();
+  /// Starts gavel-NAME from the nodes' directory, with its share of the cluster key.
+  std::unique_ptr<Process> launch_server(const std::string& name, keys::Holder holder,
+                                         std::vector<std::string> command) const;
 
  private:
   struct Node {
     std::string name;
     std::filesystem::path data;
     std::string address;  ///< "127.0.0.1:port", once it serves
-    std::unique_ptr<NodeProcess> process;
+    std::unique_ptr<Process> process;
   };
   /// Where it listens.
   std::string launch_payment();
-  std::string program_beside(const char* name) const;
   void launch(Node& node, bool founds);
   void wait_serving(Node& node);
   void wait_joined();
   bus::Processors share_of_processors(const Node& node) const;
-  /// Of what the node, or the payment service, printed.
-  std::string last_lines(const std::string& name) const;
+  std::string log_of(const std::string& name) const { return directory_ / (name + ".log"); }
   void end_all();
 
   OwnClusterOptions options_;
   std::string name_;
   std::uint16_t beacon_port_;
   std::filesystem::path directory_;
-  std::unique_ptr<NodeProcess> payment_;
-  std::unique_ptr<NodeProcess> web_;
+  std::unique_ptr<Process> payment_;
+  std::unique_ptr<Process> web_;
   std::vector<Node> nodes_;
 };
 

@@ -1,11 +1,12 @@
 #include "tools/bench/cluster/target.hpp"
 
-#include <algorithm>
 #include <utility>
 
-#include "client/remote/connection.hpp"
+#include "client/remote/pass.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/bench/cluster/build_warning.hpp"
+#include "tools/bench/cluster/status.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -44,6 +45,13 @@ Target::Target(const TargetOptions& options)
 
 std::vector<pid_t> Target::pids() const { return own_ ? own_->pids() : pids_; }
 
+std::vector<pid_t> Target::required_pids() const {
+  if (pids().empty())
+    cli::fail_with(cli::Exit::usage,
+                   "cannot measure the nodes without their process IDs; pass --pid or use a temporary cluster");
+  return pids();
+}
+
 std::vector<std::string> Target::gateways() {
   std::vector<std::string> all;
   for (const auto& node : cli::need(cluster_->nodes_now()))
@@ -52,12 +60,21 @@ std::vector<std::string> Target::gateways() {
   return all;
 }
 
+CrowdOptions Target::crowd(const std::string& name, std::size_t clients) {
+  return {.cluster = settings_.cluster,
+          .gateways = gateways(),
+          .clients = clients,
+          .timeout = settings_.timeout,
+          .name = name,
+          .pass = cli::pass_for(settings_)};
+}
+
 directory::NodeRecord Target::leader_of(GroupId group, const std::string& name) {
   const TimePoint give_up = bus::steady_now() + 10s;
   do {
     for (const auto& node : cli::need(cluster_->nodes_now()))
       if (node.life == directory::Life::up && leads(node, group)) return node;
-    if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
+    stop_if_interrupted();
   } while (bus::steady_now() < give_up);
   cli::fail_with(cli::Exit::no_quorum, name + " has no leader; check `gavel health`");
 }
@@ -66,12 +83,9 @@ bool Target::leads(const directory::NodeRecord& node, GroupId group) const {
   cli::Settings brief = settings_;
   brief.timeout = 1s;
   cli::Connection connection(brief, client_endpoint(node));
-  const auto outcome = connection.status();
-  if (outcome.kind != client::OutcomeKind::ok) return false;
-  const auto report = wire::decode<wire::StatusReport>(outcome.body);
-  return report && std::any_of(report->groups.begin(), report->groups.end(), [group](const auto& hosted) {
-           return hosted.group == group && hosted.role == wire::Role::leader;
-         });
+  const auto report = status_of(connection);
+  const auto* hosted = group_in(report, group);
+  return hosted != nullptr && hosted->role == wire::Role::leader;
 }
 
 void Target::inject(const std::string& endpoint, const wire::SetFaults& faults) const {
@@ -87,12 +101,17 @@ std::string Target::client_endpoint(const directory::NodeRecord& node) const {
   return index ? own_->endpoint(*index) : node.endpoints.client;
 }
 
-directory::Auction make_auction(cli::Cluster& cluster, Duration length, wire::Policy policy) {
+directory::AddItem measured_item() {
   directory::AddItem item;
   item.title = "measured by gavel-bench";
   item.seller = "gavel-bench-seller";
   item.start_price = {100, {}};
   item.increment = {1, {}};
+  return item;
+}
+
+directory::Auction make_auction(cli::Cluster& cluster, Duration length, wire::Policy policy) {
+  const directory::AddItem item = measured_item();
   directory::StartAuction start;
   start.item = cli::need(cluster.add(item)).id;
   start.duration = length;

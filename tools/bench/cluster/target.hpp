@@ -9,6 +9,7 @@
 #include "client/print/advice.hpp"
 #include "client/remote/cluster.hpp"
 #include "tools/bench/cluster/own_cluster.hpp"
+#include "tools/bench/load/crowd.hpp"
 
 namespace gavel::bench {
 
@@ -34,8 +35,12 @@ class Target {
   OwnCluster* own() { return own_.get(); }
   /// Of its nodes, as far as they are known.
   std::vector<pid_t> pids() const;
+  /// The same, but throws cli::Failure{usage} if none is known.
+  std::vector<pid_t> required_pids() const;
   /// Client endpoints of all nodes that are up.
   std::vector<std::string> gateways();
+  /// Clients that are spread over those gateways. Call it for each load, because a restarted node has a new address.
+  CrowdOptions crowd(const std::string& name, std::size_t clients);
   /// The node that says that it leads the group: what the directory has may be what it expected. Throws cli::Failure
   /// if there is none for ten seconds; `name` is for people.
   directory::NodeRecord leader_of(GroupId group, const std::string& name);
@@ -54,6 +59,7 @@ class Target {
   std::unique_ptr<cli::Cluster> cluster_;
 };
 
+directory::AddItem measured_item();
 /// A new item, and an auction of it that runs so long; returns when it takes bids.
 directory::Auction make_auction(cli::Cluster& cluster, Duration length, wire::Policy policy);
 std::vector<directory::Auction> make_auctions(cli::Cluster& cluster, std::size_t count, Duration length,

@@ -1,6 +1,6 @@
 // https and rush: the path that bidders take, through gavel-web with logins and e-mail.
+#include "client/print/times.hpp"
 #include "tools/bench/commands/commands.hpp"
-#include "tools/bench/figures/median.hpp"
 #include "tools/bench/site/closing_rush.hpp"
 #include "tools/bench/site/request_costs.hpp"
 
@@ -26,7 +26,7 @@ struct HttpsTyped {
   std::string against;
   std::size_t runs = 5;
   std::size_t connections = 256;
-  std::string length = "6s";
+  Duration length = 6s;
 };
 
 struct RushTyped {
@@ -34,32 +34,19 @@ struct RushTyped {
   std::size_t viewers = 0;
   std::size_t per_address = 1;
   std::size_t rate = 200;
-  std::string length = "60s";
+  Duration length = 60s;
   bool strict = false;
 };
 
 cli::Exit measure_https(const Context& context, const HttpsTyped& typed) {
-  const Duration length = length_option("--for", typed.length);
+  context.refuse_running_cluster("https starts temporary clusters");
   const auto measure = [&](std::size_t run, bool today) {
-    context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) + (today ? "" : ", older version"));
+    context.say(run_of(run, typed.runs) + (today ? "" : ", older version"));
     return measure_request_costs(
         {context.target, today ? typed.site.programs : typed.against, typed.site.bidders, 0, typed.site.caddy},
-        typed.connections, length);
+        typed.connections, typed.length);
   };
-  if (!typed.against.empty()) {
-    context.show({compare_in_turns("https", {"released", "RELEASED"}, {"today", "TODAY"}, typed.runs, measure)});
-    return cli::Exit::ok;
-  }
-  NamedFigures last;
-  std::map<std::string, std::vector<double>> values;
-  for (std::size_t run = 1; run <= typed.runs; ++run) {
-    last = measure(run, true);
-    for (const auto& [what, value] : last) values[what].push_back(value);
-  }
-  cli::Section section{"https", {{"what", "WHAT"}, {"today", "MEDIAN"}}, {}, ""};
-  for (const auto& [what, value] : last)
-    section.rows.push_back({{"what", what}, {"today", rounded(median(values[what]))}});
-  context.show({section});
+  context.show({measure_versions("https", !typed.against.empty(), typed.runs, measure)});
   return cli::Exit::ok;
 }
 
@@ -98,34 +85,30 @@ cli::Row rush_row(const RushFigures& rush, Duration length) {
 }
 
 cli::Exit measure_rush(const Context& context, const RushTyped& typed) {
-  const Duration length = length_option("--for", typed.length);
+  context.refuse_running_cluster("rush starts a temporary cluster");
   const std::size_t bidders = typed.site.bidders;
   const auto rate = static_cast<std::int64_t>(typed.rate);
-  if (length > 1h) cli::fail_with(cli::Exit::usage, "--for: the duration must not exceed 1h");
-  if (!has_enough_bidders(bidders, rate, length))
+  if (!has_enough_bidders(bidders, rate, typed.length))
     cli::fail_with(cli::Exit::usage, "too few bidders for that many bids; raise --bidders, or lower --rate or --for");
   context.say("signing up " + std::to_string(bidders) + " bidders");
   BidderSite site({context.target, typed.site.programs, bidders, (bidders + typed.per_address - 1) / typed.per_address,
                    typed.site.caddy});
-  context.say("bidding for " + typed.length);
-  const RushFigures rush = measure_closing_rush(site, typed.viewers, rate, length);
+  context.say("bidding for " + cli::print(typed.length));
+  const RushFigures rush = measure_closing_rush(site, typed.viewers, rate, typed.length);
   if (!rush.first_refusal.empty()) context.say("the first refusal was " + cli::harmless(rush.first_refusal));
-  cli::Section section{"rush",
-                       {{"bids", "BIDS"},
-                        {"p50_ms", "P50 ms"},
-                        {"p99_ms", "P99 ms"},
-                        {"max_ms", "MAX ms"},
-                        {"limited", "LIMITED"},
-                        {"failed", "FAILED"},
-                        {"outbid", "OUTBID"},
-                        {"mailed", "MAILED"},
-                        {"mail_p50_s", "MAIL P50 s"},
-                        {"mail_max_s", "MAIL MAX s"},
-                        {"mbit_per_s", "MBIT/S"},
-                        {"price_p99_ms", "PRICE P99 ms"}},
-                       {},
-                       ""};
-  section.rows.push_back(rush_row(rush, length));
+  auto section = table("rush", {{"bids", "BIDS"},
+                                {"p50_ms", "P50 ms"},
+                                {"p99_ms", "P99 ms"},
+                                {"max_ms", "MAX ms"},
+                                {"limited", "LIMITED"},
+                                {"failed", "FAILED"},
+                                {"outbid", "OUTBID"},
+                                {"mailed", "MAILED"},
+                                {"mail_p50_s", "MAIL P50 s"},
+                                {"mail_max_s", "MAIL MAX s"},
+                                {"mbit_per_s", "MBIT/S"},
+                                {"price_p99_ms", "PRICE P99 ms"}});
+  section.rows.push_back(rush_row(rush, typed.length));
   context.show({section});
   if (!typed.strict) return cli::Exit::ok;
   if (rush.bids.percentile(99) > 100ms)
@@ -136,23 +119,11 @@ cli::Exit measure_rush(const Context& context, const RushTyped& typed) {
   return cli::Exit::ok;
 }
 
-void add_bounded_count(args::Command& command, const char* name, std::size_t& value, int least, int most,
-                       const char* help) {
-  command.add_option(name, value, help)
-      ->check(args::Range(least, most).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-}
-
-void add_site_options(args::Command& command, Context& context, SiteOptions& site, std::string& length) {
-  add_bounded_count(command, "--bidders", site.bidders, 4, 9000, "Log in N bidders");
-  command.add_option("--for", length, "Place bids for this long")->capture_default_str()->type_name("DURATION");
+void add_site_options(args::Command& command, Context& context, SiteOptions& site) {
+  add_number(command, "--bidders", site.bidders, 4, 9000, "Log in N bidders");
   command.add_option("--programs", site.programs, "Run the servers in this directory (default: that of gavel-bench)")
       ->type_name("DIR");
-  command
-      .add_option("--dir", context.target.own.place,
-                  "Store the data in this directory (default: the system's temporary directory)")
-      ->type_name("DIR");
+  add_dir_option(command, context.target.own.place);
   command.add_flag("--caddy", site.caddy, "Send all requests through Caddy, as gavel serve --domain does");
   command.add_flag("--keep", context.target.own.keep, "Keep the data and logs after the run");
 }
@@ -160,29 +131,25 @@ void add_site_options(args::Command& command, Context& context, SiteOptions& sit
 }  // namespace
 
 void add_https_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("https", kHttpsAbout);
-  auto typed = std::make_shared<HttpsTyped>();
-  command->add_option("--against", typed->against, "Compare with the servers in this directory, in turns")
+  auto [command, typed] = add_command(app, context, "https", kHttpsAbout, measure_https);
+  command.add_option("--against", typed.against, "Compare with the servers in this directory, in turns")
       ->type_name("DIR");
-  add_bounded_count(*command, "--runs", typed->runs, 1, 1000, "Repeat each measurement N times and report the medians");
-  add_bounded_count(*command, "--connections", typed->connections, 1, 500, "Keep N requests in flight");
-  add_site_options(*command, context, typed->site, typed->length);
-  command->callback(
-      [&context, typed] { context.action = [&context, typed] { return measure_https(context, *typed); }; });
+  add_number(command, "--runs", typed.runs, 1, 1000, "Repeat each measurement N times and report the medians");
+  add_number(command, "--connections", typed.connections, 1, 500, "Keep N requests in flight");
+  add_duration(command, "--for", typed.length, "Place bids for this long");
+  add_site_options(command, context, typed.site);
 }
 
 void add_rush_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("rush", kRushAbout);
-  auto typed = std::make_shared<RushTyped>();
-  add_bounded_count(*command, "--rate", typed->rate, 1, 2000, "Place N bids per second");
-  add_bounded_count(*command, "--viewers", typed->viewers, 0, 15000, "Add N visitors who only watch");
-  add_bounded_count(*command, "--per-address", typed->per_address, 1, 200, "Let N bidders share each IP address");
-  command->add_flag(
-      "--strict", typed->strict,
+  auto [command, typed] = add_command(app, context, "rush", kRushAbout, measure_rush);
+  add_number(command, "--rate", typed.rate, 1, 2000, "Place N bids per second");
+  add_number(command, "--viewers", typed.viewers, 0, 15000, "Add N visitors who only watch");
+  add_number(command, "--per-address", typed.per_address, 1, 200, "Let N bidders share each IP address");
+  command.add_flag(
+      "--strict", typed.strict,
       "Exit with code 3 if the p99 exceeds 100 ms, a request is refused, or a first outbid message takes over 10 s");
-  add_site_options(*command, context, typed->site, typed->length);
-  command->callback(
-      [&context, typed] { context.action = [&context, typed] { return measure_rush(context, *typed); }; });
+  add_duration(command, "--for", typed.length, "Place bids for this long", 1us, 1h);
+  add_site_options(command, context, typed.site);
 }
 
 }  // namespace gavel::bench

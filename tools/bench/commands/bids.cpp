@@ -1,7 +1,4 @@
 // bids: from a bidder's command to the answer that a majority holds it; once, or over a sweep of rates.
-#include <unistd.h>
-
-#include "client/print/paint.hpp"
 #include "tools/bench/commands/commands.hpp"
 #include "tools/bench/commands/load_options.hpp"
 #include "tools/bench/load/sweep.hpp"
@@ -63,20 +60,23 @@ std::vector<SweepPoint> sweep(const Context& context, const BidsTyped& typed, co
   return points;
 }
 
-void show_plot(const Context& context, const BidsTyped& typed, const std::vector<SweepPoint>& points) {
-  const Plot plot = latency_plot("bids: latency over load", points);
-  if (!typed.plot.empty()) write_file(typed.plot, svg(plot));
-  const auto columns = cli::terminal_extent(STDOUT_FILENO).columns;
-  context.output().text("\n" + text(plot, columns > 0 ? columns : 100, 16));
+void check_together(const BidsTyped& typed) {
+  if (!typed.plot.empty() && typed.sweep.empty())
+    cli::fail_with(cli::Exit::usage, "--plot requires --sweep RATES or --sweep auto");
+  if (typed.sweep.empty()) return;
+  if (const auto rates = parse_rates(typed.sweep); !rates)
+    cli::fail_with(cli::Exit::usage, "--sweep: " + rates.error().message);
+  if (typed.load.rate > 0) cli::fail_with(cli::Exit::usage, "--sweep and --rate cannot be combined; choose one");
 }
 
 cli::Exit bids(const Context& context, const BidsTyped& typed) {
+  check_together(typed);
   const BidsOptions options = understand(typed.load);
   if (!typed.plot.empty()) check_writable("--plot", typed.plot);
   Target target(context.target);
   context.say("the cluster is ready");
   BidsRun run(target, options);
-  run.say = [&context](const std::string& text) { context.say(text); };
+  run.say = context.progress();
   std::vector<cli::Row> rows;
   const auto tell = [&](const LoadOptions& load, const Measured& measured) {
     rows.push_back(head(context, options, load, run.body_size()));
@@ -98,36 +98,23 @@ cli::Exit bids(const Context& context, const BidsTyped& typed) {
   std::vector<cli::Column> columns{{"in_flight", "IN FLIGHT"}, {"rate", "RATE"}};
   for (auto& column : measured_columns()) columns.push_back(column);
   context.show({{"bids", columns, rows, ""}});
-  if (!points.empty()) show_plot(context, typed, points);
+  if (points.empty()) return cli::Exit::ok;
+  const Plot plot = latency_plot("bids: latency over load", points);
+  if (!typed.plot.empty()) write_file(typed.plot, svg(plot));
+  context.draw(plot);
   return cli::Exit::ok;
-}
-
-void check_together(const BidsTyped& typed) {
-  if (!typed.plot.empty() && typed.sweep.empty())
-    cli::fail_with(cli::Exit::usage, "--plot requires --sweep RATES or --sweep auto");
-  if (typed.sweep.empty()) return;
-  if (const auto rates = parse_rates(typed.sweep); !rates)
-    cli::fail_with(cli::Exit::usage, "--sweep: " + rates.error().message);
-  if (typed.load.rate > 0) cli::fail_with(cli::Exit::usage, "--sweep and --rate cannot be combined; choose one");
 }
 
 }  // namespace
 
 void add_bids_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("bids", kBidsAbout);
-  auto typed = std::make_shared<BidsTyped>();
-  add_load_options(*command, typed->load);
-  add_bid_options(*command, typed->load);
-  command->add_option("--sweep", typed->sweep, "Measure at each of these rates (1000,2000,5000), or auto")
+  auto [command, typed] = add_command(app, context, "bids", kBidsAbout, bids);
+  add_load_options(command, typed.load);
+  add_bid_options(command, typed.load);
+  command.add_option("--sweep", typed.sweep, "Measure at each of these rates (1000,2000,5000), or auto")
       ->type_name("RATES");
-  command->add_option("--plot", typed->plot, "Write an SVG chart of latency against load")->type_name("FILE");
-  add_cluster_options(*command, context, 3);
-  command->callback([&context, typed] {
-    context.action = [&context, typed] {
-      check_together(*typed);
-      return bids(context, *typed);
-    };
-  });
+  command.add_option("--plot", typed.plot, "Write an SVG chart of latency against load")->type_name("FILE");
+  add_cluster_options(command, context, 3);
 }
 
 }  // namespace gavel::bench

@@ -3,9 +3,7 @@
 
 #include <cmath>
 
-#include "client/print/options.hpp"
 #include "tools/bench/commands/commands.hpp"
-#include "tools/bench/report/figures.hpp"
 #include "tools/bench/runs/domains.hpp"
 
 namespace gavel::bench {
@@ -22,9 +20,9 @@ constexpr const char* kFailoverAbout =
 double milliseconds(Duration duration) { return rounded(static_cast<double>(duration.count()) / 1e3); }
 
 cli::Section runs_section(const FailoverFigures& figures, const FailoverOptions& options) {
-  cli::Section section{
-      "runs", {{"run", "RUN"}, {"killed", "KILLED"}, {"gap_ms", "GAP ms"}, {"silence_ms", "SILENCE ms"}}, {}, ""};
-  if (options.sync_delay) section.columns.push_back({"slow", "SLOW DISKS"});
+  auto section =
+      table("runs", {{"run", "RUN"}, {"killed", "KILLED"}, {"gap_ms", "GAP ms"}, {"silence_ms", "SILENCE ms"}});
+  if (options.sync_delay > 0s) section.columns.push_back({"slow", "SLOW DISKS"});
   if (options.domains != 0) section.columns.push_back({"slowest_ms", "SLOWEST ms"});
   for (std::size_t i = 0; i < figures.runs.size(); ++i) {
     section.rows.push_back({{"run", i + 1},
@@ -32,44 +30,40 @@ cli::Section runs_section(const FailoverFigures& figures, const FailoverOptions&
                             {"gap_ms", milliseconds(figures.runs[i].gap)},
                             {"silence_ms", milliseconds(figures.runs[i].silence)},
                             {"slowest_ms", milliseconds(figures.runs[i].slowest)}});
-    if (options.sync_delay) section.rows.back()["slow"] = figures.runs[i].slow;
+    if (options.sync_delay > 0s) section.rows.back()["slow"] = figures.runs[i].slow;
   }
   return section;
 }
 
 cli::Section summary_section(const FailoverFigures& figures) {
-  return {"summary",
-          {{"runs", "RUNS"},
-           {"rate", "BIDS/S"},
-           {"median_ms", "MEDIAN ms"},
-           {"worst_ms", "WORST ms"},
-           {"acknowledged", "ACCEPTED"},
-           {"lost", "LOST"},
-           {"doubled", "DOUBLED"}},
-          {{{"runs", figures.runs.size()},
-            {"rate", std::llround(figures.rate)},
-            {"median_ms", rounded(figures.median_ms())},
-            {"worst_ms", rounded(figures.worst_ms())},
-            {"acknowledged", figures.acknowledged},
-            {"lost", figures.lost},
-            {"doubled", figures.doubled}}},
-          ""};
+  return table("summary",
+               {{"runs", "RUNS"},
+                {"rate", "BIDS/S"},
+                {"median_ms", "MEDIAN ms"},
+                {"worst_ms", "WORST ms"},
+                {"acknowledged", "ACCEPTED"},
+                {"lost", "LOST"},
+                {"doubled", "DOUBLED"}},
+               {{{"runs", figures.runs.size()},
+                 {"rate", std::llround(figures.rate)},
+                 {"median_ms", rounded(figures.median_ms())},
+                 {"worst_ms", rounded(figures.worst_ms())},
+                 {"acknowledged", figures.acknowledged},
+                 {"lost", figures.lost},
+                 {"doubled", figures.doubled}}});
 }
 
-FailoverFigures run_failovers(Context& context, const FailoverOptions& options) {
-  const auto say = [&](const std::string& text) { context.say(text); };
-  if (options.sync_delay) return measure_slow_failover(context.target, options, say);
-  prepare_for_failover(context.target.own);
-  if (options.domains != 0) prepare_domains(context.target.own, options.domains);
-  Target target(context.target);
-  return measure_failover(target, options, say);
+FailoverFigures run_failovers(const Context& context, const FailoverOptions& options) {
+  TargetOptions cluster = context.target;
+  if (options.sync_delay > 0s) return measure_slow_failover(cluster, options, context.progress());
+  prepare_for_failover(cluster.own);
+  if (options.domains != 0) prepare_domains(cluster.own, options.domains);
+  Target target(cluster);
+  return measure_failover(target, options, context.progress());
 }
 
-cli::Exit failover(Context& context, const FailoverOptions& options) {
-  if (context.target.given)
-    cli::fail_with(
-        cli::Exit::usage,
-        "failover kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
+cli::Exit failover(const Context& context, const FailoverOptions& options) {
+  context.refuse_running_cluster("failover kills nodes, so it requires a temporary cluster");
   const auto figures = run_failovers(context, options);
   context.show({runs_section(figures, options), summary_section(figures)});
   return figures.lost + figures.doubled == 0 ? cli::Exit::ok : cli::Exit::internal;
@@ -78,55 +72,25 @@ cli::Exit failover(Context& context, const FailoverOptions& options) {
 }  // namespace
 
 void add_failover_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("failover", kFailoverAbout);
-  auto options = std::make_shared<FailoverOptions>();
-  command->add_option("--runs", options->runs, "Kill the leader N times")
-      ->check(args::Range(1, 10'000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command
-      ->add_option("--rate", options->rate,
-                   "Send N bids per second (default: half of peak throughput, or 100 with --sync-delay)")
-      ->check(args::Range(1.0, 1e7).description(""))
-      ->type_name("R");
-  command->add_option("--lots", options->lots, "Bid in a sale of N lots (1 to 5000) instead of an auction")
-      ->check(args::Range(1, 5000).description(""))
-      ->type_name("N");
+  auto [command, typed] = add_command(app, context, "failover", kFailoverAbout, failover);
+  add_number(command, "--runs", typed.runs, 1, 10'000, "Kill the leader N times");
+  add_number(command, "--rate", typed.rate, 1.0, 1e7,
+             "Send N bids per second (default: half of peak throughput, or 100 with --sync-delay)");
+  add_number(command, "--lots", typed.lots, 1, 5000, "Bid in a sale of N lots (1 to 5000) instead of an auction");
   auto* domains =
-      command
-          ->add_option("--domains", options->domains,
-                       "Start two nodes in each of N failure domains (3 to 7), and freeze the leader's whole domain")
-          ->check(args::Range(3, 7).description(""))
-          ->type_name("N");
-  auto* delay = app.keep<std::string>();
-  command->add_option("--delay", *delay, "Delay each message between two domains by this long (default: 70ms)")
-      ->needs(domains)
-      ->type_name("TIME");
-  auto* sync_delay = app.keep<std::string>();
-  auto* slow =
-      command
-          ->add_option(
-              "--sync-delay", *sync_delay,
-              "Start three nodes with default timing, and add this long (up to 2s) to each disk sync of a survivor")
-          ->excludes(domains)
-          ->type_name("TIME");
-  command->add_option("--slow-survivors", options->slow_survivors, "Delay the syncs of N survivors (1 or 2)")
-      ->check(args::Range(1, 2).description(""))
-      ->needs(slow)
-      ->capture_default_str()
-      ->type_name("N");
-  add_cluster_options(*command, context, 5);
-  for (args::Option* option : command->get_options()) {
-    if (option->check_lname("nodes")) domains->excludes(option);
-    if (option->check_lname("nodes") || option->check_lname("durability")) slow->excludes(option);
-  }
-  command->callback([&context, options, delay, sync_delay] {
-    context.action = [&context, options, delay, sync_delay] {
-      if (!sync_delay->empty()) options->sync_delay = sync_delay_option(*sync_delay);
-      if (!delay->empty()) options->delay = cli::duration_option("--delay", *delay);
-      return failover(context, *options);
-    };
-  });
+      add_number(command, "--domains", typed.domains, 3, 7,
+                 "Start two nodes in each of N failure domains (3 to 7), and freeze the leader's whole domain");
+  add_duration(command, "--delay", typed.delay, "Delay each message between two domains by this long", 0s)
+      ->needs(domains);
+  auto* slow = add_duration(
+      command, "--sync-delay", typed.sync_delay,
+      "Start three nodes with default timing, and add this long (up to 2s) to each disk sync of a survivor", 1us,
+      kLongestSyncDelay);
+  add_number(command, "--slow-survivors", typed.slow_survivors, 1, 2, "Delay the syncs of N survivors (1 or 2)")
+      ->needs(slow);
+  add_cluster_options(command, context, 5);
+  domains->excludes(command.find_option("--nodes"));
+  for (const char* other : {"--domains", "--nodes", "--durability"}) slow->excludes(command.find_option(other));
 }
 
 }  // namespace gavel::bench

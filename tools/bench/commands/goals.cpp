@@ -1,7 +1,6 @@
 // goals: short benchmarks, compared with their targets.
 #include "tools/bench/goals/goals.hpp"
 
-#include "client/print/options.hpp"
 #include "tools/bench/commands/commands.hpp"
 #include "tools/bench/report/files.hpp"
 
@@ -17,7 +16,8 @@ constexpr const char* kGoalsAbout =
 
 struct GoalsTyped {
   std::size_t runs = 5;
-  std::string length = "1s", peers;
+  Duration length = 1s;
+  std::string peers;
   bool strict = false;
 };
 
@@ -29,24 +29,17 @@ std::vector<Goal> read_peers(const std::string& file) {
 }
 
 cli::Exit goals(const Context& context, const GoalsTyped& typed) {
-  if (context.target.given)
-    cli::fail_with(cli::Exit::usage, "goals starts temporary clusters; omit --node, --cluster and the beacon options");
+  context.refuse_running_cluster("goals starts temporary clusters");
   const auto peers = read_peers(typed.peers);
-  GoalsOptions options;
-  options.runs = typed.runs;
-  options.length = length_option("--for", typed.length);
-  options.cluster = context.target.own;
-  auto all = measure_goals(options, [&](const std::string& text) { context.say(text); });
+  const GoalsOptions options{.runs = typed.runs, .length = typed.length, .cluster = context.target.own};
+  auto all = measure_goals(options, context.progress());
   all.insert(all.end(), peers.begin(), peers.end());
-  cli::Section section{"goals",
-                       {{"what", "WHAT"},
-                        {"value", "MEASURED"},
-                        {"unit", "UNIT"},
-                        {"wanted", "WANTED"},
-                        {"goal", "GOAL"},
-                        {"verdict", ""}},
-                       {},
-                       ""};
+  auto section = table("goals", {{"what", "WHAT"},
+                                 {"value", "MEASURED"},
+                                 {"unit", "UNIT"},
+                                 {"wanted", "WANTED"},
+                                 {"goal", "GOAL"},
+                                 {"verdict", ""}});
   bool reached = true;
   for (const Goal& goal : all) {
     section.rows.push_back(row(goal));
@@ -59,20 +52,11 @@ cli::Exit goals(const Context& context, const GoalsTyped& typed) {
 }  // namespace
 
 void add_goals_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("goals", kGoalsAbout);
-  auto typed = std::make_shared<GoalsTyped>();
-  command->add_option("--runs", typed->runs, "Repeat each measurement N times and report the median")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--for", typed->length, "Run each measurement for this long")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  command->add_option("--peers", typed->peers, "Append results of other programs from this JSON file")
-      ->type_name("FILE");
-  command->add_flag("--strict", typed->strict, "Exit with code 3 if a target is missed");
-  add_cluster_options(*command, context, 3);
-  command->callback([&context, typed] { context.action = [&context, typed] { return goals(context, *typed); }; });
+  auto [command, typed] = add_command(app, context, "goals", kGoalsAbout, goals);
+  add_repetition_options(command, typed.runs, typed.length);
+  command.add_option("--peers", typed.peers, "Append results of other programs from this JSON file")->type_name("FILE");
+  command.add_flag("--strict", typed.strict, "Exit with code 3 if a target is missed");
+  add_cluster_options(command, context, 3);
 }
 
 }  // namespace gavel::bench

@@ -1,5 +1,4 @@
 // keys: measures the cost of encryption with a cluster key, and how well rate limits protect bids during a flood.
-#include "client/print/options.hpp"
 #include "tools/bench/commands/commands.hpp"
 #include "tools/bench/load/flood.hpp"
 #include "tools/bench/runs/paired.hpp"
@@ -17,7 +16,7 @@ constexpr const char* kKeysAbout =
 struct KeysTyped {
   std::size_t runs = 3;
   std::size_t lots = 0;
-  std::string length = "3s";
+  Duration length = 3s;
 };
 
 NamedFigures measure_flood(BidsRun& run, Duration length) {
@@ -36,18 +35,16 @@ NamedFigures measure_flood(BidsRun& run, Duration length) {
 }
 
 cli::Exit compare_keys(const Context& context, const KeysTyped& typed) {
-  const Duration length = length_option("--for", typed.length);
   if (context.target.given || !context.target.settings.key.empty())
     cli::fail_with(
         cli::Exit::usage,
         "keys starts temporary clusters with a new key; omit --key, --node, --cluster and the beacon options");
   const auto measure = [&](std::size_t run, bool keyed) {
-    context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) +
-                (keyed ? ", with a key" : ", without a key"));
+    context.say(run_of(run, typed.runs) + (keyed ? ", with a key" : ", without a key"));
     TargetOptions options = context.target;
     options.own.draws_key = keyed;
     return measure_basics(
-        options, length, [length](BidsRun& bids) { return measure_flood(bids, length); }, typed.lots);
+        options, typed.length, [&](BidsRun& bids) { return measure_flood(bids, typed.length); }, typed.lots);
   };
   context.show({compare_in_turns("keys", {"plain", "WITHOUT"}, {"keyed", "WITH A KEY"}, typed.runs, measure)});
   return cli::Exit::ok;
@@ -56,21 +53,10 @@ cli::Exit compare_keys(const Context& context, const KeysTyped& typed) {
 }  // namespace
 
 void add_keys_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("keys", kKeysAbout);
-  auto typed = std::make_shared<KeysTyped>();
-  command->add_option("--runs", typed->runs, "Repeat each measurement N times and compare the medians")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--for", typed->length, "Run each measurement for this long")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  command->add_option("--lots", typed->lots, "Bid in a sale of N lots (1 to 5000) instead of an auction")
-      ->check(args::Range(1, 5000).description(""))
-      ->type_name("N");
-  add_cluster_options(*command, context, 3);
-  command->callback(
-      [&context, typed] { context.action = [&context, typed] { return compare_keys(context, *typed); }; });
+  auto [command, typed] = add_command(app, context, "keys", kKeysAbout, compare_keys);
+  add_repetition_options(command, typed.runs, typed.length);
+  add_number(command, "--lots", typed.lots, 1, 5000, "Bid in a sale of N lots (1 to 5000) instead of an auction");
+  add_cluster_options(command, context, 3);
 }
 
 }  // namespace gavel::bench

@@ -1,7 +1,6 @@
 // likes: one item, many who like it, through all nodes.
 #include <cmath>
 
-#include "client/print/options.hpp"
 #include "tools/bench/commands/commands.hpp"
 #include "tools/bench/load/likes_run.hpp"
 
@@ -14,20 +13,9 @@ constexpr const char* kLikesAbout =
     "  gavel-bench likes                              50 clients, 20,000 likes per second each\n"
     "  gavel-bench likes --likers 200 --each 2000 --for 30s -o json";
 
-struct LikesTyped {
-  std::size_t likers = 50;
-  double each = 20'000;
-  std::string length = "10s", warm_up = "500ms";
-};
-
-cli::Exit likes(const Context& context, const LikesTyped& typed) {
-  LikesOptions options;
-  options.likers = typed.likers;
-  options.rate = typed.each;
-  options.length = length_option("--for", typed.length);
-  options.warm_up = cli::duration_option("--warm-up", typed.warm_up);
+cli::Exit likes(const Context& context, const LikesOptions& options) {
   Target target(context.target);
-  const auto figures = measure_likes(target, options, [&](const std::string& text) { context.say(text); });
+  const auto figures = measure_likes(target, options, context.progress());
   cli::Row all{{"nodes", target.own() != nullptr ? cli::Row(target.own()->size()) : cli::Row()},
                {"likers", options.likers},
                {"each_per_second", options.rate},
@@ -48,22 +36,11 @@ cli::Exit likes(const Context& context, const LikesTyped& typed) {
 }  // namespace
 
 void add_likes_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("likes", kLikesAbout);
-  auto typed = std::make_shared<LikesTyped>();
-  command->add_option("--likers", typed->likers, "Use N clients")
-      ->check(args::Range(1, 10'000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--each", typed->each, "Send N likes per second from each client")
-      ->check(args::Range(0.01, 1e6).description(""))
-      ->capture_default_str()
-      ->type_name("R");
-  command->add_option("--for", typed->length, "Measure for this long")->capture_default_str()->type_name("DURATION");
-  command->add_option("--warm-up", typed->warm_up, "Apply load for this long before measuring")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  add_cluster_options(*command, context, 5);
-  command->callback([&context, typed] { context.action = [&context, typed] { return likes(context, *typed); }; });
+  auto [command, typed] = add_command(app, context, "likes", kLikesAbout, likes);
+  add_number(command, "--likers", typed.likers, 1, 10'000, "Use N clients");
+  add_number(command, "--each", typed.rate, 0.01, 1e6, "Send N likes per second from each client");
+  add_length_options(command, typed.length, typed.warm_up);
+  add_cluster_options(command, context, 5);
 }
 
 }  // namespace gavel::bench

@@ -1,6 +1,7 @@
 // The options of a load, as they are typed, and what they mean together.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "common/args/args.hpp"
@@ -17,8 +18,9 @@ struct TypedLoad {
   std::size_t clients = 0;
   std::size_t in_flight = 0;
   double rate = 0;
-  std::string length = "10s", warm_up = "500ms";
-  std::string amounts = "race", through;
+  Duration length = 10s, warm_up = 500ms;
+  Amounts amounts = Amounts::race;
+  std::optional<Through> through;
   std::size_t size = 128;
   std::size_t auctions = 1;
   std::size_t lots = 0;

@@ -1,5 +1,4 @@
 // The command `policies`.
-#include <array>
 #include <map>
 
 #include "tools/bench/commands/commands.hpp"
@@ -16,12 +15,9 @@ constexpr const char* kPoliciesAbout =
     "  gavel-bench policies\n"
     "  gavel-bench policies --nodes 5 --runs 5 -o json";
 
-constexpr std::array<std::pair<const char*, wire::Policy>, 3> kComparedPolicies{
-    {{"sequencer", wire::Policy::sequencer}, {"rotating", wire::Policy::rotating}, {"raft", wire::Policy::raft}}};
-
 struct PoliciesTyped {
   std::size_t runs = 3;
-  std::string length = "2s";
+  Duration length = 2s;
 };
 
 NamedFigures measure_policy(TargetOptions options, wire::Policy policy, Duration length) {
@@ -41,29 +37,23 @@ NamedFigures measure_policy(TargetOptions options, wire::Policy policy, Duration
 }
 
 cli::Exit compare_policies(const Context& context, const PoliciesTyped& typed) {
-  const Duration length = length_option("--for", typed.length);
-  if (context.target.given)
-    cli::fail_with(cli::Exit::usage,
-                   "policies starts temporary clusters; omit --node, --cluster and the beacon options");
+  context.refuse_running_cluster("policies starts temporary clusters");
   std::map<wire::Policy, std::map<std::string, std::vector<double>>> samples;
   for (std::size_t run = 0; run < typed.runs; ++run) {
-    for (std::size_t turn = 0; turn < kComparedPolicies.size(); ++turn) {
-      const auto& [name, policy] = kComparedPolicies.at((run + turn) % kComparedPolicies.size());
-      context.say("run " + std::to_string(run + 1) + " of " + std::to_string(typed.runs) + ", " + name);
-      for (const auto& [key, value] : measure_policy(context.target, policy, length))
+    for (std::size_t turn = 0; turn < kOrderingPolicies.size(); ++turn) {
+      const auto& [name, policy] = kOrderingPolicies.at((run + turn) % kOrderingPolicies.size());
+      context.say(run_of(run + 1, typed.runs) + ", " + name);
+      for (const auto& [key, value] : measure_policy(context.target, policy, typed.length))
         samples[policy][key].push_back(value);
     }
   }
-  cli::Section section{"policies",
-                       {{"policy", "POLICY"},
-                        {"per_second", "BIDS/S"},
-                        {"p99_us", "P99 us"},
-                        {"node_cpu_us", "NODE CPU us/op"},
-                        {"single_p50_us", "ONE BID us"},
-                        {"failed", "FAILED"}},
-                       {},
-                       ""};
-  for (const auto& [name, policy] : kComparedPolicies) {
+  auto section = table("policies", {{"policy", "POLICY"},
+                                    {"per_second", "BIDS/S"},
+                                    {"p99_us", "P99 us"},
+                                    {"node_cpu_us", "NODE CPU us/op"},
+                                    {"single_p50_us", "ONE BID us"},
+                                    {"failed", "FAILED"}});
+  for (const auto& [name, policy] : kOrderingPolicies) {
     cli::Row& figures = section.rows.emplace_back();
     figures["policy"] = name;
     for (const auto& [key, values] : samples[policy])
@@ -76,19 +66,10 @@ cli::Exit compare_policies(const Context& context, const PoliciesTyped& typed) {
 }  // namespace
 
 void add_policies_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("policies", kPoliciesAbout);
-  auto typed = std::make_shared<PoliciesTyped>();
-  command->add_option("--runs", typed->runs, "Repeat each measurement N times and report the medians")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--for", typed->length, "Run each measurement for this long")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  add_cluster_options(*command, context, 3);
-  command->remove_option("--policy");
-  command->callback(
-      [&context, typed] { context.action = [&context, typed] { return compare_policies(context, *typed); }; });
+  auto [command, typed] = add_command(app, context, "policies", kPoliciesAbout, compare_policies);
+  add_repetition_options(command, typed.runs, typed.length);
+  add_cluster_options(command, context, 3);
+  command.remove_option("--policy");
 }
 
 }  // namespace gavel::bench

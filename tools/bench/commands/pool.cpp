@@ -1,11 +1,10 @@
 // pool: the idle cost and the failover times of a large cluster.
 #include "tools/bench/runs/pool.hpp"
 
-#include <charconv>
 #include <sstream>
 
+#include "common/base/numbers.hpp"
 #include "tools/bench/commands/commands.hpp"
-#include "tools/bench/report/figures.hpp"
 #include "tools/bench/runs/failover.hpp"
 
 namespace gavel::bench {
@@ -18,7 +17,8 @@ constexpr const char* kPoolAbout =
     "  gavel-bench pool --sizes 10,20 --auctions 5 --for 5s -o json";
 
 struct PoolTyped {
-  std::string sizes = "25,50,100", length = "20s", settle = "10s";
+  std::string sizes = "25,50,100";
+  Duration length = 20s, settle = 10s;
   std::size_t auctions = 20, runs = 5;
 };
 
@@ -26,10 +26,8 @@ std::vector<std::size_t> pool_sizes(const std::string& text) {
   std::vector<std::size_t> sizes;
   std::istringstream list(text + ",");
   for (std::string item; std::getline(list, item, ',');) {
-    std::size_t size = 0;
-    const char* const end = item.data() + item.size();
-    if (std::from_chars(item.data(), end, size).ptr != end || size > directory::kMaxNodes ||
-        size <= (sizes.empty() ? directory::kMaxVoters : sizes.back()))
+    const std::size_t size = number_in(item).value_or(0);
+    if (size > directory::kMaxNodes || size <= (sizes.empty() ? directory::kMaxVoters : sizes.back()))
       cli::fail_with(cli::Exit::usage, "--sizes: expected ascending numbers from 8 to 1024, such as 25,50,100");
     sizes.push_back(size);
   }
@@ -38,29 +36,21 @@ std::vector<std::size_t> pool_sizes(const std::string& text) {
 
 cli::Exit run_pool(const Context& context, const PoolTyped& typed) {
   const auto sizes = pool_sizes(typed.sizes);
-  const Duration length = length_option("--for", typed.length);
-  const Duration settle = length_option("--warm-up", typed.settle);
-  if (context.target.given)
-    cli::fail_with(
-        cli::Exit::usage,
-        "pool kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
+  context.refuse_running_cluster("pool kills nodes, so it requires a temporary cluster");
   auto options = context.target;
   options.settings.verbose = false;  // Hundreds of connections would hide the progress lines.
   prepare_for_failover(options.own);
   Target target(options);
 
-  cli::Section costs{"idle",
-                     {{"nodes", "NODES"},
-                      {"auctions", "AUCTIONS"},
-                      {"role", "ROLE"},
-                      {"cpu_ms", "CPU MS/S"},
-                      {"messages", "MESSAGES/S"},
-                      {"beacons", "BEACONS/S"}},
-                     {},
-                     ""};
+  auto costs = table("idle", {{"nodes", "NODES"},
+                              {"auctions", "AUCTIONS"},
+                              {"role", "ROLE"},
+                              {"cpu_ms", "CPU MS/S"},
+                              {"messages", "MESSAGES/S"},
+                              {"beacons", "BEACONS/S"}});
   const auto measure_cost = [&](std::size_t auctions) {
     const std::size_t nodes = target.own()->size();
-    const PoolCost pool = measure_pool(target, settle, length);
+    const PoolCost pool = measure_pool(target, typed.settle, typed.length);
     context.say(std::to_string(nodes) + " nodes use " + std::to_string(static_cast<int>(pool.all.cpu_ms)) +
                 " ms of CPU time per second");
     for (const auto& [role, cost] :
@@ -111,29 +101,17 @@ cli::Exit run_pool(const Context& context, const PoolTyped& typed) {
 }  // namespace
 
 void add_pool_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("pool", kPoolAbout);
-  auto typed = std::make_shared<PoolTyped>();
-  command->add_option("--sizes", typed->sizes, "Measure with these numbers of nodes")
+  auto [command, typed] = add_command(app, context, "pool", kPoolAbout, run_pool);
+  command.add_option("--sizes", typed.sizes, "Measure with these numbers of nodes")
       ->capture_default_str()
       ->type_name("LIST");
-  command->add_option("--for", typed->length, "Measure each size for this long")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  command->add_option("--warm-up", typed->settle, "Wait this long before each measurement")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  command->add_option("--auctions", typed->auctions, "Start N auctions in the largest cluster")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--runs", typed->runs, "Kill each leader N times")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  add_cluster_options(*command, context, directory::kMaxVoters);
-  command->remove_option("--nodes");
-  command->remove_option("--pid");
-  command->callback([&context, typed] { context.action = [&context, typed] { return run_pool(context, *typed); }; });
+  add_duration(command, "--for", typed.length, "Measure each size for this long");
+  add_duration(command, "--warm-up", typed.settle, "Wait this long before each measurement");
+  add_number(command, "--auctions", typed.auctions, 1, 1000, "Start N auctions in the largest cluster");
+  add_number(command, "--runs", typed.runs, 1, 1000, "Kill each leader N times");
+  add_cluster_options(command, context, directory::kMaxVoters);
+  command.remove_option("--nodes");
+  command.remove_option("--pid");
 }
 
 }  // namespace gavel::bench

@@ -17,15 +17,13 @@ constexpr const char* kReadsAbout =
 
 struct ReadsTyped {
   TypedLoad load;
-  std::string sync_delay;
+  Duration sync_delay = {};
 };
 
 cli::Exit run_reads(const Context& context, const ReadsTyped& typed) {
   const BidsOptions options = understand(typed.load);
   TargetOptions cluster = context.target;
-  Duration sync_delay{};
-  if (!typed.sync_delay.empty()) {
-    sync_delay = sync_delay_option(typed.sync_delay);
+  if (typed.sync_delay > 0s) {
     if (cluster.given || cluster.own.durability != "fsync")
       cli::fail_with(cli::Exit::usage,
                      "--sync-delay slows the disks of a temporary cluster; omit --durability, --node, --cluster and "
@@ -34,13 +32,13 @@ cli::Exit run_reads(const Context& context, const ReadsTyped& typed) {
   }
   Target target(cluster);
   context.say("the cluster is ready");
-  const MeasuredReads result = measure_reads(target, options, sync_delay);
+  const MeasuredReads result = measure_reads(target, options, typed.sync_delay);
 
   const bool is_open_loop = options.load.rate > 0;
   cli::Row figures{{"clients", options.clients},
                    {"in_flight", is_open_loop ? cli::Row() : cli::Row(options.load.in_flight)},
                    {"rate", is_open_loop ? cli::Row(options.load.rate) : cli::Row()},
-                   {"sync_delay_us", sync_delay.count()}};
+                   {"sync_delay_us", typed.sync_delay.count()}};
   figures.update(row(result.measured));
   figures["syncs"] = result.syncs;
   figures["syncs_per_read"] =
@@ -58,16 +56,14 @@ cli::Exit run_reads(const Context& context, const ReadsTyped& typed) {
 }  // namespace
 
 void add_reads_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("reads", kReadsAbout);
-  auto typed = std::make_shared<ReadsTyped>();
-  add_load_options(*command, typed->load);
-  command->find_option("--clients")->description("Use N client connections (default: 8)");
-  add_through_option(*command, typed->load, "Connect to all nodes, to one, or to the sale's leader (default: all)");
-  command->add_option("--sync-delay", typed->sync_delay, "Add this long (up to 2s) to each disk sync of every node")
-      ->type_name("TIME");
-  add_cluster_options(*command, context, 3);
-  command->remove_option("--policy");
-  command->callback([&context, typed] { context.action = [&context, typed] { return run_reads(context, *typed); }; });
+  auto [command, typed] = add_command(app, context, "reads", kReadsAbout, run_reads);
+  add_load_options(command, typed.load);
+  command.find_option("--clients")->description("Use N client connections (default: 8)");
+  add_through_option(command, typed.load, "Connect to all nodes, to one, or to the sale's leader (default: all)");
+  add_duration(command, "--sync-delay", typed.sync_delay, "Add this long (up to 2s) to each disk sync of every node",
+               1us, kLongestSyncDelay);
+  add_cluster_options(command, context, 3);
+  command.remove_option("--policy");
 }
 
 }  // namespace gavel::bench

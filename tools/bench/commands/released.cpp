@@ -17,7 +17,7 @@ constexpr const char* kReleasedAbout =
 
 struct ReleasedTyped {
   std::size_t runs = 5;
-  std::string length = "2s";
+  Duration length = 2s;
   double at_least = 0;
 };
 
@@ -27,8 +27,7 @@ constexpr std::size_t kComparedLots = 500;
 Measured measure_accepted(const TargetOptions& options, std::size_t clients, const LoadOptions& load) {
   Target target(options);
   measure_idle(target, std::min<Duration>(load.length, 1s), 1ms);  // The nodes prepare their log files meanwhile.
-  return BidsRun(target,
-                 {.load = {}, .bidding = {.amounts = Amounts::rising}, .clients = clients, .lots = kComparedLots})
+  return BidsRun(target, {.bidding = {.amounts = Amounts::rising}, .clients = clients, .lots = kComparedLots})
       .measure(load);
 }
 
@@ -65,21 +64,17 @@ NamedFigures measure_in_sale(const TargetOptions& options, Duration length, doub
 }
 
 cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
-  if (context.target.given)
-    cli::fail_with(cli::Exit::usage,
-                   "released starts temporary clusters; omit --node, --cluster and the beacon options");
+  context.refuse_running_cluster("released starts temporary clusters");
   if (std::isnan(typed.at_least))
     cli::fail_with(cli::Exit::usage, "--at-least: invalid ratio 'nan': expected a number");
-  const Duration length = length_option("--for", typed.length);
   double common_rate = 0;
   const auto measure = [&](std::size_t run, bool today) {
-    context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) +
-                (today ? ", current version" : ", older version"));
+    context.say(run_of(run, typed.runs) + (today ? ", current version" : ", older version"));
     TargetOptions options = context.target;
     if (today) options.own.program.clear();
-    return measure_in_sale(options, length, common_rate);
+    return measure_in_sale(options, typed.length, common_rate);
   };
-  const auto section = compare_in_turns("released", {"released", "RELEASED"}, {"today", "TODAY"}, typed.runs, measure);
+  const auto section = measure_versions("released", true, typed.runs, measure);
   context.show({section});
   if (section.rows.front()["ratio"] < typed.at_least)
     cli::fail_with(cli::Exit::rejected,
@@ -90,24 +85,13 @@ cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
 }  // namespace
 
 void add_released_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("released", kReleasedAbout);
-  auto typed = std::make_shared<ReleasedTyped>();
-  command->add_option("--runs", typed->runs, "Repeat each measurement N times and compare the medians")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--for", typed->length, "Run each measurement for this long")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  command->add_option("--at-least", typed->at_least, "Exit with code 3 if the throughput ratio is below this value")
-      ->check(args::Range(0.0, 1000.0).description(""))
-      ->type_name("RATIO");
-  add_cluster_options(*command, context, 3);
-  command->find_option("--node-program")
+  auto [command, typed] = add_command(app, context, "released", kReleasedAbout, compare_released);
+  add_repetition_options(command, typed.runs, typed.length);
+  add_number(command, "--at-least", typed.at_least, 0.0, 1000.0, "Exit with code 3 if the throughput ratio is below N");
+  add_cluster_options(command, context, 3);
+  command.find_option("--node-program")
       ->required()
       ->description("Compare this older gavel-node with the one next to gavel-bench");
-  command->callback(
-      [&context, typed] { context.action = [&context, typed] { return compare_released(context, *typed); }; });
 }
 
 }  // namespace gavel::bench

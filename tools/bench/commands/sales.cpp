@@ -20,28 +20,27 @@ constexpr const char* kSalesAbout =
 struct SalesTyped {
   std::size_t runs = 3;
   std::size_t sales = 100;
-  std::string length = "3s";
+  Duration length = 3s;
 };
 
 void compare_lots(const Context& context, const SalesTyped& typed, Amounts amounts, cli::Section& section) {
   constexpr std::array<std::size_t, 3> kLots{0, 1, 500};
   constexpr std::array<const char*, 3> kFigures{"bids a second", "nodes' processor time a bid, us", "% accepted"};
   const std::string how = amounts == Amounts::race ? "race: " : "rising: ";
-  const Duration length = length_option("--for", typed.length);
   BidsOptions options;
   options.bidding.amounts = amounts;
   if (amounts == Amounts::rising) options.clients = 1;  // Bids of several clients would arrive out of order.
   std::array<std::array<std::vector<double>, kLots.size()>, kFigures.size()> values;
   for (std::size_t run = 1; run <= typed.runs; ++run) {
-    context.say(how + "run " + std::to_string(run) + " of " + std::to_string(typed.runs));
+    context.say(how + run_of(run, typed.runs));
     for (std::size_t i = 0; i < kLots.size(); ++i) {
       options.lots = kLots[i];
       Target target(context.target);
       const auto measured = BidsRun(target, options)
                                 .measure({.in_flight = 512,
                                           .share = 512 / options.clients,
-                                          .warm_up = std::min<Duration>(length, 500ms),
-                                          .length = length});
+                                          .warm_up = std::min<Duration>(typed.length, 500ms),
+                                          .length = typed.length});
       values[0][i].push_back(measured.load.per_second());
       values[1][i].push_back(measured.node_cpu_us().value_or(0));
       values[2][i].push_back(accepted_percent(measured));
@@ -73,25 +72,22 @@ NamedFigures measure_on_five(const Context& context, Duration length, BidsOption
 }
 
 cli::Section compare_sales(const Context& context, const SalesTyped& typed) {
-  const Duration length = length_option("--for", typed.length);
   return compare_in_turns("sales", {"one", "1 LOT"}, {"many", "20 SALES"}, typed.runs, [&](std::size_t run, bool many) {
-    context.say("20 sales: run " + std::to_string(run) + " of " + std::to_string(typed.runs));
-    return measure_on_five(
-        context, length,
-        {.load = {}, .bidding = {.with_maxima = 100}, .lots = many ? 300U : 1U, .sales = many ? 20U : 1U}, "maxima");
+    context.say("20 sales: " + run_of(run, typed.runs));
+    return measure_on_five(context, typed.length,
+                           {.bidding = {.with_maxima = 100}, .lots = many ? 300U : 1U, .sales = many ? 20U : 1U},
+                           "maxima");
   });
 }
 
 /// Both sides accept every bid, and every sale has 500 lots.
 cli::Section compare_equal_sales(const Context& context, const SalesTyped& typed) {
-  const Duration length = length_option("--for", typed.length);
   return compare_in_turns(
       "equal_sales", {"one", "1 SALE"}, {"many", "20 SALES"}, typed.runs, [&](std::size_t run, bool many) {
-        context.say("20 sales, rising bids: run " + std::to_string(run) + " of " + std::to_string(typed.runs));
-        return measure_on_five(
-            context, length,
-            {.load = {}, .bidding = {.amounts = Amounts::rising}, .lots = 500, .sales = many ? 20U : 1U},
-            "rising bids");
+        context.say("20 sales, rising bids: " + run_of(run, typed.runs));
+        return measure_on_five(context, typed.length,
+                               {.bidding = {.amounts = Amounts::rising}, .lots = 500, .sales = many ? 20U : 1U},
+                               "rising bids");
       });
 }
 
@@ -115,34 +111,29 @@ cli::Section measure_many_sales(const Context& context, const SalesTyped& typed)
     make_sale(target.cluster(), 300, 0, {}, 48h);
   }
   const auto large = make_sale(target.cluster(), sale::kMaxLots, 0, {}, 48h);
-  const Duration length = length_option("--for", typed.length);
   double idle = 0;
-  for (const IdleNode& node : measure_idle(target, length, length)) idle += node.cpu_percent;
+  for (const IdleNode& node : measure_idle(target, typed.length, typed.length)) idle += node.cpu_percent;
   std::vector<double> sights;
   for (const std::string& gateway : target.gateways())
     sights.push_back(first_sight(target.settings(), gateway, large.id));
-  return {"house",
-          {{"sales", "SALES"},
-           {"lots", "LOTS OF ONE"},
-           {"sight_ms", "FIRST SIGHT ms"},
-           {"worst_sight_ms", "WORST ms"},
-           {"idle_percent", "IDLE, % OF A CORE"}},
-          {{{"sales", typed.sales},
-            {"lots", sale::kMaxLots},
-            {"sight_ms", rounded(median(sights))},
-            {"worst_sight_ms", rounded(std::ranges::max(sights))},
-            {"idle_percent", rounded(idle)}}},
-          ""};
+  return table("house",
+               {{"sales", "SALES"},
+                {"lots", "LOTS OF ONE"},
+                {"sight_ms", "FIRST SIGHT ms"},
+                {"worst_sight_ms", "WORST ms"},
+                {"idle_percent", "IDLE, % OF A CORE"}},
+               {{{"sales", typed.sales},
+                 {"lots", sale::kMaxLots},
+                 {"sight_ms", rounded(median(sights))},
+                 {"worst_sight_ms", rounded(std::ranges::max(sights))},
+                 {"idle_percent", rounded(idle)}}});
 }
 
 cli::Exit measure_sales(const Context& context, const SalesTyped& typed) {
-  if (context.target.given)
-    cli::fail_with(cli::Exit::usage, "sales starts temporary clusters; omit --node, --cluster and the beacon options");
-  cli::Section lots{
-      "lots",
-      {{"what", "WHAT"}, {"auction", "AUCTION"}, {"one", "1 LOT"}, {"many", "500 LOTS"}, {"ratio", "OF 1 LOT"}},
-      {},
-      ""};
+  context.refuse_running_cluster("sales starts temporary clusters");
+  auto lots =
+      table("lots",
+            {{"what", "WHAT"}, {"auction", "AUCTION"}, {"one", "1 LOT"}, {"many", "500 LOTS"}, {"ratio", "OF 1 LOT"}});
   for (const Amounts amounts : {Amounts::race, Amounts::rising}) compare_lots(context, typed, amounts, lots);
   context.show(
       {lots, compare_sales(context, typed), measure_many_sales(context, typed), compare_equal_sales(context, typed)});
@@ -152,22 +143,11 @@ cli::Exit measure_sales(const Context& context, const SalesTyped& typed) {
 }  // namespace
 
 void add_sales_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("sales", kSalesAbout);
-  auto typed = std::make_shared<SalesTyped>();
-  command->add_option("--runs", typed->runs, "Repeat each measurement N times and compare the medians")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--sales", typed->sales, "Create N sales on five nodes: one with 5,000 lots, the others with 300")
-      ->check(args::Range(1, 256).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--for", typed->length, "Run each measurement for this long")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  add_cluster_options(*command, context, 3);
-  command->callback(
-      [&context, typed] { context.action = [&context, typed] { return measure_sales(context, *typed); }; });
+  auto [command, typed] = add_command(app, context, "sales", kSalesAbout, measure_sales);
+  add_repetition_options(command, typed.runs, typed.length);
+  add_number(command, "--sales", typed.sales, 1, 256,
+             "Create N sales on five nodes: one with 5,000 lots, the others with 300");
+  add_cluster_options(command, context, 3);
 }
 
 }  // namespace gavel::bench

@@ -1,14 +1,8 @@
 // shop: measures the fixed-price shop's throughput and latency, with and without a node failure.
-#include <unistd.h>
-
 #include <cmath>
 
-#include "client/print/options.hpp"
-#include "client/print/paint.hpp"
 #include "tools/bench/commands/commands.hpp"
-#include "tools/bench/report/figures.hpp"
 #include "tools/bench/report/files.hpp"
-#include "tools/bench/report/plot.hpp"
 #include "tools/bench/shop/shop_run.hpp"
 
 namespace gavel::bench {
@@ -29,7 +23,7 @@ struct ShopTyped {
   std::vector<std::string> clients{"1+1", "10+10", "100+100"};
   std::vector<std::string> deaths{kDeaths.begin(), kDeaths.end()};
   std::size_t runs = 10;
-  std::string most = "1m", warm_up = "0s", plot;
+  std::string plot;
   ShopRunOptions run;
 };
 
@@ -94,12 +88,6 @@ std::string check_clients(const std::string& text) {
              : "invalid value '" + text + "': expected SELLERS+BUYERS with at least one buyer, such as 10+10";
 }
 
-std::string check_death(const std::string& text) {
-  return std::find(kDeaths.begin(), kDeaths.end(), text) != kDeaths.end()
-             ? std::string()
-             : "invalid value '" + text + "': expected none, front, replica or leader";
-}
-
 double in_milliseconds(Duration duration) { return static_cast<double>(duration.count()) / 1e3; }
 std::string as_milliseconds(const cli::Row& micros) { return cli::cell(rounded(micros.get<double>() / 1e3)); }
 
@@ -138,37 +126,31 @@ cli::Row shop_row(const ShopCase& one) {
 }
 
 cli::Section shop_section(const std::vector<ShopCase>& cases) {
-  cli::Section section{"shop",
-                       {{"clients", "CLIENTS"},
-                        {"dies", "DIES"},
-                        {"runs", "RUNS"},
-                        {"mean_us", "MEAN ms", as_milliseconds},
-                        {"p50_us", "P50", as_milliseconds},
-                        {"p99_us", "P99", as_milliseconds},
-                        {"max_us", "MAX", as_milliseconds},
-                        {"silence_us", "SILENCE", as_milliseconds},
-                        {"per_second", "CALLS/S"},
-                        {"purchases_per_second", "PURCHASES/S"},
-                        {"node_cpu_us", "NODE CPU us/call"},
-                        {"refused", "REFUSED"},
-                        {"failed", "FAILED"}},
-                       {},
-                       ""};
+  auto section = table("shop", {{"clients", "CLIENTS"},
+                                {"dies", "DIES"},
+                                {"runs", "RUNS"},
+                                {"mean_us", "MEAN ms", as_milliseconds},
+                                {"p50_us", "P50", as_milliseconds},
+                                {"p99_us", "P99", as_milliseconds},
+                                {"max_us", "MAX", as_milliseconds},
+                                {"silence_us", "SILENCE", as_milliseconds},
+                                {"per_second", "CALLS/S"},
+                                {"purchases_per_second", "PURCHASES/S"},
+                                {"node_cpu_us", "NODE CPU us/call"},
+                                {"refused", "REFUSED"},
+                                {"failed", "FAILED"}});
   for (const auto& one : cases) section.rows.push_back(shop_row(one));
   return section;
 }
 
 /// Latency by request type, for only the first kind of failure in --deaths.
 cli::Section errands_section(const std::vector<ShopCase>& cases) {
-  cli::Section section{"calls",
-                       {{"call", "CALL"},
-                        {"clients", "CLIENTS"},
-                        {"count", "COUNT"},
-                        {"mean_us", "MEAN ms", as_milliseconds},
-                        {"p50_us", "P50", as_milliseconds},
-                        {"p99_us", "P99", as_milliseconds}},
-                       {},
-                       ""};
+  auto section = table("calls", {{"call", "CALL"},
+                                 {"clients", "CLIENTS"},
+                                 {"count", "COUNT"},
+                                 {"mean_us", "MEAN ms", as_milliseconds},
+                                 {"p50_us", "P50", as_milliseconds},
+                                 {"p99_us", "P99", as_milliseconds}});
   const auto add = [&](std::string_view call, const ShopCase& one, const Latencies& latencies) {
     if (one.death != cases.front().death || latencies.empty()) return;
     section.rows.push_back({{"call", call},
@@ -186,20 +168,19 @@ cli::Section errands_section(const std::vector<ShopCase>& cases) {
 }
 
 cli::Section stock_section(const ShopPeople::Account& account) {
-  return {"stock",
-          {{"offered", "UNITS OFFERED"},
-           {"left", "LEFT"},
-           {"sold", "SOLD"},
-           {"bought", "TOLD BUYERS"},
-           {"uncertain", "UNCERTAIN"},
-           {"holds", "HOLDS"}},
-          {{{"offered", account.offered},
-            {"left", account.left},
-            {"sold", account.sold},
-            {"bought", account.bought},
-            {"uncertain", account.uncertain},
-            {"holds", account.holds()}}},
-          ""};
+  return table("stock",
+               {{"offered", "UNITS OFFERED"},
+                {"left", "LEFT"},
+                {"sold", "SOLD"},
+                {"bought", "TOLD BUYERS"},
+                {"uncertain", "UNCERTAIN"},
+                {"holds", "HOLDS"}},
+               {{{"offered", account.offered},
+                 {"left", account.left},
+                 {"sold", account.sold},
+                 {"bought", account.bought},
+                 {"uncertain", account.uncertain},
+                 {"holds", account.holds()}}});
 }
 
 /// Draws a line for each kind of failure, with a point for each number of clients.
@@ -237,16 +218,16 @@ std::vector<ShopCase> measure_shop(const Context& context, const ShopTyped& type
   return cases;
 }
 
-cli::Exit shop(Context& context, ShopTyped typed) {
-  typed.run.load.most = length_option("--at-most", typed.most);
-  typed.run.warm_up = cli::duration_option("--warm-up", typed.warm_up);
+cli::Exit shop(const Context& context, const ShopTyped& given) {
+  ShopTyped typed = given;
   if (!typed.plot.empty()) check_writable("--plot", typed.plot);
   if (context.target.given) typed.deaths = {std::string(kDeaths.front())};
   if (!context.target.given && context.target.own.nodes < 3 && typed.deaths != std::vector<std::string>{"none"})
     cli::fail_with(cli::Exit::usage,
                    "a cluster of fewer than three nodes cannot survive a failure; raise --nodes or pass --deaths none");
-  prepare_for_shop(context.target.own);
-  Target target(context.target);
+  TargetOptions cluster = context.target;
+  prepare_for_shop(cluster.own);
+  Target target(cluster);
   context.say("the cluster is ready");
   ShopRun run(target, typed.run);
   const auto cases = measure_shop(context, typed, run);
@@ -254,10 +235,7 @@ cli::Exit shop(Context& context, ShopTyped typed) {
   context.show({shop_section(cases), errands_section(cases), stock_section(account)});
   const Plot plot = shop_plot(cases);
   if (!typed.plot.empty()) write_file(typed.plot, svg(plot));
-  if (typed.clients.size() > 1) {
-    const auto columns = cli::terminal_extent(STDOUT_FILENO).columns;
-    context.output().text("\n" + text(plot, columns > 0 ? columns : 100, 16));
-  }
+  if (typed.clients.size() > 1) context.draw(plot);
   if (account.holds()) return cli::Exit::ok;
   std::cerr << "gavel-bench: the units sold do not match the decrease in stock\n";
   return cli::Exit::internal;
@@ -266,46 +244,30 @@ cli::Exit shop(Context& context, ShopTyped typed) {
 }  // namespace
 
 void add_shop_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("shop", kShopAbout);
-  auto typed = std::make_shared<ShopTyped>();
-  command->add_option("--clients", typed->clients, "Set the numbers of concurrent clients, as SELLERS+BUYERS")
+  auto [command, typed] = add_command(app, context, "shop", kShopAbout, shop);
+  command.add_option("--clients", typed.clients, "Set the numbers of concurrent clients, as SELLERS+BUYERS")
       ->delimiter(',')
       ->check(check_clients)
       ->capture_default_str()
       ->type_name("S+B,...");
-  command
-      ->add_option("--deaths", typed->deaths, "Choose the node to kill during each run: none, front, replica, leader")
+  command.add_option("--deaths", typed.deaths, "Choose the node to kill during each run: none, front, replica, leader")
       ->delimiter(',')
-      ->check(check_death)
+      ->check(one_of(args::Words(kDeaths.begin(), kDeaths.end())))
       ->capture_default_str()
       ->type_name("WHAT,...");
-  command->add_option("--runs", typed->runs, "Run each case N times")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--calls", typed->run.load.calls, "Send N requests per client in each run")
-      ->check(args::Range(1, 10'000'000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--at-most", typed->most, "Stop each run after this long, even if requests remain")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  command->add_option("--warm-up", typed->warm_up, "Apply load for this long before each run")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  command->add_flag("--only-buy", typed->run.only_buy, "Send only purchases, and leave sellers idle");
-  command->add_flag("--until-paid", typed->run.load.until_paid,
-                    "Wait until each purchase is paid, not until it is recorded");
-  command
-      ->add_option("--connections", typed->run.load.connections, "Share N connections (default: one for each client)")
-      ->check(args::Range(1, 10'000).description(""))
-      ->type_name("N");
-  command->add_flag("--through-leader", typed->run.through_leader,
-                    "Connect to the leader of shop/products in a temporary cluster");
-  command->add_option("--plot", typed->plot, "Write an SVG chart of response time against throughput")
-      ->type_name("FILE");
-  add_cluster_options(*command, context, 5);
-  command->callback([&context, typed] { context.action = [&context, typed] { return shop(context, *typed); }; });
+  add_number(command, "--runs", typed.runs, 1, 1000, "Run each case N times");
+  add_number(command, "--calls", typed.run.load.calls, 1, 10'000'000, "Send N requests per client in each run");
+  add_duration(command, "--at-most", typed.run.load.most, "Stop each run after this long, even if requests remain");
+  add_duration(command, "--warm-up", typed.run.warm_up, "Apply load for this long before each run", 0s);
+  command.add_flag("--only-buy", typed.run.only_buy, "Send only purchases, and leave sellers idle");
+  command.add_flag("--until-paid", typed.run.load.until_paid,
+                   "Wait until each purchase is paid, not until it is recorded");
+  add_number(command, "--connections", typed.run.load.connections, 1, 10'000,
+             "Share N connections (default: one for each client)");
+  command.add_flag("--through-leader", typed.run.through_leader,
+                   "Connect to the leader of shop/products in a temporary cluster");
+  command.add_option("--plot", typed.plot, "Write an SVG chart of response time against throughput")->type_name("FILE");
+  add_cluster_options(command, context, 5);
 }
 
 }  // namespace gavel::bench

@@ -1,7 +1,6 @@
 // soak: full load for long, and what the nodes' memory does meanwhile.
 #include <cmath>
 
-#include "client/print/options.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/bench/cluster/usage.hpp"
 #include "tools/bench/commands/commands.hpp"
@@ -18,7 +17,7 @@ constexpr const char* kSoakAbout =
 
 struct SoakTyped {
   TypedLoad load;
-  std::string every = "10s";
+  Duration every = 10s;
   double limit_mb = 0;
 };
 
@@ -56,14 +55,12 @@ class Record {
 
 cli::Exit soak(const Context& context, const SoakTyped& typed) {
   BidsOptions options = understand(typed.load);
-  const Duration every = std::min(length_option("--every", typed.every), options.load.length);
+  const Duration every = std::min(typed.every, options.load.length);
   Target target(context.target);
-  if (target.pids().empty())
-    cli::fail_with(cli::Exit::usage,
-                   "cannot measure the nodes without their process IDs; pass --pid or use a temporary cluster");
+  const auto nodes = target.required_pids();
   BidsRun run(target, options);
-  Record record(target.pids(), every);
-  run.say = [&context](const std::string& text) { context.say(text); };
+  Record record(nodes, every);
+  run.say = context.progress();
   run.on_answer = [&record](const Load::Answered&) { record.count(); };
   run.on_beat = [&record](TimePoint now) { record.look(now); };
   const Measured measured = run.measure(options.load);
@@ -82,19 +79,13 @@ cli::Exit soak(const Context& context, const SoakTyped& typed) {
 }  // namespace
 
 void add_soak_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("soak", kSoakAbout);
-  auto typed = std::make_shared<SoakTyped>();
-  typed->load.length = "10m";
-  add_load_options(*command, typed->load);
-  add_bid_options(*command, typed->load);
-  command->add_option("--every", typed->every, "Sample the memory use at this interval")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  command->add_option("--limit", typed->limit_mb, "Fail if a node uses more than N megabytes")
-      ->check(args::Range(1.0, 1e6).description(""))
-      ->type_name("MB");
-  add_cluster_options(*command, context, 3);
-  command->callback([&context, typed] { context.action = [&context, typed] { return soak(context, *typed); }; });
+  auto [command, typed] = add_command(app, context, "soak", kSoakAbout, soak);
+  typed.load.length = 10min;
+  add_load_options(command, typed.load);
+  add_bid_options(command, typed.load);
+  add_duration(command, "--every", typed.every, "Sample the memory use at this interval");
+  add_number(command, "--limit", typed.limit_mb, 1.0, 1e6, "Fail if a node uses more than N megabytes");
+  add_cluster_options(command, context, 3);
 }
 
 }  // namespace gavel::bench

@@ -1,6 +1,7 @@
 // web: measures how fast one gavel-web delivers a new price to many visitors, and its CPU and memory use.
 #include "common/bus/clock.hpp"
 #include "tools/bench/cluster/usage.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/commands/commands.hpp"
 #include "tools/bench/figures/latencies.hpp"
 #include "tools/bench/load/bids_run.hpp"
@@ -18,7 +19,7 @@ constexpr const char* kWebAbout =
 struct WebTyped {
   std::size_t visitors = 5000;
   std::int64_t rate = 50;
-  std::string length = "10s";
+  Duration length = 10s;
 };
 
 /// Amounts rise by one across all lots, so that a price identifies its bid.
@@ -92,7 +93,7 @@ class WatchedSale {
 
   void wait(const std::function<bool()>& until) {
     for (const TimePoint limit = bus::steady_now() + 20s; !until();) {
-      if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
+      stop_if_interrupted();
       if (bus::steady_now() > limit)
         cli::fail_with(cli::Exit::internal, "the visitors received no price update within 20 s");
       visitors_.read(1ms);
@@ -110,25 +111,20 @@ class WatchedSale {
 };
 
 cli::Exit measure_web(const Context& context, const WebTyped& typed) {
-  if (context.target.given)
-    cli::fail_with(cli::Exit::usage, "web starts a temporary cluster; omit --node, --cluster and the beacon options");
-  const Duration length = length_option("--for", typed.length);
+  context.refuse_running_cluster("web starts a temporary cluster");
   Target target(context.target);
   WatchedSale sale(target);
-  cli::Section section{"web",
-                       {{"visitors", "VISITORS"},
-                        {"bids", "BIDS"},
-                        {"p50_ms", "P50 ms"},
-                        {"p99_ms", "P99 ms"},
-                        {"max_ms", "MAX ms"},
-                        {"web_percent", "WEB %"},
-                        {"nodes_percent", "NODES %"},
-                        {"visitor_kb", "KB A VISITOR"}},
-                       {},
-                       ""};
+  auto section = table("web", {{"visitors", "VISITORS"},
+                               {"bids", "BIDS"},
+                               {"p50_ms", "P50 ms"},
+                               {"p99_ms", "P99 ms"},
+                               {"max_ms", "MAX ms"},
+                               {"web_percent", "WEB %"},
+                               {"nodes_percent", "NODES %"},
+                               {"visitor_kb", "KB A VISITOR"}});
   for (const std::size_t visitors : {std::size_t{1}, typed.visitors}) {
     context.say("visitors: " + std::to_string(visitors));
-    section.rows.push_back(sale.measure(visitors, typed.rate, length));
+    section.rows.push_back(sale.measure(visitors, typed.rate, typed.length));
   }
   context.show({section});
   return cli::Exit::ok;
@@ -137,21 +133,11 @@ cli::Exit measure_web(const Context& context, const WebTyped& typed) {
 }  // namespace
 
 void add_web_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("web", kWebAbout);
-  auto typed = std::make_shared<WebTyped>();
-  command->add_option("--visitors", typed->visitors, "Connect N visitors to a sale of 300 lots")
-      ->check(args::Range(2, 19000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--rate", typed->rate, "Place N accepted bids per second")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  command->add_option("--for", typed->length, "Run each measurement for this long")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  add_cluster_options(*command, context, 3);
-  command->callback([&context, typed] { context.action = [&context, typed] { return measure_web(context, *typed); }; });
+  auto [command, typed] = add_command(app, context, "web", kWebAbout, measure_web);
+  add_number(command, "--visitors", typed.visitors, 2, 19000, "Connect N visitors to a sale of 300 lots");
+  add_number(command, "--rate", typed.rate, 1, 1000, "Place N accepted bids per second");
+  add_duration(command, "--for", typed.length, "Run each measurement for this long");
+  add_cluster_options(command, context, 3);
 }
 
 }  // namespace gavel::bench

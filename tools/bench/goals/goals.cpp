@@ -28,12 +28,8 @@ TargetOptions cluster_of(std::size_t nodes, const GoalsOptions& options) {
 /// Three replicas beside the limits of the machine.
 void bids(std::vector<Goal>& goals, const GoalsOptions& options, const Say& say) {
   Target target(cluster_of(3, options));
-  LimitsOptions limits;
-  limits.turns = options.runs;
-  limits.length = options.length;
-  limits.directory =
-      options.cluster.place.empty() ? std::filesystem::temp_directory_path().string() : options.cluster.place;
-  const auto turns = measure_limits(target, limits, say);
+  const auto turns = measure_limits(
+      target, {.turns = options.runs, .length = options.length, .directory = options.cluster.place}, say);
   const auto figure = [&](const std::function<double(const LimitsTurn&)>& of) { return median_of(turns, of); };
   const double floor = figure([](const auto& turn) { return turn.floor_us(); });
   goals.push_back(
@@ -53,8 +49,7 @@ void bids(std::vector<Goal>& goals, const GoalsOptions& options, const Say& say)
 }
 
 void loads(std::vector<Goal>& goals, const GoalsOptions& options, const Say& say) {
-  const auto three = cluster_of(3, options);
-  measure_loads(goals, options, three, cluster_of(5, options), say);
+  measure_loads(goals, options, cluster_of(3, options), cluster_of(5, options), say);
 }
 
 void likes(std::vector<Goal>& goals, const GoalsOptions& options, const Say& say) {

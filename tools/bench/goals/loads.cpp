@@ -15,17 +15,7 @@ constexpr std::size_t kClients = 8;
 constexpr std::size_t kClientsOfRate = 16;
 
 LoadOptions closed(std::size_t in_flight, std::size_t clients, Duration length) {
-  LoadOptions load;
-  load.in_flight = in_flight;
-  load.share = in_flight / clients;
-  load.length = length;
-  return load;
-}
-
-BidsOptions in_auctions(std::size_t auctions) {
-  BidsOptions how;
-  how.auctions = auctions;
-  return how;
+  return {.in_flight = in_flight, .share = in_flight / clients, .length = length};
 }
 
 double microseconds(const Measured& measured) { return measured.client_cpu_us() + measured.node_cpu_us().value_or(0); }
@@ -42,15 +32,12 @@ double share(BidsRun& first, BidsRun& second, const LoadOptions& load, std::size
 
 void full_and_half(std::vector<Goal>& goals, Target& target, const GoalsOptions& options) {
   constexpr std::size_t kMuch = 4096;
-  BidsRun run(target, in_auctions(1));
+  BidsRun run(target, {});
   std::vector<double> cost, tail;
   for (std::size_t i = 0; i < options.runs; ++i) {
     cost.push_back(microseconds(run.measure(closed(kMuch, kMuch / 64, options.length), kMuch / 64)));
     const double most = run.measure(closed(kInFlight, kClients, options.length), kClients).load.per_second();
-    LoadOptions half;
-    half.rate = most / 2;
-    half.share = 64;
-    half.length = options.length;
+    const LoadOptions half{.share = 64, .rate = most / 2, .length = options.length};
     const auto measured = run.measure(half, kClientsOfRate).load.latencies;
     tail.push_back(static_cast<double>(measured.percentile(99).count()) /
                    static_cast<double>(measured.percentile(50).count()));
@@ -66,16 +53,16 @@ void measure_loads(std::vector<Goal>& goals, const GoalsOptions& options, const 
   Target small(three);
   full_and_half(goals, small, options);
   if (say) say("full and half load");
-  BidsRun one(small, in_auctions(1));
+  BidsRun one(small, {});
   {
     constexpr std::size_t kMany = 50;
-    BidsRun many(small, in_auctions(kMany));
+    BidsRun many(small, {.auctions = kMany});
     goals.push_back({"bids a second in 50 auctions, of those in one",
                      share(one, many, closed(kMany * 10, kMany, options.length), kMany, options.runs), "%", 90,
                      at_least});
   }
   Target large(five);
-  BidsRun replicated(large, in_auctions(1));
+  BidsRun replicated(large, {});
   goals.push_back({"bids a second with five nodes, of those with three",
                    share(one, replicated, closed(kInFlight, kClients, options.length), kClients, options.runs), "%", 60,
                    at_least});

@@ -87,7 +87,7 @@ Result<void> serve_as_member(const std::vector<std::string>& words) {
       .data = words[1], .members = {words[3], words[4], words[5]}, .self = words[2], .order = *policy};
   settings.options.hold_down = 24h;  // The first member remains the leader.
   const auto host = group::Host::open(settings, std::make_unique<CommandCounter>());
-  if (!host) return tl::unexpected<Error>(host.error());
+  if (!host) return fail(host.error().message);  // This must also compile with earlier releases.
   if (words.size() == 6) return (*host)->run();
   return CommandLoop(**host, std::stoul(words[6]), std::stoul(words[7]))
       .measure(Duration(std::stoll(words[8])), {::getpid(), std::stoi(words[9]), std::stoi(words[10])});

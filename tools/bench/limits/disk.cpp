@@ -12,6 +12,7 @@
 
 #include "client/print/failure.hpp"
 #include "common/bus/clock.hpp"
+#include "tools/bench/cluster/folder.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -48,7 +49,7 @@ class Scratch {
 }  // namespace
 
 Latencies sync_blocks(const std::string& directory, Layout layout, Duration length) {
-  Scratch file(directory);
+  Scratch file(place_or_default(directory));
   if (layout == Layout::recycled) {
     file.write(std::string(kFile, 'x'), 0);
     file.sync();

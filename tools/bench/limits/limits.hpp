@@ -19,8 +19,8 @@ struct LimitsOptions {
   Duration length = 1s;
   std::size_t size = 128;
   std::size_t deep = 512;
-  /// Where the disk is measured.
-  std::string directory;
+  /// Where the disk is measured. Empty: in the system's temporary directory.
+  std::string directory = {};
 };
 
 /// One thing in one turn.

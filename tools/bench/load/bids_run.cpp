@@ -1,7 +1,5 @@
 #include "tools/bench/load/bids_run.hpp"
 
-#include "client/remote/pass.hpp"
-
 namespace gavel::bench {
 namespace {
 
@@ -24,16 +22,10 @@ BidsRun::BidsRun(Target& target, const BidsOptions& options)
 }
 
 CrowdOptions BidsRun::crowd(const LoadOptions& load, std::size_t clients) {
-  CrowdOptions crowd;
-  crowd.cluster = target_.settings().cluster;
-  crowd.gateways = target_.gateways();  // anew each time: a node that was started again has another address
+  CrowdOptions crowd = target_.crowd("bidder", clients);
   if (options_.through == Through::one) crowd.gateways.resize(1);
   if (options_.through == Through::leader) crowd.gateways = {target_.client_endpoint(leader())};
-  crowd.clients = clients;
   crowd.window = load.share;
-  crowd.timeout = target_.settings().timeout;
-  crowd.name = "bidder";
-  crowd.pass = cli::pass_for(target_.settings());
   return crowd;
 }
 

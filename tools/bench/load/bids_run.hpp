@@ -19,8 +19,8 @@ namespace gavel::bench {
 enum class Through { all, one, leader };
 
 struct BidsOptions {
-  LoadOptions load;
-  BiddingOptions bidding;
+  LoadOptions load = {};
+  BiddingOptions bidding = {};
   std::size_t clients = 8;
   std::size_t auctions = 1;
   Through through = Through::all;

@@ -7,6 +7,7 @@
 #include "client/remote/connection.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/services/directory.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -63,7 +64,7 @@ void Crowd::gather() {
     } else {
       turn(bus::steady_now() + 50ms);
     }
-    if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
+    stop_if_interrupted();
   }
   if (!problem.empty()) cli::fail_with(cli::Exit::no_quorum, "not all clients could connect: " + problem);
   done_ = std::move(done);

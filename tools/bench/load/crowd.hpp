@@ -54,7 +54,6 @@ class Crowd final : private bus::PoolSink {
   /// Lets things happen until something did, or the time has come.
   void turn(TimePoint until);
 
-  const client::Client& client(std::size_t index) const { return *members_[index].core; }
   /// Times that a client left its gateway for another one, or came back to it.
   std::uint64_t moves() const { return connects_ < members_.size() ? 0 : connects_ - members_.size(); }
 

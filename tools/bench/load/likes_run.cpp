@@ -1,6 +1,5 @@
 #include "tools/bench/load/likes_run.hpp"
 
-#include "client/remote/pass.hpp"
 #include "common/wire/services/likes.hpp"
 #include "tools/bench/cluster/target.hpp"
 
@@ -28,24 +27,14 @@ LikesFigures measure_likes(Target& target, const LikesOptions& options,
   auto what = make_likeable(target);
   what.rate = options.rate;
   Liking liking(what, options.likers);
-  CrowdOptions crowd;
-  crowd.cluster = target.settings().cluster;
-  crowd.gateways = target.gateways();
-  crowd.clients = options.likers;
-  crowd.timeout = target.settings().timeout;
-  crowd.name = "liker";
-  crowd.pass = cli::pass_for(target.settings());
-  LoadOptions load;
-  load.in_flight = options.likers;
-  load.length = options.length;
-  load.warm_up = options.warm_up;
+  const LoadOptions load{.in_flight = options.likers, .warm_up = options.warm_up, .length = options.length};
 
   LikesFigures figures;
   MeasureHooks hooks;
   hooks.say = say;
   hooks.on_begin = [&] { liking.forget_entries(); };
   hooks.on_end = [&] { figures.entries = liking.entries(); };
-  figures.measured = measure(crowd, load, liking, target.pids(), hooks);
+  figures.measured = measure(target.crowd("liker", options.likers), load, liking, target.pids(), hooks);
   figures.total = count_of(target, what);
   figures.acknowledged = liking.acknowledged() + 1;  // the one that opened the group
   figures.uncertain = liking.uncertain();

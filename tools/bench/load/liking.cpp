@@ -49,13 +49,8 @@ Judged Liking::judge(std::size_t client, const client::Outcome& outcome) {
 }
 
 LikingOptions make_likeable(Target& target) {
-  directory::AddItem item;
-  item.title = "liked by gavel-bench";
-  item.seller = "gavel-bench-seller";
-  item.start_price = {100, {}};
-  item.increment = {1, {}};
   LikingOptions options;
-  options.thing = cli::need(target.cluster().add(item)).id;
+  options.thing = cli::need(target.cluster().add(measured_item())).id;
   options.group = cli::need(target.cluster().open_standing("likes")).group;
   cli::need(cli::checked(target.cluster().connection().command(options.group, like(options.thing, 1))));
   return options;

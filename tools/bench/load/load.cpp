@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "client/print/failure.hpp"
-#include "client/remote/connection.hpp"
 #include "common/bus/clock.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -27,10 +27,9 @@ Load::Load(const CrowdOptions& crowd, const LoadOptions& options, Work& work)
       under_way_(crowd.clients) {}
 
 LoadFigures Load::run() {
-  crowd_.gather();
+  if (options_.connects_first) crowd_.gather();
   const TimePoint start = bus::steady_now();
-  begin_at_ = start + options_.warm_up;
-  end_at_ = begin_at_ + options_.length;
+  time_ = {start + options_.warm_up, start + options_.warm_up + options_.length, options_.rate > 0};
   issuing_ = true;
   std::optional<Schedule> schedule;
   if (options_.rate > 0) {
@@ -39,19 +38,20 @@ LoadFigures Load::run() {
     begin_all();
   }
   bool begun = false;
-  for (TimePoint now = start; now < end_at_; now = bus::steady_now()) {
-    if (!begun && now >= begin_at_) {
+  for (TimePoint now = start; now < time_.end; now = bus::steady_now()) {
+    if (!begun && now >= time_.begin) {
       begun = true;
       if (on_begin) on_begin();
     }
     while (schedule && schedule->due(now)) overdue_.push_back(schedule->take());
     begin_due(now);
-    turn(std::min({end_at_, begun ? kNever : begin_at_, schedule ? std::max(schedule->next(), now + kGrain) : kNever}));
-    if (begun && options_.is_done && options_.is_done()) end_at_ = bus::steady_now();
+    turn(std::min(
+        {time_.end, begun ? kNever : time_.begin, schedule ? std::max(schedule->next(), now + kGrain) : kNever}));
+    if (begun && options_.is_done && options_.is_done()) time_.end = bus::steady_now();
   }
   issuing_ = options_.rate > 0;
   if (on_end) on_end();
-  figures_.measured = end_at_ - begin_at_;
+  figures_.measured = time_.end - time_.begin;
   wait_for_the_rest();
   figures_.moves = crowd_.moves();
   return figures_;
@@ -72,7 +72,7 @@ void Load::turn(TimePoint until) {
   const TimePoint now = bus::steady_now();
   if (now < beat_at_) return;
   beat_at_ = now + kBeat;
-  if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
+  stop_if_interrupted();
   if (on_beat) on_beat(now);
 }
 
@@ -84,7 +84,7 @@ void Load::wait_for_the_rest() {
   }
   issuing_ = false;
   if (options_.rate > 0) {
-    const auto measured = [this](TimePoint at) { return at >= begin_at_; };
+    const auto measured = [this](TimePoint at) { return at >= time_.begin; };
     figures_.unanswered = static_cast<std::uint64_t>(std::count_if(overdue_.begin(), overdue_.end(), measured)) + open_;
   }
   if (figures_.operations() == 0 && figures_.failed == 0 && open_ > 0)
@@ -126,7 +126,7 @@ void Load::on_done(std::size_t client, client::CallId call, const client::Outcom
   ++so_far_;
   const TimePoint now = bus::steady_now();
   const Judged judged = work_.judge(client, outcome);
-  count(found.mapped(), now, judged);
+  figures_.count(time_, found.mapped().intended, now, judged, work_.counted());
   if (on_answer) on_answer({found.mapped().intended, found.mapped().begun, now, judged, outcome});
   if (!issuing_) return;
   if (options_.rate <= 0)
@@ -135,18 +135,19 @@ void Load::on_done(std::size_t client, client::CallId call, const client::Outcom
     begin_due(now);
 }
 
-void Load::count(const Operation& operation, TimePoint answered, Judged judged) {
+void LoadFigures::count(const MeasuredTime& time, TimePoint intended, TimePoint answered, Judged judged,
+                        std::uint64_t things) {
   // Throughput counts what is answered in the measured time; latencies, in an open loop, all that was meant to start in
   // it, also what is answered later.
-  const bool in_time = answered >= begin_at_ && answered < end_at_;
-  const bool meant = options_.rate > 0 ? operation.intended >= begin_at_ && operation.intended < end_at_ : in_time;
+  const bool in_time = time.contains(answered);
+  const bool meant = time.is_open_loop ? time.contains(intended) : in_time;
   if (in_time) {
-    figures_.accepted += judged == Judged::accepted ? 1U : 0U;
-    figures_.refused += judged == Judged::refused ? 1U : 0U;
-    figures_.counted += judged == Judged::accepted ? work_.counted() : 0U;
+    accepted += judged == Judged::accepted ? 1U : 0U;
+    refused += judged == Judged::refused ? 1U : 0U;
+    counted += judged == Judged::accepted ? things : 0U;
   }
-  if ((in_time || meant) && judged == Judged::failed) ++figures_.failed;
-  if (meant && judged != Judged::failed) figures_.latencies.record(answered - operation.intended);
+  if ((in_time || meant) && judged == Judged::failed) ++failed;
+  if (meant && judged != Judged::failed) latencies.record(answered - intended);
 }
 
 }  // namespace gavel::bench

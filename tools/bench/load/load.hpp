@@ -26,6 +26,17 @@ struct LoadOptions {
   Duration length = 10s;
   /// If set, the load ends as soon as this returns true.
   std::function<bool()> is_done = {};
+  /// Connects each client before the load starts. This needs a metadata group, which only gavel-node has.
+  bool connects_first = true;
+};
+
+/// The part of a load that follows the warm-up.
+struct MeasuredTime {
+  TimePoint begin = kNever;
+  TimePoint end = kNever;
+  bool is_open_loop = false;
+
+  bool contains(TimePoint time) const { return time >= begin && time < end; }
 };
 
 /// Of the measured time.
@@ -41,6 +52,8 @@ struct LoadFigures {
   Latencies latencies;
   Duration measured{};
 
+  /// Adds one response. If it was accepted, it stands for `things`.
+  void count(const MeasuredTime& time, TimePoint intended, TimePoint answered, Judged judged, std::uint64_t things = 1);
   std::uint64_t operations() const { return accepted + refused; }
   double per_second() const {
     return measured.count() == 0 ? 0 : static_cast<double>(operations()) / static_cast<double>(measured.count()) * 1e6;
@@ -74,7 +87,6 @@ class Load {
   };
   void begin(std::size_t client, TimePoint intended);
   void on_done(std::size_t client, client::CallId call, const client::Outcome& outcome);
-  void count(const Operation& operation, TimePoint answered, Judged judged);
   /// Begins what is due; open loop only.
   void begin_due(TimePoint now);
   std::size_t free_client();
@@ -92,7 +104,8 @@ class Load {
   std::size_t next_client_ = 0;
   std::size_t open_ = 0;
   std::uint64_t so_far_ = 0;
-  TimePoint begin_at_ = kNever, end_at_ = kNever, beat_at_ = kLongAgo;
+  MeasuredTime time_;
+  TimePoint beat_at_ = kLongAgo;
   bool issuing_ = false;
   LoadFigures figures_;
 };

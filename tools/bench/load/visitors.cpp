@@ -2,7 +2,6 @@
 
 #include <netinet/in.h>
 #include <sys/epoll.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -28,12 +27,7 @@ std::int64_t highest_price_in(std::string_view text) {
 }
 
 Visitors::Visitors(std::uint16_t port, std::string sale, Told told)
-    : port_(port), sale_(std::move(sale)), told_(std::move(told)), epoll_(::epoll_create1(EPOLL_CLOEXEC)) {
-  rlimit limit{};
-  ::getrlimit(RLIMIT_NOFILE, &limit);
-  limit.rlim_cur = limit.rlim_max;
-  ::setrlimit(RLIMIT_NOFILE, &limit);
-}
+    : port_(port), sale_(std::move(sale)), told_(std::move(told)), epoll_(::epoll_create1(EPOLL_CLOEXEC)) {}
 
 Visitors::~Visitors() {
   for (const Visitor& visitor : visitors_) ::close(visitor.fd);

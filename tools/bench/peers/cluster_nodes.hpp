@@ -2,15 +2,24 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <string>
 #include <vector>
 
-#include "tools/bench/peers/child.hpp"
-#include "tools/bench/peers/peer.hpp"
-#include "tools/bench/peers/scratch.hpp"
+#include "tools/bench/cluster/folder.hpp"
+#include "tools/bench/cluster/ports.hpp"
+#include "tools/bench/cluster/process.hpp"
 
 namespace gavel::peers {
+
+inline constexpr std::size_t kNodes = 3;
+
+/// Where nodes run.
+struct Place {
+  std::string directory;  ///< their data go below it
+  bool spread = false;  ///< each node keeps to its share of the processors; otherwise it runs where the system puts it
+};
 
 class ClusterNodes {
  public:
@@ -18,7 +27,14 @@ class ClusterNodes {
   ClusterNodes(std::string name, const Place& place)
       : name_(std::move(name)), folder_(place.directory), spread_(place.spread) {}
 
-  const Folder& folder() const { return folder_; }
+  /// Each node has three TCP ports on loopback. Its clients use the first.
+  std::uint16_t port(std::size_t node, std::size_t index = 0) const {
+    return static_cast<std::uint16_t>(first_port_ + index * kNodes + node);
+  }
+  std::string address(std::size_t node, std::size_t index = 0) const {
+    return "127.0.0.1:" + std::to_string(port(node, index));
+  }
+  const bench::Folder& folder() const { return folder_; }
   std::string log_of(std::size_t node) const { return folder_.path() + "/" + std::to_string(node + 1) + ".log"; }
   void start(std::vector<std::string> command, std::function<bool()> before = {});
   /// Throws cli::Failure, with what it said last, if a node has ended.
@@ -31,15 +47,10 @@ class ClusterNodes {
 
  private:
   std::string name_;
-  Folder folder_;  ///< goes after the processes
+  bench::Folder folder_;  ///< goes after the processes
   bool spread_;
-  std::vector<Child> children_;
+  std::uint16_t first_port_ = bench::first_of_free_ports(3 * kNodes);
+  std::deque<bench::Process> children_;
 };
-
-/// TCP ports of 127.0.0.1 that nobody uses at this moment.
-std::vector<std::uint16_t> free_ports(std::size_t how_many);
-
-/// Of this directory's commands: "127.0.0.1:port".
-std::string local(std::uint16_t port);
 
 }  // namespace gavel::peers

@@ -5,14 +5,11 @@
 #include <cstdio>
 #include <numeric>
 
+#include "tools/bench/figures/median.hpp"
 #include "tools/bench/report/figures.hpp"
 
 namespace gavel::peers {
 namespace {
-
-/// What is shown of a load besides what is compared.
-constexpr const char* kOfLoads[] = {"per_second", "p50_us",        "p99_us",     "p999_us",
-                                    "max_us",     "client_cpu_us", "node_cpu_us"};
 
 double number(const cli::Row& row, const std::string& key) {
   const cli::Row value = row.value(key, cli::Row());
@@ -68,10 +65,18 @@ std::vector<Needed> loads_for(const std::string& peer) {
 
 Spread spread_of(std::vector<double> values) {
   if (values.empty()) return {};
-  std::sort(values.begin(), values.end());
-  const std::size_t middle = values.size() / 2;
-  const double median = values.size() % 2 == 1 ? values[middle] : (values[middle - 1] + values[middle]) / 2;
-  return {values.front(), median, values.back()};
+  return {std::ranges::min(values), bench::median(values), std::ranges::max(values)};
+}
+
+std::vector<cli::Column> with_load_columns(std::vector<cli::Column> columns) {
+  columns.insert(columns.end(), {{"per_second", "WRITES/S"},
+                                 {"p50_us", "P50 us"},
+                                 {"p99_us", "P99"},
+                                 {"p999_us", "P99.9"},
+                                 {"max_us", "MAX"},
+                                 {"client_cpu_us", "CLIENT CPU us/op"},
+                                 {"node_cpu_us", "NODE CPU us/op"}});
+  return columns;
 }
 
 void Comparison::add(const std::string& peer, Needed load, const cli::Row& theirs, const cli::Row& ours) {
@@ -171,11 +176,11 @@ cli::Row Comparison::load_row(const std::string& system, const Key& key, const s
                {"beside", peer},
                {"setting", described(load, in_flight_)},
                {"durability", durability(durable)}};
-  for (const char* figure : kOfLoads) {
+  for (const cli::Column& column : with_load_columns({})) {
     std::vector<double> values;
     for (const Round& round : rounds)
-      if (const double value = number(round.*side, figure); !std::isnan(value)) values.push_back(value);
-    row[figure] = values.empty() ? cli::Row() : shortened(spread_of(values).median);
+      if (const double value = number(round.*side, column.key); !std::isnan(value)) values.push_back(value);
+    row[column.key] = values.empty() ? cli::Row() : shortened(spread_of(values).median);
   }
   return row;
 }
@@ -204,19 +209,8 @@ std::vector<cli::Section> Comparison::sections(bool for_people) const {
     if (const auto* rounds = rounds_of(pairing))
       pairs.rows.push_back(pair_row(pairing, judge(pairing, *rounds), for_people));
 
-  cli::Section loads{"loads",
-                     {{"system", "SYSTEM"},
-                      {"setting", "SETTING"},
-                      {"durability", "DURABILITY"},
-                      {"per_second", "WRITES/S"},
-                      {"p50_us", "P50 us"},
-                      {"p99_us", "P99"},
-                      {"p999_us", "P99.9"},
-                      {"max_us", "MAX"},
-                      {"client_cpu_us", "CLIENT CPU us/op"},
-                      {"node_cpu_us", "NODE CPU us/op"}},
-                     {},
-                     ""};
+  auto loads = bench::table(
+      "loads", with_load_columns({{"system", "SYSTEM"}, {"setting", "SETTING"}, {"durability", "DURABILITY"}}));
   cli::Section reads = loads;
   reads.name = "reads";
   *std::ranges::find(reads.columns, std::string_view("per_second"), &cli::Column::key) = {"per_second", "READS/S"};

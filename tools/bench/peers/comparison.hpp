@@ -61,6 +61,9 @@ struct Spread {
 };
 Spread spread_of(std::vector<double> values);
 
+/// Returns `columns`, followed by those for a load's rate, latencies and CPU time.
+std::vector<cli::Column> with_load_columns(std::vector<cli::Column> columns);
+
 class Comparison {
  public:
   explicit Comparison(std::size_t in_flight) : in_flight_(in_flight) {}
@@ -74,7 +77,6 @@ class Comparison {
   /// what failed. `for_people`: ranges as text, few digits.
   std::vector<cli::Section> sections(bool for_people) const;
   bool all_reached() const;
-  bool empty() const { return rounds_.empty(); }
 
  private:
   struct Round {

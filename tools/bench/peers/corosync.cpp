@@ -17,16 +17,14 @@
 #include <thread>
 
 #include "client/print/failure.hpp"
-#include "tools/bench/peers/cluster_nodes.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/peers/known.hpp"
 #include "tools/bench/peers/namespaces.hpp"
-#include "tools/bench/peers/waiting.hpp"
 
 namespace gavel::peers {
 namespace {
 
 constexpr Duration kStart = 30s;
-constexpr Duration kDrain = 3s;
 constexpr std::string_view kGroup = "bench";
 
 cpg_name group_name() {
@@ -46,10 +44,10 @@ static_assert(sizeof(Head) <= kValueSize);
 /// One member of the group, on one node, in a thread that is in the node's namespaces.
 class Member {
  public:
-  /// `completions`: of the sender; null for who only hears. `all`: counts those that have opened the library, which
+  /// `sender`: null for who only hears. `all`: counts those that have opened the library, which
   /// keeps what is open in a table that nobody may use while it grows.
-  Member(pid_t node, Completions* completions, std::shared_ptr<std::latch> all)
-      : completions_(completions),
+  Member(pid_t node, Peer* sender, std::shared_ptr<std::latch> all)
+      : sender_(sender),
         wake_(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)),
         thread_([this, node, all = std::move(all)] { run(node, *all); }) {}
   ~Member() {
@@ -64,10 +62,8 @@ class Member {
   /// Of the group, as this member has heard.
   std::size_t members() const { return members_; }
   bool failed() const { return failed_; }
-  std::size_t under_way() const { return under_way_; }
 
   void send(std::uint64_t token) {
-    under_way_.fetch_add(1, std::memory_order_relaxed);
     {
       const std::lock_guard lock(mutex_);
       waiting_.push_back(token);
@@ -149,9 +145,8 @@ class Member {
     Member& member = of(handle);
     Head head{};
     std::memcpy(&head, bytes, sizeof head);
-    if (member.completions_ == nullptr) return;
-    member.completions_->on_done(head.token, head.number == member.expected_++);  // false: one was lost
-    member.under_way_.fetch_sub(1, std::memory_order_relaxed);
+    if (member.sender_ == nullptr) return;
+    member.sender_->on_done(head.token, head.number == member.expected_++);  // false: one was lost
   }
 
   static void on_change(cpg_handle_t handle, const cpg_name*, const cpg_address*, std::size_t members,
@@ -159,14 +154,13 @@ class Member {
     of(handle).members_ = members;
   }
 
-  Completions* completions_;
+  Peer* sender_;
   cpg_handle_t handle_{};
   int wake_;
   std::mutex mutex_;
   std::deque<std::uint64_t> waiting_;
   std::uint64_t next_ = 0;
   std::uint64_t expected_ = 0;
-  std::atomic<std::size_t> under_way_ = 0;
   std::atomic<std::size_t> members_ = 0;
   std::atomic<bool> failed_ = false;
   std::atomic<bool> stop_ = false;
@@ -175,24 +169,19 @@ class Member {
 
 class Corosync final : public Peer {
  public:
-  explicit Corosync(const Place& place) : namespaces_(kNodes), nodes_("Corosync", place) {
+  explicit Corosync(const Place& place) : Peer("Corosync", place), namespaces_(kNodes) {
     for (std::size_t i = 0; i < kNodes; ++i) {
       const std::string file = nodes_.folder().file(std::to_string(i + 1) + ".conf", configuration(i));
       nodes_.start({"corosync", "-f", "-c", file}, namespaces_.entry(i));
     }
     namespaces_.connect(nodes_.pids());
-    Nobody nobody;
-    nodes_.wait_until_ready(kStart, [&] { return can_join(nobody); });
+    nodes_.wait_until_ready(kStart, [this] { return can_join(); });
     disconnect();
   }
-  ~Corosync() override {
-    nodes_.kill();
-    members_.clear();
-  }
 
-  void connect(std::size_t, Completions& completions) override {
-    join(completions);
-    if (!wait_until(kStart, [this] { return all_joined(); }))
+  void connect(std::size_t) override {
+    join();
+    if (!bench::wait_until(kStart, [this] { return all_joined(); }))
       cli::fail_with(cli::Exit::internal, "Corosync: the members of the group cannot reach each other");
   }
 
@@ -201,23 +190,9 @@ class Corosync final : public Peer {
     return true;
   }
 
-  void disconnect() override {
-    if (members_.empty()) return;
-    try {
-      if (!wait_until(kDrain, [this] { return members_.front()->under_way() == 0; })) nodes_.kill();
-    } catch (const cli::Failure&) {  // interrupted
-      nodes_.kill();
-    }
-    members_.clear();
-  }
-
-  std::vector<pid_t> nodes() override { return nodes_.pids(); }
+  void disconnect() override { members_.clear(); }
 
  private:
-  struct Nobody : Completions {
-    void on_done(std::uint64_t, bool) override {}
-  };
-
   /// The defaults of its totem protocol, without encryption.
   std::string configuration(std::size_t node) const {
     std::string text =
@@ -232,10 +207,10 @@ class Corosync final : public Peer {
            "logging {\n to_stderr: yes\n to_syslog: no\n to_logfile: no\n}\n";
   }
 
-  void join(Completions& completions) {
+  void join() {
     const auto all = std::make_shared<std::latch>(static_cast<std::ptrdiff_t>(kNodes));
     for (const pid_t pid : nodes_.pids())
-      members_.push_back(std::make_unique<Member>(pid, members_.empty() ? &completions : nullptr, all));
+      members_.push_back(std::make_unique<Member>(pid, members_.empty() ? this : nullptr, all));
   }
   bool all_joined() const {
     std::size_t joined = 0;
@@ -243,8 +218,8 @@ class Corosync final : public Peer {
     return joined == kNodes;
   }
   /// Nodes that have just started take no members yet.
-  bool can_join(Completions& completions) {
-    if (members_.empty()) join(completions);
+  bool can_join() {
+    if (members_.empty()) join();
     for (const auto& member : members_)
       if (member->failed()) {
         members_.clear();
@@ -254,7 +229,6 @@ class Corosync final : public Peer {
   }
 
   Namespaces namespaces_;
-  ClusterNodes nodes_;
   std::vector<std::unique_ptr<Member>> members_;
 };
 

@@ -10,10 +10,8 @@
 #include <thread>
 
 #include "client/print/failure.hpp"
-#include "tools/bench/peers/cluster_nodes.hpp"
 #include "tools/bench/peers/etcd_messages.hpp"
 #include "tools/bench/peers/known.hpp"
-#include "tools/bench/peers/waiting.hpp"
 
 namespace gavel::peers {
 namespace {
@@ -22,7 +20,6 @@ constexpr std::size_t kConnections = 8;
 constexpr std::uint64_t kKeys = 10'000;
 constexpr Duration kStart = 30s;
 constexpr Duration kAnswer = 2s;
-constexpr Duration kDrain = 3s;
 
 std::chrono::system_clock::time_point in(Duration time) { return std::chrono::system_clock::now() + time; }
 
@@ -49,19 +46,14 @@ struct Call {
 
 class Etcd final : public Peer {
  public:
-  explicit Etcd(const Place& place) : nodes_("etcd", place), ports_(free_ports(2 * kNodes)) {
+  explicit Etcd(const Place& place) : Peer("etcd", place) {
     std::string all;
-    for (std::size_t i = 0; i < kNodes; ++i) all += (i == 0 ? "" : ",") + name(i) + "=http://" + local(peer_port(i));
+    for (std::size_t i = 0; i < kNodes; ++i) all += (i == 0 ? "" : ",") + name(i) + "=http://" + nodes_.address(i, 1);
     for (std::size_t i = 0; i < kNodes; ++i) start(i, all);
     nodes_.wait_until_ready(kStart, [this] { return find_leader(); });
   }
-  ~Etcd() override {
-    nodes_.kill();
-    disconnect();
-  }
 
-  void connect(std::size_t in_flight, Completions& completions) override {
-    completions_ = &completions;
+  void connect(std::size_t in_flight) override {
     queue_ = std::make_unique<grpc::CompletionQueue>();
     for (std::size_t i = 0; i < std::min(in_flight, kConnections); ++i) {
       const auto channel = open(leader_, static_cast<int>(i));
@@ -85,18 +77,11 @@ class Etcd final : public Peer {
 
   void disconnect() override {
     if (!queue_) return;
-    try {
-      if (!wait_until(kDrain, [this] { return under_way_ == 0; })) nodes_.kill();
-    } catch (const cli::Failure&) {  // interrupted
-      nodes_.kill();
-    }
     queue_->Shutdown();
     if (completing_.joinable()) completing_.join();
     stubs_.clear();
     queue_.reset();
   }
-
-  std::vector<pid_t> nodes() override { return nodes_.pids(); }
 
  private:
   static std::string key_of(std::uint64_t n) {
@@ -110,19 +95,16 @@ class Etcd final : public Peer {
     auto* call = new Call;  // complete() has it next
     call->token = token;
     call->least_bytes = least_bytes;
-    under_way_.fetch_add(1, std::memory_order_relaxed);
     call->begin(*stubs_[n % stubs_.size()], method, request, *queue_);
   }
 
   static std::string name(std::size_t node) { return "e" + std::to_string(node + 1); }
-  std::uint16_t client_port(std::size_t node) const { return ports_[node]; }
-  std::uint16_t peer_port(std::size_t node) const { return ports_[kNodes + node]; }
 
   /// The defaults (heartbeats of 100 ms, elections after 1 s, everything synced), but for room: a full store is no
   /// peer.
   void start(std::size_t node, const std::string& all) {
-    const std::string clients = "http://" + local(client_port(node));
-    const std::string peers = "http://" + local(peer_port(node));
+    const std::string clients = "http://" + nodes_.address(node);
+    const std::string peers = "http://" + nodes_.address(node, 1);
     nodes_.start({"etcd",
                   "--name",
                   name(node),
@@ -150,27 +132,27 @@ class Etcd final : public Peer {
                   "error"});
   }
 
-  static std::shared_ptr<grpc::Channel> open(std::uint16_t port, int number) {
+  static std::shared_ptr<grpc::Channel> open(const std::string& address, int number) {
     grpc::ChannelArguments arguments;
     arguments.SetInt("gavel.connection", number);  // channels that differ in nothing share one connection
-    return grpc::CreateCustomChannel(local(port), grpc::InsecureChannelCredentials(), arguments);
+    return grpc::CreateCustomChannel(address, grpc::InsecureChannelCredentials(), arguments);
   }
 
   /// Whether all members know the same leader; then its port is known too.
   bool find_leader() {
     std::uint64_t leader = 0;
-    leader_ = 0;
+    leader_.clear();
     for (std::size_t i = 0; i < kNodes; ++i) {
-      const auto status = status_of(client_port(i));
+      const auto status = status_of(nodes_.address(i));
       if (!status || status->leader == 0 || (i > 0 && status->leader != leader)) return false;
       leader = status->leader;
-      if (status->member == leader) leader_ = client_port(i);
+      if (status->member == leader) leader_ = nodes_.address(i);
     }
-    return leader_ != 0;
+    return !leader_.empty();
   }
 
-  static std::optional<etcd::Status> status_of(std::uint16_t port) {
-    grpc::GenericStub stub(open(port, -1));
+  static std::optional<etcd::Status> status_of(const std::string& address) {
+    grpc::GenericStub stub(open(address, -1));
     grpc::CompletionQueue queue;
     Call call;
     call.context.set_deadline(in(kAnswer));
@@ -191,22 +173,17 @@ class Etcd final : public Peer {
     bool ok = false;
     while (queue_->Next(&tag, &ok)) {
       const std::unique_ptr<Call> call(static_cast<Call*>(tag));
-      completions_->on_done(call->token, ok && call->status.ok() && call->answer.Length() >= call->least_bytes);
-      under_way_.fetch_sub(1, std::memory_order_relaxed);
+      on_done(call->token, ok && call->status.ok() && call->answer.Length() >= call->least_bytes);
     }
   }
 
-  ClusterNodes nodes_;
-  std::vector<std::uint16_t> ports_;
-  std::uint16_t leader_ = 0;
+  std::string leader_;  ///< Its address for clients.
 
   const std::string value_ = std::string(kValueSize, 'v');
   const std::string range_ = etcd::range_request(key_of(0));
-  Completions* completions_ = nullptr;
   std::unique_ptr<grpc::CompletionQueue> queue_;
   std::vector<std::unique_ptr<grpc::GenericStub>> stubs_;
   std::atomic<std::uint64_t> next_ = 0;
-  std::atomic<std::size_t> under_way_ = 0;
   std::thread completing_;
 };
 

@@ -2,58 +2,42 @@
 
 #include <unistd.h>
 
+#include <cstdlib>
+#include <sstream>
+
 #include "client/print/failure.hpp"
 #include "client/print/output.hpp"
-#include "tools/bench/peers/child.hpp"
 #include "tools/bench/peers/comparison.hpp"
 
 namespace gavel::peers {
 namespace {
 
-#ifdef GAVEL_PEER_ETCD
-constexpr auto kStartEtcd = start_etcd;
-#else
-constexpr decltype(Known::start) kStartEtcd = nullptr;
-#endif
-#ifdef GAVEL_PEER_ZOOKEEPER
-constexpr auto kStartZooKeeper = start_zookeeper;
-#else
-constexpr decltype(Known::start) kStartZooKeeper = nullptr;
-#endif
-#ifdef GAVEL_PEER_NATS
-constexpr auto kStartNats = start_nats;
-#else
-constexpr decltype(Known::start) kStartNats = nullptr;
-#endif
-#ifdef GAVEL_PEER_COROSYNC
-constexpr auto kStartCorosync = start_corosync;
-#else
-constexpr decltype(Known::start) kStartCorosync = nullptr;
-#endif
-#ifdef GAVEL_PEER_POSTGRESQL
-constexpr auto kStartPostgreSql = start_postgresql;
-#else
-constexpr decltype(Known::start) kStartPostgreSql = nullptr;
-#endif
-
 /// A Java program is slow until it was compiled where it is hot.
 constexpr Duration kUntilCompiled = 12s;
+
+bool has_program(const std::string& name) {
+  const char* path = std::getenv("PATH");
+  std::istringstream directories(path != nullptr ? path : "");
+  for (std::string directory; std::getline(directories, directory, ':');)
+    if (::access(directory.append("/").append(name).c_str(), X_OK) == 0) return true;
+  return false;
+}
 
 }  // namespace
 
 const std::vector<Known>& known_peers() {
   static const std::vector<Known> kAll{
-      {"etcd", "etcd", "etcd-server libgrpc++-dev", {"etcd"}, false, 0s, kStartEtcd},
-      {"zookeeper", "ZooKeeper", "zookeeper libzookeeper-mt-dev", {"java"}, false, kUntilCompiled, kStartZooKeeper},
-      {"nats", "NATS JetStream", "nats-server libnats-dev", {"nats-server"}, false, 0s, kStartNats},
-      {"corosync", "Corosync CPG", "corosync libcpg-dev iproute2", {"corosync", "ip"}, true, 0s, kStartCorosync},
+      {"etcd", "etcd", "etcd-server libgrpc++-dev", {"etcd"}, false, 0s, start_etcd},
+      {"zookeeper", "ZooKeeper", "zookeeper libzookeeper-mt-dev", {"java"}, false, kUntilCompiled, start_zookeeper},
+      {"nats", "NATS JetStream", "nats-server libnats-dev", {"nats-server"}, false, 0s, start_nats},
+      {"corosync", "Corosync CPG", "corosync libcpg-dev iproute2", {"corosync", "ip"}, true, 0s, start_corosync},
       {"postgresql",
        "PostgreSQL",
        "postgresql libpq-dev",
        {"initdb", "postgres", "pg_basebackup"},
        false,
        0s,
-       kStartPostgreSql,
+       start_postgresql,
        true},
       {kNodePeer, "gavel-node beside the library", "", {}},
   };

@@ -31,11 +31,11 @@ const Known& find_peer(const std::string& name);
 /// Why it cannot be measured on this machine, and what to do about it; empty: it can.
 std::string hindrance(const Known& peer);
 
-// Each is defined only where the client's library was found (CMakeLists.txt, GAVEL_PEER_...).
-std::unique_ptr<Peer> start_etcd(const Place& place);
-std::unique_ptr<Peer> start_zookeeper(const Place& place);
-std::unique_ptr<Peer> start_nats(const Place& place);
-std::unique_ptr<Peer> start_corosync(const Place& place);
-std::unique_ptr<Peer> start_postgresql(const Place& place);
+// Each is linked only if its client library was found (CMakeLists.txt). Otherwise, the weak symbol's address is null.
+[[gnu::weak]] std::unique_ptr<Peer> start_etcd(const Place& place);
+[[gnu::weak]] std::unique_ptr<Peer> start_zookeeper(const Place& place);
+[[gnu::weak]] std::unique_ptr<Peer> start_nats(const Place& place);
+[[gnu::weak]] std::unique_ptr<Peer> start_corosync(const Place& place);
+[[gnu::weak]] std::unique_ptr<Peer> start_postgresql(const Place& place);
 
 }  // namespace gavel::peers

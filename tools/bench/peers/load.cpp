@@ -2,21 +2,17 @@
 
 #include <sys/prctl.h>
 
-#include <memory>
+#include <atomic>
 #include <mutex>
-#include <string>
 #include <thread>
-#include <vector>
 
 #include "client/print/failure.hpp"
+#include "common/bus/clock.hpp"
 #include "tools/bench/cluster/usage.hpp"
-#include "tools/bench/peers/waiting.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 
 namespace gavel::peers {
 namespace {
-
-using Clock = std::chrono::steady_clock;
-using Instant = Clock::time_point;
 
 /// What is under way may take this long after the end.
 constexpr Duration kDrain = 15s;
@@ -25,188 +21,96 @@ constexpr std::size_t kSpread = 512;
 /// An open load that is so many writes behind measures only how long it has been running.
 constexpr std::size_t kMostBehind = 200'000;
 
-using Nanoseconds = std::chrono::nanoseconds;
-
-double seconds(Nanoseconds time) { return std::chrono::duration<double>(time).count(); }
-
-/// The one that all loads do: a window of time, and what completes in it.
-class Running : public Completions {
+/// A request's token is its intended start.
+class PeerLoad {
  public:
-  Running(Peer& peer, const Load& load) : peer_(peer), load_(load) {}
-
-  void on_done(std::uint64_t token, bool ok) final {
-    const Instant now = Clock::now();
-    {
-      const std::lock_guard lock(mutex_);
-      const Instant began = took_off(token);
-      if (!ok) ++failed_;
-      if (counts(began, now)) measured_->latencies.record(std::chrono::round<Duration>(now - began));
-      if (!ok || !goes_on_) {
-        --under_way_;
-        return;
-      }
-    }
-    again(token);
+  PeerLoad(Peer& peer, const Load& load) : peer_(peer), load_(load) {
+    peer_.on_done = [this](std::uint64_t token, bool ok) { on_done(TimePoint(Duration(token)), ok); };
+  }
+  /// No callback may outlive this object, however the load ends.
+  ~PeerLoad() {
+    is_refilling_ = false;
+    if (in_flight_ > 0) peer_.abandon();
+    peer_.disconnect();
   }
 
-  /// Nothing begins any more because something else is done.
-  void stop() {
-    const std::lock_guard lock(mutex_);
-    goes_on_ = false;
-  }
-
-  std::unique_ptr<Measured> run() {
-    begin_ = Clock::now() + load_.warm_up;
-    end_ = begin_ + load_.measured;
+  bench::Measured run() {
+    peer_.connect(load_.rate > 0 ? kSpread : load_.in_flight);
     start();
-    until(begin_);
-    const auto client = bench::own_processor_time();
-    const auto nodes = bench::processor_time(peer_.nodes());
-    until(end_);
-    const auto writes = completed();
-    measured_->rate = static_cast<double>(writes) / seconds(load_.measured);
-    const auto each = [writes](Nanoseconds cpu) {
-      return writes == 0 ? 0 : static_cast<double>(cpu.count()) / 1e3 / static_cast<double>(writes);
-    };
-    measured_->client_cpu = each(bench::own_processor_time() - client);
-    measured_->nodes_cpu = each(bench::processor_time(peer_.nodes()) - nodes);
+    run_until(time_.begin);
+    const auto client_before = bench::own_processor_time();
+    const auto nodes_before = bench::processor_time(peer_.pids());
+    run_until(time_.end);
+    measured_.client_cpu = bench::own_processor_time() - client_before;
+    measured_.node_cpu = bench::processor_time(peer_.pids()) - nodes_before;
+    measured_.load.measured = load_.measured;
     finish();
-    return std::move(measured_);
+    return measured_;
   }
 
- protected:
-  /// Under the lock: when this write began, as latencies count it.
-  virtual Instant took_off(std::uint64_t token) = 0;
-  virtual bool counts(Instant began, Instant now) const = 0;
-  /// Another write in place of this one, which is done.
-  virtual void again(std::uint64_t token) = 0;
-  virtual void start() = 0;
-  virtual void until(Instant when) { pause_for(std::chrono::ceil<Duration>(when - Clock::now())); }
-  virtual std::uint64_t completed() const = 0;
-
-  bool in_window(Instant now) const { return now >= begin_ && now < end_; }
-  void begin_one(std::uint64_t token) {
-    if (load_.reads ? peer_.get(token) : peer_.put(token)) return;
-    const std::lock_guard lock(mutex_);
-    ++failed_;
-    --under_way_;
+ private:
+  void start() {
+    const TimePoint now = bus::steady_now();
+    time_ = {now + load_.warm_up, now + load_.warm_up + load_.measured, load_.rate > 0};
+    if (time_.is_open_loop) {
+      schedule_.emplace(now, load_.rate);
+      ::prctl(PR_SET_TIMERSLACK, 1);  // By default, a sleep lasts up to 50 microseconds longer.
+    } else {
+      is_refilling_ = true;
+      for (std::size_t i = 0; i < load_.in_flight; ++i) send(bus::steady_now());
+    }
   }
 
-  bool idle() const {
-    const std::lock_guard lock(mutex_);
-    return under_way_ == 0;
+  void run_until(TimePoint end) {
+    while (schedule_ && schedule_->next() < end) {
+      bench::stop_if_interrupted();
+      if (in_flight_ >= kMostBehind) cli::fail_with(cli::Exit::internal, "it does not keep up with this rate");
+      std::this_thread::sleep_for(schedule_->next() - bus::steady_now());
+      send(schedule_->take());
+    }
+    bench::pause_for(end - bus::steady_now());
   }
+
+  void send(TimePoint intended) {
+    const auto token = static_cast<std::uint64_t>(intended.time_since_epoch().count());
+    ++in_flight_;
+    if (!(load_.reads ? peer_.get(token) : peer_.put(token))) on_done(intended, false);
+  }
+
+  void on_done(TimePoint intended, bool ok) {
+    const TimePoint now = bus::steady_now();
+    if (ok) {
+      const std::lock_guard lock(mutex_);
+      measured_.load.count(time_, intended, now, bench::Judged::accepted);
+    } else {
+      ++failed_;
+    }
+    if (ok && is_refilling_) send(bus::steady_now());
+    --in_flight_;  // This comes last, because the main thread disconnects once it reaches 0.
+  }
+
   void finish() {
-    stop();
-    const bool drained = wait_until(kDrain, [this] { return idle(); });
-    const std::lock_guard lock(mutex_);
+    is_refilling_ = false;
+    const bool is_drained = bench::wait_until(kDrain, [this] { return in_flight_ == 0; });
     if (failed_ > 0) cli::fail_with(cli::Exit::internal, std::to_string(failed_) + " requests failed");
-    if (!drained)
-      cli::fail_with(cli::Exit::internal, std::to_string(under_way_) + " requests were not answered in time");
-    measured_->writes = measured_->latencies.count();
-    if (measured_->writes == 0) cli::fail_with(cli::Exit::internal, "no request was answered in that time");
+    if (!is_drained)
+      cli::fail_with(cli::Exit::internal, std::to_string(in_flight_) + " requests were not answered in time");
+    if (measured_.load.latencies.empty()) cli::fail_with(cli::Exit::internal, "no request was answered in that time");
   }
 
   Peer& peer_;
-  const Load& load_;
-  mutable std::mutex mutex_;
-  std::unique_ptr<Measured> measured_ = std::make_unique<Measured>();
-  Instant begin_;
-  Instant end_;
-  bool goes_on_ = true;
-  std::size_t under_way_ = 0;
-  std::uint64_t failed_ = 0;
-};
-
-/// A token is a place in flight.
-class Closed final : public Running {
- public:
-  Closed(Peer& peer, const Load& load) : Running(peer, load), began_(load.in_flight) {}
-
- private:
-  Instant took_off(std::uint64_t token) override { return began_[token]; }
-  bool counts(Instant, Instant now) const override { return in_window(now); }
-  void again(std::uint64_t token) override {
-    began_[token] = Clock::now();  // nobody else has this token now
-    begin_one(token);
-  }
-  void start() override {
-    under_way_ = began_.size();
-    for (std::uint64_t token = 0; token < began_.size(); ++token) again(token);
-  }
-  std::uint64_t completed() const override {
-    const std::lock_guard lock(mutex_);
-    return measured_->latencies.count();
-  }
-
-  std::vector<Instant> began_;
-};
-
-/// A token is the number of the write, which says when it should begin.
-class Open final : public Running {
- public:
-  Open(Peer& peer, const Load& load) : Running(peer, load), each_(1e9 / load.rate) {}
-
- private:
-  Instant due(std::uint64_t token) const {
-    return first_ + Nanoseconds(static_cast<std::int64_t>(each_ * static_cast<double>(token)));
-  }
-  Instant took_off(std::uint64_t token) override {
-    if (in_window(Clock::now())) ++completed_;
-    return due(token);
-  }
-  bool counts(Instant began, Instant) const override { return in_window(began); }
-  void again(std::uint64_t) override {
-    const std::lock_guard lock(mutex_);
-    --under_way_;
-  }
-  void start() override {
-    first_ = Clock::now();
-    ::prctl(PR_SET_TIMERSLACK, 1);  // this thread wakes when it asked to, not up to 50 microseconds later
-  }
-  void until(Instant when) override {
-    while (due(next_) < when) {
-      stop_if_interrupted();
-      std::this_thread::sleep_until(due(next_));
-      {
-        const std::lock_guard lock(mutex_);
-        if (++under_way_ > kMostBehind) cli::fail_with(cli::Exit::internal, "it does not keep up with this rate");
-      }
-      begin_one(next_++);
-    }
-    Running::until(when);
-  }
-  std::uint64_t completed() const override {
-    const std::lock_guard lock(mutex_);
-    return completed_;
-  }
-
-  const double each_;  ///< nanoseconds
-  Instant first_;
-  std::uint64_t next_ = 0;
-  std::uint64_t completed_ = 0;
+  const Load load_;
+  bench::MeasuredTime time_;
+  std::optional<bench::Schedule> schedule_;
+  std::atomic<bool> is_refilling_ = false;
+  std::atomic<std::size_t> in_flight_ = 0;
+  std::atomic<std::size_t> failed_ = 0;  ///< This includes the warm-up.
+  std::mutex mutex_;                     ///< Guards the counting of responses.
+  bench::Measured measured_;
 };
 
 }  // namespace
 
-Measured measure(Peer& peer, const Load& load) {
-  std::unique_ptr<Running> running;
-  if (load.rate > 0)
-    running = std::make_unique<Open>(peer, load);
-  else
-    running = std::make_unique<Closed>(peer, load);
-  // However it ends, nobody may hear of a write once `running` is gone.
-  struct Connection {
-    Peer& peer;
-    Running& running;
-    ~Connection() {
-      running.stop();
-      peer.disconnect();
-    }
-  };
-  const Connection connection{peer, *running};
-  peer.connect(load.rate > 0 ? kSpread : load.in_flight, *running);
-  return *running->run();
-}
+bench::Measured measure(Peer& peer, const Load& load) { return PeerLoad(peer, load).run(); }
 
 }  // namespace gavel::peers

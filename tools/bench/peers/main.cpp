@@ -6,14 +6,15 @@
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
+#include <thread>
 
 #include "client/print/options.hpp"
-#include "common/args/args.hpp"
+#include "client/remote/interrupts.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/standard_streams.hpp"
-#include "tools/bench/commands/commands.hpp"
+#include "tools/bench/commands/options.hpp"
 #include "tools/bench/peers/rounds.hpp"
-#include "tools/bench/peers/waiting.hpp"
+#include "tools/bench/peers/scratch.hpp"
 
 namespace {
 
@@ -36,39 +37,24 @@ constexpr const char* kAbout =
 struct Typed {
   RunOptions run;
   cli::Settings settings;
-  std::string measured = "8s", warm_up = "1s";
+  std::string directory;
+  bool spread = false;
   std::string alone;  ///< a peer
   std::string turn;   ///< the same
   std::size_t alone_in_flight = 512;
   double rate = 0;
 };
 
-std::string temporary_directory() {
-  const char* place = std::getenv("TMPDIR");
-  return place != nullptr && *place != '\0' ? place : "/tmp";
-}
-
 void declare(args::Command& app, Typed& typed) {
   app.set_version_flag("--version", std::string("gavel-bench-peers ") + kVersion);
   app.add_option("--only", typed.run.only, "Measure only these peers")->delimiter(',')->type_name("PEER,...");
-  app.add_option("--runs", typed.run.rounds, "Run N rounds and report the median ratio")
-      ->check(args::Range(1, 1000).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  app.add_option("--in-flight", typed.run.in_flight, "Keep N writes in flight at full load, in both systems")
-      ->check(args::Range(2, 65'536).description(""))
-      ->capture_default_str()
-      ->type_name("N");
-  app.add_option("--for", typed.measured, "Run each measurement for this long")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  app.add_option("--warm-up", typed.warm_up, "Apply load for this long before measuring")
-      ->capture_default_str()
-      ->type_name("DURATION");
-  app.add_option("--dir", typed.run.directory, "Store the data in this directory, on the disk that you want to measure")
-      ->capture_default_str()
-      ->type_name("DIR");
-  bench::add_placement_option(app, typed.run.spread);
+  bench::add_number(app, "--runs", typed.run.rounds, 1, 1000, "Run N rounds and report the median ratio");
+  bench::add_number(app, "--in-flight", typed.run.in_flight, 2, 65'536,
+                    "Keep N writes in flight at full load, in both systems");
+  bench::add_duration(app, "--for", typed.run.measured, "Run each measurement for this long", 1ms, 1h);
+  bench::add_duration(app, "--warm-up", typed.run.warm_up, "Apply load for this long before measuring", 1ms, 1h);
+  bench::add_dir_option(app, typed.directory);
+  bench::add_placement_option(app, typed.spread);
   app.add_option("--bench", typed.run.bench, "Run this gavel-bench (default: the one next to this program)")
       ->type_name("FILE");
   cli::add_output_option(app, typed.settings);
@@ -76,15 +62,11 @@ void declare(args::Command& app, Typed& typed) {
   auto* alone = app.add_subcommand("alone", "Measure one peer under one load, without a comparison");
   alone->fallthrough();
   alone->add_option("peer", typed.alone, "Which")->required()->type_name("PEER");
-  auto* in_flight = alone->add_option("--in-flight", typed.alone_in_flight, "Keep N requests in flight")
-                        ->check(args::Range(1, 65'536).description(""))
-                        ->capture_default_str()
-                        ->type_name("N");
-  alone
-      ->add_option("--rate", typed.rate, "Send N requests per second, and measure latency from the scheduled send time")
-      ->check(args::Range(1.0, 1e6).description(""))
-      ->excludes(in_flight)
-      ->type_name("R");
+  auto* in_flight =
+      bench::add_number(*alone, "--in-flight", typed.alone_in_flight, 1, 65'536, "Keep N requests in flight");
+  bench::add_number(*alone, "--rate", typed.rate, 1.0, 1e6,
+                    "Send N requests per second, and measure latency from the scheduled send time")
+      ->excludes(in_flight);
 }
 
 /// For rounds.cpp alone: what a child of this program is to do.
@@ -94,41 +76,21 @@ void declare_turn(args::Command& app, Typed& typed) {
   turn->add_option("peer", typed.turn)->required();
 }
 
-Duration length(const std::string& option, const std::string& text) {
-  const Duration length = cli::duration_option(option, text);
-  if (length < 1ms || length > 1h) cli::fail_with(cli::Exit::usage, option + ": expected a duration from 1ms to 1h");
-  return length;
-}
-
-void tell(const std::string& line) { std::cerr << line << std::endl; }
-
-cli::Exit alone(const Typed& typed, const Scratch& scratch) {
+cli::Exit alone(const Typed& typed, const Place& place) {
   const Known& known = find_peer(typed.alone);
   cli::Row row{{"peer", known.name}};
-  row.update(measure_alone(known, {scratch.path(), typed.run.spread},
-                           {typed.alone_in_flight, typed.rate, typed.run.warm_up, typed.run.measured}));
+  row.update(measure_alone(known, place, {typed.alone_in_flight, typed.rate, typed.run.warm_up, typed.run.measured}));
   cli::Output(std::cout, typed.settings.format, cli::wants_colour())
-      .list({"alone",
-             {{"peer", "PEER"},
-              {"per_second", "WRITES/S"},
-              {"p50_us", "P50 us"},
-              {"p99_us", "P99"},
-              {"p999_us", "P99.9"},
-              {"max_us", "MAX"},
-              {"client_cpu_us", "CLIENT CPU us/op"},
-              {"node_cpu_us", "NODE CPU us/op"}},
-             {row},
-             ""});
+      .list(bench::table("alone", with_load_columns({{"peer", "PEER"}}), {row}));
   return cli::Exit::ok;
 }
 
-cli::Exit compare(const Typed& typed, const Scratch& scratch) {
-  if (::access(typed.run.bench.c_str(), X_OK) != 0)
-    cli::fail_with(cli::Exit::usage, "cannot find " + typed.run.bench + "; run `make bench-peers`");
+cli::Exit compare(Typed typed, const Place& place) {
+  typed.run.bench = bench::require_program(typed.run.bench, "run `make bench-peers`");
   Comparison comparison(typed.run.in_flight);
   cli::Exit code = cli::Exit::ok;
   try {
-    if (!run_rounds(typed.run, scratch, comparison, tell)) code = cli::Exit::internal;
+    if (!run_rounds(typed.run, place, comparison)) code = cli::Exit::internal;
   } catch (const cli::Failure& failure) {
     if (failure.code != cli::Exit::interrupted) throw;
     code = failure.code;
@@ -139,14 +101,28 @@ cli::Exit compare(const Typed& typed, const Scratch& scratch) {
   return code;
 }
 
-cli::Exit run(Typed& typed) {
-  typed.run.measured = length("--for", typed.measured);
-  typed.run.warm_up = length("--warm-up", typed.warm_up);
-  const Scratch scratch(std::filesystem::absolute(typed.run.directory).lexically_normal().string());
-  if (!typed.turn.empty()) return run_turn(find_peer(typed.turn), typed.run, scratch, tell, std::cout);
-  if (!scratch.on_a_disk())
-    tell(typed.run.directory + " is in memory, where a sync costs nothing: --dir names a place on a disk");
-  return typed.alone.empty() ? compare(typed, scratch) : alone(typed, scratch);
+/// Some of the peers' clients cannot handle an interrupted system call, so only an idle thread receives SIGINT and
+/// SIGTERM. All threads that start later inherit the main thread's mask.
+void catch_interrupts_in_own_thread() {
+  cli::catch_interrupts();
+  std::signal(SIGPIPE, SIG_IGN);  // Clients write to nodes that were killed.
+  std::thread([] {
+    for (;;) ::pause();
+  }).detach();
+  sigset_t interrupts;
+  ::sigemptyset(&interrupts);
+  for (const int signal : {SIGINT, SIGTERM}) ::sigaddset(&interrupts, signal);
+  ::pthread_sigmask(SIG_BLOCK, &interrupts, nullptr);
+}
+
+cli::Exit run(const Typed& typed) {
+  const std::string parent = std::filesystem::absolute(bench::place_or_default(typed.directory)).lexically_normal();
+  const Scratch scratch(parent);
+  catch_interrupts_in_own_thread();
+  const Place place{scratch.path(), typed.spread};
+  if (!typed.turn.empty()) return run_turn(find_peer(typed.turn), typed.run, place);
+  if (!scratch.on_a_disk()) tell(parent + " is in memory, where a sync costs nothing: --dir names a place on a disk");
+  return typed.alone.empty() ? compare(typed, place) : alone(typed, place);
 }
 
 /// Where Debian has some of the servers, and what not every user has in PATH.
@@ -173,18 +149,14 @@ int main(int argc, char** argv) {
   std::setlocale(LC_NUMERIC, "C");
 
   Typed typed;
-  typed.run.directory = temporary_directory();
-  std::error_code ignored;
-  typed.run.bench = (std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path() / "gavel-bench").string();
+  typed.run.bench = bench::own_directory() / "gavel-bench";
   args::Command app(kAbout, "gavel-bench-peers");
   declare(app, typed);
   declare_turn(app, typed);
   if (const auto stop = app.parse(argc, argv))
     return stop->is_error() ? refuse(cli::harmless(stop->message) + "; see gavel-bench-peers --help", cli::Exit::usage)
                             : 0;
-  hold_interrupts();
   look_for_servers_too();
-  std::signal(SIGPIPE, SIG_IGN);  // of connections to nodes that are ended
   try {
     return static_cast<int>(run(typed));
   } catch (const cli::Failure& failure) {

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "client/print/failure.hpp"
+#include "client/print/output.hpp"
 
 namespace gavel::peers {
 namespace {
@@ -33,11 +34,9 @@ bool leave_the_machine() {
 /// ip(8) in the namespace of that process.
 void ip(pid_t in, std::vector<std::string> words) {
   words.insert(words.begin(), "ip");
-  std::string said;
-  for (const std::string& word : words) said += (said.empty() ? "" : " ") + word;
-  Child child({std::move(words), "", "", [in] { return enter(in, "net", CLONE_NEWNET); }});
-  if (child.wait(kOneCommand) != 0)
-    cli::fail_with(cli::Exit::internal, "cannot create a network for the nodes: " + said);
+  const auto prepare = [in] { return enter(in, "net", CLONE_NEWNET); };
+  if (bench::run_process({.command = words, .prepare = prepare}, kOneCommand) != 0)
+    cli::fail_with(cli::Exit::internal, "cannot create a network for the nodes: " + cli::joined(words, " "));
 }
 
 }  // namespace
@@ -49,9 +48,10 @@ Namespaces::Namespaces(std::size_t nodes) : gates_(nodes) {
   };
   for (Gate& gate : gates_) open(gate);
   open(bridge_gate_);
-  bridge_ = std::make_unique<Child>(ChildOptions{{"sleep", "infinity"}, "", "", [ready = bridge_gate_.ready[1]] {
-                                                   return ::unshare(CLONE_NEWNET) == 0 && ::write(ready, "", 1) == 1;
-                                                 }});
+  const auto prepare = [ready = bridge_gate_.ready[1]] {
+    return ::unshare(CLONE_NEWNET) == 0 && ::write(ready, "", 1) == 1;
+  };
+  bridge_.emplace(bench::ProcessOptions{.command = {"sleep", "infinity"}, .prepare = prepare});
 }
 
 Namespaces::~Namespaces() {

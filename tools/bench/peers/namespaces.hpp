@@ -5,11 +5,11 @@
 #include <sys/types.h>
 
 #include <functional>
-#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "tools/bench/peers/child.hpp"
+#include "tools/bench/cluster/process.hpp"
 
 namespace gavel::peers {
 
@@ -35,7 +35,7 @@ class Namespaces {
 
   std::vector<Gate> gates_;
   Gate bridge_gate_{};
-  std::unique_ptr<Child> bridge_;  ///< does nothing but keep the bridge's namespace
+  std::optional<bench::Process> bridge_;  ///< does nothing but keep the bridge's namespace
 };
 
 /// Moves this thread, and no other, into the network and the mounts of that process. False: it may not.

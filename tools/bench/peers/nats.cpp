@@ -4,14 +4,11 @@
 #include <nats/nats.h>
 
 #include <algorithm>
-#include <atomic>
 #include <cstring>
 #include <memory>
 
 #include "client/print/failure.hpp"
-#include "tools/bench/peers/cluster_nodes.hpp"
 #include "tools/bench/peers/known.hpp"
-#include "tools/bench/peers/waiting.hpp"
 
 namespace gavel::peers {
 namespace {
@@ -19,7 +16,6 @@ namespace {
 constexpr const char* kStream = "bench";
 constexpr const char* kSubject = "bench.bids";
 constexpr Duration kStart = 60s;
-constexpr Duration kDrain = 3s;
 constexpr std::int64_t kAttempt = 1000;  // milliseconds
 /// More than any load has under way: what is under way is the load's business, and a publisher never stalls.
 constexpr std::int64_t kMostPending = 1 << 20;
@@ -39,12 +35,12 @@ using Options = std::unique_ptr<natsOptions, Destroyer<&natsOptions_Destroy>>;
 
 /// `at_once`: what is published goes out alone. Otherwise it gathers for up to a millisecond, which is worth it only if
 /// there is more to come.
-Connection connection_to(std::uint16_t port, bool at_once = true) {
+Connection connection_to(const std::string& address, bool at_once = true) {
   natsOptions* made = nullptr;
   if (natsOptions_Create(&made) != NATS_OK) return nullptr;
   const Options options(made);
   natsConnection* connection = nullptr;
-  const bool connected = natsOptions_SetURL(made, ("nats://" + local(port)).c_str()) == NATS_OK &&
+  const bool connected = natsOptions_SetURL(made, ("nats://" + address).c_str()) == NATS_OK &&
                          natsOptions_SetSendAsap(made, at_once) == NATS_OK &&
                          natsConnection_Connect(&connection, made) == NATS_OK;
   return connected ? Connection(connection) : nullptr;
@@ -65,18 +61,13 @@ jsOptions default_options() {
 
 class Nats final : public Peer {
  public:
-  explicit Nats(const Place& place) : nodes_("NATS", place), ports_(free_ports(2 * kNodes)) {
+  explicit Nats(const Place& place) : Peer("NATS", place) {
     for (std::size_t i = 0; i < kNodes; ++i) start(i);
     nodes_.wait_until_ready(kStart, [this] { return make_stream(); });
     nodes_.wait_until_ready(kStart, [this] { return find_leader(); });
   }
-  ~Nats() override {
-    nodes_.kill();
-    disconnect();
-  }
 
-  void connect(std::size_t in_flight, Completions& completions) override {
-    completions_ = &completions;
+  void connect(std::size_t in_flight) override {
     connection_ = connection_to(leader_, in_flight == 1);
     auto options = default_options();
     options.PublishAsync.MaxPending = kMostPending;
@@ -90,53 +81,39 @@ class Nats final : public Peer {
   bool put(std::uint64_t token) override {
     char payload[kValueSize] = {};
     std::memcpy(payload, &token, sizeof token);
-    under_way_.fetch_add(1, std::memory_order_relaxed);
-    const bool begun = js_PublishAsync(context_.get(), kSubject, payload, sizeof payload, nullptr) == NATS_OK;
-    if (!begun) under_way_.fetch_sub(1, std::memory_order_relaxed);
-    return begun;
+    return js_PublishAsync(context_.get(), kSubject, payload, sizeof payload, nullptr) == NATS_OK;
   }
 
   void disconnect() override {
     if (!connection_) return;
-    try {
-      if (!wait_until(kDrain, [this] { return under_way_ == 0; })) nodes_.kill();
-    } catch (const cli::Failure&) {  // interrupted
-      nodes_.kill();
-    }
     natsConnection_Close(connection_.get());
     context_.reset();
     connection_.reset();
-    under_way_ = 0;
   }
-
-  std::vector<pid_t> nodes() override { return nodes_.pids(); }
 
  private:
   static std::string name(std::size_t node) { return "n" + std::to_string(node + 1); }
-  std::uint16_t client_port(std::size_t node) const { return ports_[node]; }
 
   static void on_acknowledged(jsCtx*, natsMsg* message, jsPubAck*, jsPubAckErr* error, void* closure) {
-    auto& peer = *static_cast<Nats*>(closure);
     std::uint64_t token = 0;
     std::memcpy(&token, natsMsg_GetData(message), sizeof token);
     natsMsg_Destroy(message);
-    peer.completions_->on_done(token, error == nullptr);
-    peer.under_way_.fetch_sub(1, std::memory_order_relaxed);
+    static_cast<Nats*>(closure)->on_done(token, error == nullptr);
   }
 
   void start(std::size_t node) {
     std::string routes;
-    for (std::size_t i = 0; i < kNodes; ++i) routes += (i == 0 ? "nats://" : ", nats://") + local(ports_[kNodes + i]);
+    for (std::size_t i = 0; i < kNodes; ++i) routes += (i == 0 ? "nats://" : ", nats://") + nodes_.address(i, 1);
     const std::string text =
-        "server_name: " + name(node) + "\nlisten: " + local(client_port(node)) + "\njetstream { store_dir: \"" +
+        "server_name: " + name(node) + "\nlisten: " + nodes_.address(node) + "\njetstream { store_dir: \"" +
         nodes_.folder().directory(name(node)) +
-        "\", max_mem: 2G, max_file: 20G }\ncluster { name: peers, listen: " + local(ports_[kNodes + node]) +
-        ", routes: [ " + routes + " ] }\n";
+        "\", max_mem: 2G, max_file: 20G }\ncluster { name: peers, listen: " + nodes_.address(node, 1) + ", routes: [ " +
+        routes + " ] }\n";
     nodes_.start({"nats-server", "-c", nodes_.folder().file(name(node) + ".conf", text)});
   }
 
   bool make_stream() {
-    const auto connection = connection_to(client_port(0));
+    const auto connection = connection_to(nodes_.address(0));
     const auto context = connection ? context_of(connection.get(), default_options()) : nullptr;
     if (!context) return false;
     jsStreamConfig config;
@@ -153,7 +130,7 @@ class Nats final : public Peer {
 
   /// Whether the stream has a leader, and all its followers follow.
   bool find_leader() {
-    const auto connection = connection_to(client_port(0));
+    const auto connection = connection_to(nodes_.address(0));
     const auto context = connection ? context_of(connection.get(), default_options()) : nullptr;
     jsStreamInfo* found = nullptr;
     jsErrCode code{};
@@ -165,18 +142,14 @@ class Nats final : public Peer {
         !std::all_of(followers, followers + info->Cluster->ReplicasLen, [](const auto* one) { return one->Current; }))
       return false;
     for (std::size_t i = 0; i < kNodes; ++i)
-      if (name(i) == info->Cluster->Leader) leader_ = client_port(i);
-    return leader_ != 0;
+      if (name(i) == info->Cluster->Leader) leader_ = nodes_.address(i);
+    return !leader_.empty();
   }
 
-  ClusterNodes nodes_;
-  std::vector<std::uint16_t> ports_;
-  std::uint16_t leader_ = 0;
+  std::string leader_;  ///< Its address for clients.
 
-  Completions* completions_ = nullptr;
   Connection connection_;
   Context context_;
-  std::atomic<std::size_t> under_way_ = 0;
 };
 
 }  // namespace

@@ -1,62 +1,49 @@
 #include "tools/bench/peers/ours.hpp"
 
 #include <algorithm>
-#include <fstream>
 
 #include "client/print/failure.hpp"
-#include "tools/bench/peers/child.hpp"
-#include "tools/bench/peers/scratch.hpp"
+#include "tools/bench/report/files.hpp"
 
 namespace gavel::peers {
 namespace {
 
 /// What starting three nodes, filling a shop and ending them may take beside the load.
 constexpr Duration kAllowance = 3min;
-constexpr Duration kGrace = 5s;
-constexpr std::size_t kLastLines = 5;
 
 constexpr std::size_t kUsualClients = 8;
 constexpr std::size_t kMostOfOneClient = 64;
 /// At a rate: what falls due while a disk stalls is to wait for the cluster, not for a client's window.
 constexpr std::size_t kClientsOfRate = 16;
 
-std::string milliseconds(Duration time) {
-  return std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(time).count()) + "ms";
-}
-
 /// What gavel-bench prints about a cluster of its own.
 cli::Row measure_by(std::vector<std::string> command, const Place& place, const Load& load) {
-  const Folder folder(place.directory);
+  const bench::Folder folder(place.directory);
   const std::string said = folder.path() + "/said";
   const std::string figures = folder.path() + "/figures.json";
   command.insert(command.end(), {"--nodes", std::to_string(kNodes), "--dir", folder.path(), "--placement",
                                  place.spread ? "spread" : "any", "-o", "json"});
-  Child child({std::move(command), said, figures});
-  int code = -1;
-  try {
-    code = child.wait(load.warm_up + load.measured + kAllowance);
-  } catch (const cli::Failure&) {  // interrupted: its nodes go first
-    child.end(kGrace);
-    throw;
-  }
-  if (code < 0) child.end(kGrace);
-  std::ifstream in(figures);
-  cli::Row read = cli::Row::parse(in, nullptr, false);
+  const auto code = bench::run_process({std::move(command), said, figures}, load.warm_up + load.measured + kAllowance);
+  cli::Row read = cli::Row::parse(bench::text_of_file(figures), nullptr, false);
   if (code != 0 || !read.is_structured())
     cli::fail_with(cli::Exit::internal, "gavel-bench " +
-                                            (code < 0 ? "took too long" : "gave exit code " + std::to_string(code)) +
-                                            end_of(said, kLastLines));
+                                            (code ? "gave exit code " + std::to_string(*code) : "took too long") +
+                                            bench::last_lines(said));
   return read;
 }
 
-}  // namespace
-
+/// Connections that share so many bids in flight evenly: at least eight if there are as many bids, and no more bids to
+/// each than one session allows.
 std::size_t clients_for(std::size_t in_flight) {
   std::size_t clients =
       std::max(std::min(in_flight, kUsualClients), (in_flight + kMostOfOneClient - 1) / kMostOfOneClient);
   while (in_flight % clients != 0) ++clients;
   return clients;
 }
+
+}  // namespace
+
+std::string milliseconds(Duration time) { return std::to_string(time / 1ms) + "ms"; }
 
 cli::Row measure_ours(const std::string& program, const Place& place, const Load& load, bool durable) {
   std::vector<std::string> command{

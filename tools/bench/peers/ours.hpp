@@ -16,8 +16,7 @@ cli::Row measure_ours(const std::string& program, const Place& place, const Load
 /// The same of purchases, durable, by `gavel-bench shop`: a closed load of so many buyers.
 cli::Row measure_our_purchases(const std::string& program, const Place& place, const Load& load);
 
-/// Connections that share so many bids in flight evenly: at least eight if there are as many bids, and no more bids to
-/// each than one session allows.
-std::size_t clients_for(std::size_t in_flight);
+/// A duration as a command line has it.
+std::string milliseconds(Duration time);
 
 }  // namespace gavel::peers

@@ -25,9 +25,9 @@
 #include "common/bus/clock.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/payment.hpp"
-#include "tools/bench/peers/cluster_nodes.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/peers/known.hpp"
-#include "tools/bench/peers/waiting.hpp"
+#include "tools/bench/report/files.hpp"
 
 namespace gavel::peers {
 namespace {
@@ -101,7 +101,7 @@ struct ResultOf {
 
 class PostgreSql final : public Peer, private bus::ClientSink {
  public:
-  explicit PostgreSql(const Place& place) : nodes_("PostgreSQL", place) {
+  explicit PostgreSql(const Place& place) : Peer("PostgreSQL", place) {
     try {
       start();
     } catch (...) {
@@ -109,13 +109,9 @@ class PostgreSql final : public Peer, private bus::ClientSink {
       throw;
     }
   }
-  ~PostgreSql() override {
-    disconnect();
-    end_nodes();
-  }
+  ~PostgreSql() override { end_nodes(); }
 
-  void connect(std::size_t in_flight, Completions& completions) override {
-    completions_ = &completions;
+  void connect(std::size_t in_flight) override {
     for (std::size_t i = 0; i < std::min(in_flight, kPool); ++i) {
       auto& one = buyers_.emplace_back();
       one.pg = open(0);
@@ -134,6 +130,9 @@ class PostgreSql final : public Peer, private bus::ClientSink {
     return true;
   }
 
+  /// Closing the connections is enough, and a killed server would leak shared memory.
+  void abandon() override {}
+
   void disconnect() override {
     if (!driver_.joinable()) return;
     ends_ = true;
@@ -147,7 +146,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
   }
 
   /// Includes the child processes that serve the connections.
-  std::vector<pid_t> nodes() override {
+  std::vector<pid_t> pids() override {
     std::vector<pid_t> all = nodes_.pids();
     for (std::size_t i = 0; i < kNodes; ++i) {
       const std::string id = std::to_string(all[i]);
@@ -189,8 +188,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
   }
 
   static bool is_ours(const std::filesystem::path& path) {
-    const std::string name = path.filename();
-    return name.starts_with("gavel-peers.") || name.starts_with("cluster.");
+    return path.filename().string().starts_with(bench::kFolderPrefix);
   }
 
   /// Uses SIGQUIT, because a killed server leaks a shared memory segment.
@@ -210,8 +208,8 @@ class PostgreSql final : public Peer, private bus::ClientSink {
   void run(std::vector<std::string> command) {
     const std::string said = nodes_.folder().path() + "/said";
     const std::string name = command.front();
-    Child child({std::move(command), said, "", owner_.become()});
-    if (child.wait(kToStart) != 0) cli::fail_with(cli::Exit::internal, name + " failed" + end_of(said, 5));
+    if (bench::run_process({.command = std::move(command), .log = said, .prepare = owner_.become()}, kToStart) != 0)
+      cli::fail_with(cli::Exit::internal, name + " failed" + bench::last_lines(said));
   }
 
   void start_node(std::size_t node, const std::vector<std::string>& options) {
@@ -265,22 +263,19 @@ class PostgreSql final : public Peer, private bus::ClientSink {
   // ---- payments ----
 
   void start_payment() {
-    std::error_code ignored;
-    const auto program = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path() / "gavel-payment";
+    const std::string program = bench::own_directory() / "gavel-payment";
     const std::string data = nodes_.folder().directory("payment");
-    payment_ = std::make_unique<Child>(ChildOptions{{program.string(), "--data-dir", data, "--cluster", kPayers,
-                                                     "--listen", "127.0.0.1", "--provider", "simulator"},
-                                                    data + "/log",
-                                                    "",
-                                                    {}});
-    const bool listens = wait_until(kToStart, [&] {
+    payment_.emplace(bench::ProcessOptions{
+        {program, "--data-dir", data, "--cluster", kPayers, "--listen", "127.0.0.1", "--provider", "simulator"},
+        data + "/log"});
+    const bool listens = bench::wait_until(kToStart, [&] {
       std::ifstream in(data + "/payment.json");
       const cli::Row card = cli::Row::parse(in, nullptr, false);
       if (card.is_object()) payment_endpoint_ = card.value("endpoint", "");
-      return card.is_object() || !payment_->runs();
+      return card.is_object() || !payment_->alive();
     });
     if (!listens || payment_endpoint_.empty())
-      cli::fail_with(cli::Exit::internal, "gavel-payment did not become ready" + end_of(data + "/log", 5));
+      cli::fail_with(cli::Exit::internal, "gavel-payment did not become ready" + bench::last_lines(data + "/log"));
   }
 
   void on_message(BytesView payload) override {
@@ -372,18 +367,16 @@ class PostgreSql final : public Peer, private bus::ClientSink {
 
   void end(Buyer& buyer, bool ok) {
     buyer.busy = false;
-    completions_->on_done(buyer.token, ok);
+    on_done(buyer.token, ok);
     begin_waiting();
   }
 
   const Owner owner_;
-  ClusterNodes nodes_;
   std::string sockets_;  ///< The directory of the Unix sockets.
   PGconn* primary_ = nullptr;
-  std::unique_ptr<Child> payment_;
+  std::optional<bench::Process> payment_;
   std::string payment_endpoint_;
 
-  Completions* completions_ = nullptr;
   std::deque<Buyer> buyers_;
   std::uint64_t purchases_ = 0;
   std::map<std::string, std::size_t> charges_;  ///< Maps the key of each pending charge to an index in buyers_.

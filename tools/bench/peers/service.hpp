@@ -8,6 +8,6 @@
 namespace gavel::peers {
 
 /// Runs a closed load of writes. `program` is the built common/examples/service.cpp. Throws cli::Failure.
-Measured measure_service(const std::string& program, const Place& place, const Load& load);
+bench::Measured measure_service(const std::string& program, const Place& place, const Load& load);
 
 }  // namespace gavel::peers

@@ -11,9 +11,8 @@
 #include <memory>
 
 #include "client/print/failure.hpp"
-#include "tools/bench/peers/cluster_nodes.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/peers/known.hpp"
-#include "tools/bench/peers/waiting.hpp"
 
 namespace gavel::peers {
 namespace {
@@ -21,7 +20,6 @@ namespace {
 constexpr std::uint64_t kKeys = 1000;
 constexpr int kSessionTimeout = 30'000;  // milliseconds
 constexpr Duration kStart = 60s;
-constexpr Duration kDrain = 3s;
 
 std::string path_of(std::uint64_t key) {
   char path[32];
@@ -50,9 +48,9 @@ std::string described(std::uint16_t port) {
 
 class Session {
  public:
-  explicit Session(std::uint16_t port) {
-    handle_ = ::zookeeper_init(local(port).c_str(), &Session::on_event, kSessionTimeout, nullptr, this, 0);
-    if (handle_ == nullptr || !wait_until(10s, [this] { return connected_.load(); }))
+  explicit Session(const std::string& address) {
+    handle_ = ::zookeeper_init(address.c_str(), &Session::on_event, kSessionTimeout, nullptr, this, 0);
+    if (handle_ == nullptr || !bench::wait_until(10s, [this] { return connected_.load(); }))
       cli::fail_with(cli::Exit::internal, "ZooKeeper: cannot open a session");
   }
   ~Session() {
@@ -74,7 +72,7 @@ class Session {
 
 class ZooKeeper final : public Peer {
  public:
-  explicit ZooKeeper(const Place& place) : nodes_("ZooKeeper", place), ports_(free_ports(3 * kNodes)) {
+  explicit ZooKeeper(const Place& place) : Peer("ZooKeeper", place) {
     // Of a server that is ended it would say that the connection broke.
     static FILE* const kNothing = std::fopen("/dev/null", "we");
     ::zoo_set_log_stream(kNothing);
@@ -82,43 +80,24 @@ class ZooKeeper final : public Peer {
     nodes_.wait_until_ready(kStart, [this] { return find_leader(); });
     make_keys();
   }
-  ~ZooKeeper() override {
-    nodes_.kill();
-    disconnect();
-  }
 
-  void connect(std::size_t in_flight, Completions& completions) override {
-    completions_ = &completions;
+  void connect(std::size_t in_flight) override {
     if (in_flight == 1)
       sessions_.push_back(std::make_unique<Session>(leader_));
     else
-      for (std::size_t i = 0; i < kNodes; ++i) sessions_.push_back(std::make_unique<Session>(client_port(i)));
+      for (std::size_t i = 0; i < kNodes; ++i) sessions_.push_back(std::make_unique<Session>(nodes_.address(i)));
   }
 
   bool put(std::uint64_t token) override {
     const std::uint64_t n = next_.fetch_add(1, std::memory_order_relaxed);
     auto write = std::make_unique<Write>(Write{this, token});
-    under_way_.fetch_add(1, std::memory_order_relaxed);
     const int code = ::zoo_aset(sessions_[n % sessions_.size()]->handle(), path_of(n % kKeys).c_str(), value_.data(),
                                 static_cast<int>(value_.size()), -1, &ZooKeeper::on_set, write.get());
-    if (code == ZOK)
-      static_cast<void>(write.release());  // on_set() has it
-    else
-      under_way_.fetch_sub(1, std::memory_order_relaxed);
+    if (code == ZOK) static_cast<void>(write.release());  // on_set() has it
     return code == ZOK;
   }
 
-  void disconnect() override {
-    if (sessions_.empty()) return;
-    try {
-      if (!wait_until(kDrain, [this] { return under_way_ == 0; })) nodes_.kill();
-    } catch (const cli::Failure&) {  // interrupted
-      nodes_.kill();
-    }
-    sessions_.clear();
-  }
-
-  std::vector<pid_t> nodes() override { return nodes_.pids(); }
+  void disconnect() override { sessions_.clear(); }
 
  private:
   struct Write {
@@ -128,11 +107,8 @@ class ZooKeeper final : public Peer {
 
   static void on_set(int code, const struct Stat*, const void* data) {
     const std::unique_ptr<const Write> write(static_cast<const Write*>(data));
-    write->peer->completions_->on_done(write->token, code == ZOK);
-    write->peer->under_way_.fetch_sub(1, std::memory_order_relaxed);
+    write->peer->on_done(write->token, code == ZOK);
   }
-
-  std::uint16_t client_port(std::size_t node) const { return ports_[node]; }
 
   /// The values of the configuration that comes with it; forceSync, its default, is said all the same.
   void start(std::size_t node) {
@@ -141,11 +117,10 @@ class ZooKeeper final : public Peer {
     std::string text =
         "tickTime=2000\ninitLimit=10\nsyncLimit=5\nmaxClientCnxns=0\nadmin.enableServer=false\n"
         "4lw.commands.whitelist=srvr\nclientPortAddress=127.0.0.1\nclientPort=" +
-        std::to_string(client_port(node)) + "\ndataDir=" + data + "\n";
-    for (std::size_t i = 0; i < kNodes; ++i) {
-      const auto at = kNodes + 2 * i;
-      text += "server." + std::to_string(i + 1) + "=" + local(ports_[at]) + ":" + std::to_string(ports_[at + 1]) + "\n";
-    }
+        std::to_string(nodes_.port(node)) + "\ndataDir=" + data + "\n";
+    for (std::size_t i = 0; i < kNodes; ++i)
+      text += "server." + std::to_string(i + 1) + "=" + nodes_.address(i, 1) + ":" + std::to_string(nodes_.port(i, 2)) +
+              "\n";
     nodes_.folder().file(number + "/myid", number + "\n");
     nodes_.start({"java", "-Xms512m", "-Xmx1500m", "-Dzookeeper.forceSync=yes", "-cp", "/usr/share/java/zookeeper.jar",
                   "org.apache.zookeeper.server.quorum.QuorumPeerMain", nodes_.folder().file(number + ".cfg", text)});
@@ -154,13 +129,13 @@ class ZooKeeper final : public Peer {
   /// Whether one server leads and the others follow it; then the leader's port is known too.
   bool find_leader() {
     int serving = 0;
-    leader_ = 0;
+    leader_.clear();
     for (std::size_t i = 0; i < kNodes; ++i) {
-      const std::string said = described(client_port(i));
-      if (said.find("Mode: leader") != std::string::npos) leader_ = client_port(i);
+      const std::string said = described(nodes_.port(i));
+      if (said.find("Mode: leader") != std::string::npos) leader_ = nodes_.address(i);
       serving += said.find("Mode: ") != std::string::npos ? 1 : 0;
     }
-    return serving == kNodes && leader_ != 0;
+    return serving == kNodes && !leader_.empty();
   }
 
   /// All keys, and no server that does not have them.
@@ -177,14 +152,14 @@ class ZooKeeper final : public Peer {
       };
       make("/bench");
       for (std::uint64_t key = 0; key < kKeys; ++key) make(path_of(key));
-      if (!wait_until(kStart, [&] { return done == kKeys + 1; })) must(ZOPERATIONTIMEOUT);
+      if (!bench::wait_until(kStart, [&] { return done == kKeys + 1; })) must(ZOPERATIONTIMEOUT);
     }
     // A server that has done a write has done all those before it.
     for (std::size_t i = 0; i < kNodes; ++i) {
       done = 0;
-      const Session session(client_port(i));
+      const Session session(nodes_.address(i));
       must(::zoo_aset(session.handle(), "/bench", "", 0, -1, &ZooKeeper::on_written, &done));
-      if (!wait_until(kStart, [&] { return done == 1; })) must(ZOPERATIONTIMEOUT);
+      if (!bench::wait_until(kStart, [&] { return done == 1; })) must(ZOPERATIONTIMEOUT);
     }
   }
   static void count(int code, const void* done) {
@@ -193,15 +168,11 @@ class ZooKeeper final : public Peer {
   static void on_made(int code, const char*, const void* done) { count(code, done); }
   static void on_written(int code, const struct Stat*, const void* done) { count(code, done); }
 
-  ClusterNodes nodes_;
-  std::vector<std::uint16_t> ports_;
-  std::uint16_t leader_ = 0;
+  std::string leader_;  ///< Its address for clients.
 
   const std::string value_ = std::string(kValueSize, 'v');
-  Completions* completions_ = nullptr;
   std::vector<std::unique_ptr<Session>> sessions_;
   std::atomic<std::uint64_t> next_ = 0;
-  std::atomic<std::size_t> under_way_ = 0;
 };
 
 }  // namespace

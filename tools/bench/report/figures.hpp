@@ -38,4 +38,8 @@ cli::Row row(const Measured& measured);
 /// The columns of such rows that a table shows.
 std::vector<cli::Column> measured_columns();
 
+inline cli::Section table(std::string name, std::vector<cli::Column> columns, std::vector<cli::Row> rows = {}) {
+  return {std::move(name), std::move(columns), std::move(rows), ""};
+}
+
 }  // namespace gavel::bench

@@ -2,6 +2,7 @@
 
 #include <cerrno>
 #include <cstring>
+#include <deque>
 #include <fstream>
 #include <sstream>
 
@@ -21,11 +22,27 @@ void write_file(const std::string& file, const std::string& content) {
 }
 
 std::string read_file(const std::string& option, const std::string& file) {
-  std::ifstream in(file, std::ios::binary);
-  if (!in) cli::fail_with(cli::Exit::not_found, option + " " + file + ": " + std::strerror(errno));
-  std::ostringstream all;
-  all << in.rdbuf();
-  return all.str();
+  if (!std::ifstream(file)) cli::fail_with(cli::Exit::not_found, option + " " + file + ": " + std::strerror(errno));
+  return text_of_file(file);
+}
+
+std::string text_of_file(const std::string& file) {
+  std::ostringstream text;
+  text << std::ifstream(file, std::ios::binary).rdbuf();
+  return text.str();
+}
+
+std::string last_lines(const std::string& file) {
+  constexpr std::size_t kShown = 5;
+  std::ifstream log(file);
+  std::deque<std::string> lines;
+  for (std::string line; std::getline(log, line);) {
+    lines.push_back(line);
+    if (lines.size() > kShown) lines.pop_front();
+  }
+  std::string all;
+  for (const std::string& line : lines) all += "\n  " + line;
+  return all;
 }
 
 }  // namespace gavel::bench

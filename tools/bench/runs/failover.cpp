@@ -3,9 +3,10 @@
 #include <cmath>
 #include <map>
 #include <set>
-#include <thread>
 
 #include "common/bus/clock.hpp"
+#include "tools/bench/cluster/status.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/figures/median.hpp"
 #include "tools/bench/runs/domains.hpp"
 
@@ -79,7 +80,8 @@ class Failovers {
     load.rate = rate;
     load.share = kShare;
     load.warm_up = {};
-    load.length = slow_run_limit(sync_delay()) + std::chrono::seconds(std::llround(kResponsesBeforeSlowing / rate));
+    load.length =
+        slow_run_limit(options_.sync_delay) + std::chrono::seconds(std::llround(kResponsesBeforeSlowing / rate));
     load.is_done = [this] { return first_ != kNever; };
     measure_gap(load);
     delay_syncs({});
@@ -117,8 +119,6 @@ class Failovers {
     present_.gap = first_ - signalled_;
   }
 
-  Duration sync_delay() const { return options_.sync_delay.value_or(Duration{}); }
-
   void delay_syncs(Duration delay) {
     wire::SetFaults faults;
     faults.sync_delay = delay;
@@ -127,8 +127,9 @@ class Failovers {
 
   /// Slows the survivors' disks, and schedules the kill for a random moment of a later sync.
   void slow_down() {
-    delay_syncs(sync_delay());
-    kill_at_ = bus::steady_now() + 300ms + 2 * sync_delay() + random_.between(Duration(0), sync_delay() + 100ms);
+    delay_syncs(options_.sync_delay);
+    kill_at_ =
+        bus::steady_now() + 300ms + 2 * options_.sync_delay + random_.between(Duration(0), options_.sync_delay + 100ms);
   }
 
   /// Chooses the leader, or all nodes of its failure domain.
@@ -189,22 +190,13 @@ class Failovers {
 
   void wait_until_caught_up(std::size_t node) {
     cli::Connection connection(target_.settings(), target_.own()->endpoint(node));
-    const TimePoint give_up = bus::steady_now() + kToCatchUp;
-    while (!caught_up(connection)) {
-      if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
-      if (bus::steady_now() >= give_up)
-        cli::fail_with(cli::Exit::no_quorum, present_.killed + " did not catch up in time");
-      std::this_thread::sleep_for(20ms);
-    }
+    wait_or_fail(present_.killed + " has caught up", kToCatchUp, [&] { return caught_up(connection); });
   }
 
   bool caught_up(cli::Connection& connection) const {
-    const auto outcome = connection.status();
-    if (outcome.kind != client::OutcomeKind::ok) return false;
-    const auto report = wire::decode<wire::StatusReport>(outcome.body);
+    const auto report = status_of(connection);
     if (!report) return false;
-    for (const auto& group : report->groups)
-      if (group.group == bids_.group()) return group.leader && group.applied >= last_slot_;
+    if (const auto* group = group_in(report, bids_.group())) return group->leader && group->applied >= last_slot_;
     // A node that shares the leader's domain need not have a replica.
     const auto& members = bids_.sales().empty() ? bids_.auctions().front().members : bids_.sales().back().members;
     return options_.domains != 0 && !std::ranges::binary_search(members, report->node);
@@ -225,24 +217,13 @@ class Failovers {
 };
 
 double highest_rate(BidsRun& bids) {
-  LoadOptions load;
-  load.in_flight = 512;
-  load.share = kShare;
-  load.length = 2s;
-  return bids.measure(load, 8).load.per_second();
+  return bids.measure({.in_flight = 512, .share = kShare, .length = 2s}, 8).load.per_second();
 }
 
 std::vector<double> milliseconds(const std::vector<FailoverRun>& runs) {
   std::vector<double> all;
   for (const FailoverRun& run : runs) all.push_back(static_cast<double>(run.gap.count()) / 1e3);
   return all;
-}
-
-BidsOptions failover_bids(const FailoverOptions& options) {
-  BidsOptions how;
-  how.clients = kBidders;
-  how.lots = options.lots;
-  return how;
 }
 
 std::string failover_progress(const std::vector<FailoverRun>& runs, std::size_t total) {
@@ -264,11 +245,8 @@ void prepare_for_failover(OwnClusterOptions& options) {
 
 FailoverFigures measure_failover(Target& target, const FailoverOptions& options,
                                  const std::function<void(const std::string&)>& say) {
-  if (target.own() == nullptr)
-    cli::fail_with(
-        cli::Exit::usage,
-        "failover kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
-  BidsRun bids(target, failover_bids(options));
+  GAVEL_CHECK(target.own() != nullptr, "only the nodes of a temporary cluster are killed");
+  BidsRun bids(target, {.clients = kBidders, .lots = options.lots});
   if (options.domains != 0) delay_between_domains(target, options.delay);
   FailoverFigures figures;
   figures.rate = options.rate > 0 ? options.rate : highest_rate(bids) / 2;
@@ -285,13 +263,12 @@ FailoverFigures measure_slow_failover(TargetOptions cluster, const FailoverOptio
                                       const std::function<void(const std::string&)>& say) {
   cluster.own.nodes = 3;
   cluster.own.extra.emplace_back("--allow-faults");
-  cluster.settings.timeout =
-      std::max(cluster.settings.timeout, slow_run_limit(options.sync_delay.value_or(Duration{})));
+  cluster.settings.timeout = std::max(cluster.settings.timeout, slow_run_limit(options.sync_delay));
   FailoverFigures figures;
   figures.rate = options.rate > 0 ? options.rate : kRateWithSlowDisks;
   for (std::size_t i = 0; i < options.runs; ++i) {
     Target target(cluster);
-    BidsRun bids(target, failover_bids(options));
+    BidsRun bids(target, {.clients = kBidders, .lots = options.lots});
     Failovers failovers(target, bids, options, i + 1);
     figures.runs.push_back(failovers.run_with_slow_disks(figures.rate, i));
     failovers.check(figures);

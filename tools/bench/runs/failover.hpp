@@ -3,7 +3,6 @@
 #pragma once
 
 #include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,8 +18,8 @@ struct FailoverOptions {
   /// If not 0, the cluster has this many failure domains, and the leader's whole domain falls silent.
   std::size_t domains = 0;
   Duration delay = 70ms;  ///< Of each message between two domains, in one direction.
-  /// If set, this is added to each log sync of `slow_survivors` of the two nodes that survive the leader.
-  std::optional<Duration> sync_delay = {};
+  /// If not 0, this is added to each log sync of `slow_survivors` of the two nodes that survive the leader.
+  Duration sync_delay = {};
   std::size_t slow_survivors = 1;
 };
 

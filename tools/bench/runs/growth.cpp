@@ -7,22 +7,8 @@ namespace {
 
 constexpr std::size_t kTimes = 10;
 
-LoadOptions open_load(const GrowthOptions& options) {
-  LoadOptions load;
-  load.rate = options.rate;
-  load.share = 64;
-  load.length = options.length;
-  return load;
-}
-
 double cost(BidsRun& run, const GrowthOptions& options, std::size_t clients) {
-  return run.measure(open_load(options), clients).node_cpu_us().value_or(0);
-}
-
-BidsRun with_auctions(Target& target, std::size_t auctions) {
-  BidsOptions how;
-  how.auctions = auctions;
-  return BidsRun(target, how);
+  return run.measure({.share = 64, .rate = options.rate, .length = options.length}, clients).node_cpu_us().value_or(0);
 }
 
 /// In turns, so that whatever else the machine does hits both alike.
@@ -40,15 +26,15 @@ Growth in_turns(Growth growth, const GrowthOptions& options, const std::function
 }
 
 Growth by_auctions(Target& target, const GrowthOptions& options) {
-  auto one = with_auctions(target, 1);
-  auto ten = with_auctions(target, kTimes);
+  BidsRun one(target, {});
+  BidsRun ten(target, {.auctions = kTimes});
   return in_turns(
       {"auctions", 1, kTimes, 0, 0}, options, [&] { return cost(one, options, options.clients); },
       [&] { return cost(ten, options, options.clients); });
 }
 
 Growth by_clients(Target& target, const GrowthOptions& options) {
-  auto run = with_auctions(target, 1);
+  BidsRun run(target, {});
   return in_turns(
       {"clients", options.clients, kTimes * options.clients, 0, 0}, options,
       [&] { return cost(run, options, options.clients); },
@@ -57,19 +43,15 @@ Growth by_clients(Target& target, const GrowthOptions& options) {
 
 /// Puts that many bids in the log.
 std::uint64_t fill(BidsRun& run, std::uint64_t bids) {
-  LoadOptions load;
-  load.in_flight = 512;
-  load.share = 64;
-  load.warm_up = 0s;
-  load.length = 200ms;
+  const LoadOptions load{.in_flight = 512, .share = 64, .warm_up = 0s, .length = 200ms};
   std::uint64_t done = 0;
   while (done < bids) done += run.measure(load, 8).load.operations();
   return done;
 }
 
 Growth by_log(Target& target, const GrowthOptions& options) {
-  auto shorter = with_auctions(target, 1);
-  auto longer = with_auctions(target, 1);
+  BidsRun shorter(target, {});
+  BidsRun longer(target, {});
   Growth growth{"bids in the log", fill(shorter, options.log), fill(longer, kTimes * options.log), 0, 0};
   return in_turns(
       growth, options, [&] { return cost(shorter, options, options.clients); },
@@ -80,9 +62,7 @@ Growth by_log(Target& target, const GrowthOptions& options) {
 
 std::vector<Growth> measure_growth(Target& target, const GrowthOptions& options,
                                    const std::function<void(const std::string&)>& say) {
-  if (target.pids().empty())
-    cli::fail_with(cli::Exit::usage,
-                   "cannot measure the nodes without their process IDs; pass --pid or use a temporary cluster");
+  target.required_pids();
   std::vector<Growth> all;
   for (const auto measure : {by_clients, by_log, by_auctions}) {
     all.push_back(measure(target, options));

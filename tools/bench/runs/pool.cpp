@@ -3,6 +3,8 @@
 #include <thread>
 
 #include "common/bus/clock.hpp"
+#include "tools/bench/cluster/status.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/runs/idle.hpp"
 
 namespace gavel::bench {
@@ -24,12 +26,12 @@ struct PoolSample {
 };
 
 PoolSample sample_node(Target& target, std::size_t node) {
-  const auto outcome = cli::Connection(target.settings(), target.own()->endpoint(node)).status();
-  auto report = wire::decode<wire::StatusReport>(outcome.body);
-  if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
+  cli::Connection connection(target.settings(), target.own()->endpoint(node));
+  auto report = status_of(connection);
+  stop_if_interrupted();
   if (!report)
     cli::fail_with(cli::Exit::no_quorum,
-                   "cannot read the status of n" + std::to_string(node + 1) + ": " + outcome.message);
+                   "cannot read the status of n" + std::to_string(node + 1) + ": " + report.error().message);
   return {bus::steady_now(), *std::move(report)};
 }
 

@@ -1,9 +1,8 @@
 #include "tools/bench/shop/log_in.hpp"
 
-#include "client/remote/connection.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/shop/desk.hpp"
-#include "tools/bench/load/crowd.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -33,7 +32,7 @@ class LogIns {
     }
     while (waiting_ > 0) {
       crowd_.turn(bus::steady_now() + 50ms);
-      if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
+      stop_if_interrupted();
     }
     if (!problem_.empty()) cli::fail_with(cli::Exit::no_quorum, "not all accounts could log in: " + problem_);
   }
@@ -75,13 +74,9 @@ class LogIns {
 }  // namespace
 
 void log_in(Target& target, GroupId customers, const std::vector<Visitor*>& visitors) {
-  CrowdOptions crowd;
-  crowd.cluster = target.settings().cluster;
-  crowd.gateways = target.gateways();
-  crowd.clients = visitors.size();
+  CrowdOptions crowd = target.crowd("visitor", visitors.size());
   crowd.timeout = kToLogIn;
   crowd.patience = kToHash;
-  crowd.name = "visitor";
   if (!visitors.empty()) LogIns(crowd, customers, visitors).run();
 }
 

@@ -7,6 +7,7 @@
 #include "client/remote/connection.hpp"
 #include "client/remote/shop_purchases.hpp"
 #include "common/bus/clock.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -70,7 +71,7 @@ ShopFigures ShopLoad::run() {
 }
 
 void ShopLoad::beat(TimePoint now) {
-  if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
+  stop_if_interrupted();
   look_at_purchases(now);
 }
 

@@ -1,10 +1,10 @@
 #include "tools/bench/shop/shop_run.hpp"
 
 #include <algorithm>
-#include <thread>
 
-#include "common/bus/clock.hpp"
+#include "tools/bench/cluster/status.hpp"
 #include "tools/bench/cluster/usage.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/runs/failover.hpp"
 
 namespace gavel::bench {
@@ -16,18 +16,6 @@ constexpr std::size_t kAccounts = 10;
 constexpr Duration kToFollow = 30s;
 /// Longer than any failover, so that a timeout is a real failure.
 constexpr Duration kShopTimeout = 15s;
-
-wire::StatusReport status_of(cli::Connection& connection) {
-  const auto outcome = connection.status();
-  if (outcome.kind != client::OutcomeKind::ok) return {};
-  return wire::decode<wire::StatusReport>(outcome.body).value_or(wire::StatusReport{});
-}
-
-const wire::GroupStatus* group_in(const wire::StatusReport& report, GroupId group) {
-  for (const auto& one : report.groups)
-    if (one.group == group) return &one;
-  return nullptr;
-}
 
 }  // namespace
 
@@ -71,20 +59,16 @@ ShopFigures ShopRun::run(const Clients& clients, Death death) {
   auto visitors =
       options_.only_buy ? only_buyers(clients.buyers, only_buy) : people_.gather(clients.sellers, clients.buyers, {});
   const ShopGroups groups = people_.groups();
-  CrowdOptions crowd;
-  crowd.cluster = target_.settings().cluster;
-  crowd.clients = visitors.size();
+  CrowdOptions crowd = target_.crowd("visitor", visitors.size());
   crowd.timeout = kShopTimeout;
-  crowd.name = "visitor";
   std::optional<std::size_t> victim;
   if (target_.own() != nullptr) {
     const Parts found = parts(groups);
+    crowd.gateways.clear();
     for (const std::size_t front : found.fronts) crowd.gateways.push_back(target_.own()->endpoint(front));
     if (death == Death::front) victim = found.fronts.front();
     if (death == Death::replica) victim = found.replica;
     if (death == Death::leader) victim = found.leader;
-  } else {
-    crowd.gateways = target_.gateways();
   }
 
   Errands errands(groups, std::move(visitors), people_.ledger(), std::move(only_buy));
@@ -111,21 +95,13 @@ void ShopRun::bring_back(std::size_t node, const ShopGroups& groups) {
   cli::Connection other(target_.settings(), target_.own()->endpoint(node == 0 ? 1 : 0));
   const auto others = status_of(other);
   cli::Connection connection(target_.settings(), target_.own()->endpoint(node));
-  const TimePoint give_up = bus::steady_now() + kToFollow;
-  while (!caught_up(connection, groups, others)) {
-    if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
-    if (bus::steady_now() >= give_up)
-      cli::fail_with(cli::Exit::no_quorum, "n" + std::to_string(node + 1) + " did not catch up in time");
-    std::this_thread::sleep_for(20ms);
-  }
-}
-
-bool ShopRun::caught_up(cli::Connection& connection, const ShopGroups& groups, const wire::StatusReport& others) const {
-  const auto report = status_of(connection);
-  return std::all_of(others.groups.begin(), others.groups.end(), [&](const wire::GroupStatus& there) {
-    if (there.group != groups.products && there.group != groups.customers) return true;
-    const auto* here = group_in(report, there.group);
-    return here != nullptr && here->leader && here->applied >= there.applied;
+  wait_or_fail("n" + std::to_string(node + 1) + " has caught up", kToFollow, [&] {
+    const auto report = status_of(connection);
+    return std::ranges::all_of(std::array{groups.products, groups.customers}, [&](GroupId group) {
+      const auto* there = group_in(others, group);
+      const auto* here = group_in(report, group);
+      return there == nullptr || (here != nullptr && here->leader && here->applied >= there->applied);
+    });
   });
 }
 

@@ -56,7 +56,6 @@ class ShopRun {
   std::vector<Visitor> only_buyers(std::size_t count, std::vector<products::ShopItem>& stock);
   Parts parts(const ShopGroups& groups);
   void bring_back(std::size_t node, const ShopGroups& groups);
-  bool caught_up(cli::Connection& connection, const ShopGroups& groups, const wire::StatusReport& others) const;
 
   Target& target_;
   ShopRunOptions options_;

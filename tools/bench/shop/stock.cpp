@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <atomic>
 #include <future>
-#include <thread>
 
 #include "client/remote/shop_items.hpp"
 #include "client/remote/shop_purchases.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/shop/log_in.hpp"
 
 namespace gavel::bench {
@@ -87,15 +87,13 @@ ShopPeople::Account ShopPeople::account() {
   gather(sellers_.size(), 0, {});  // The sellers' sessions may have expired.
   for_each(sellers_.size(), [&](cli::Cluster& cluster, std::size_t i) {
     const auto under_way = [](const shop::Purchase& purchase) { return cli::is_under_way(purchase.state); };
-    const TimePoint give_up = bus::steady_now() + kUntilCalm;
-    auto sales = cli::need(cli::read_purchases(cluster, products::AskSales{sellers_[i].by, 0}));
-    while (std::any_of(sales.begin(), sales.end(), under_way)) {
-      if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
-      if (bus::steady_now() >= give_up)
-        cli::fail_with(cli::Exit::no_quorum, "purchases are still pending; check that the payment service is running");
-      std::this_thread::sleep_for(200ms);
+    std::vector<shop::Purchase> sales;
+    const auto is_calm = [&] {
       sales = cli::need(cli::read_purchases(cluster, products::AskSales{sellers_[i].by, 0}));
-    }
+      return std::ranges::none_of(sales, under_way);
+    };
+    if (!wait_until(kUntilCalm, is_calm, 200ms))
+      cli::fail_with(cli::Exit::no_quorum, "purchases are still pending; check that the payment service is running");
     for (const auto& purchase : sales)
       if (purchase.state == shop::PurchaseState::done)
         for (const auto& line : purchase.lines) sold += line.units;

@@ -1,39 +1,30 @@
 #include "tools/bench/site/bidder_site.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <csignal>
 #include <fstream>
-#include <thread>
 #include <utility>
 
 #include "client/remote/house/people_queries.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
-#include "common/keys/key_file.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
 #include "tools/bench/cluster/usage.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 #include "tools/bench/load/lot_bidding.hpp"
 
 namespace gavel::bench {
 namespace {
 
 std::filesystem::path site_programs(const std::string& given) {
-  auto programs =
-      given.empty() ? std::filesystem::read_symlink("/proc/self/exe").parent_path() : std::filesystem::path(given);
+  auto programs = given.empty() ? own_directory() : std::filesystem::absolute(given);
   for (const char* name : {"gavel-node", "gavel-web", "gavel-mail"})
-    if (::access((programs / name).c_str(), X_OK) != 0)
-      cli::fail_with(cli::Exit::usage, "cannot find " + (programs / name).string() +
-                                           "; the directory must contain gavel-node, gavel-web and gavel-mail");
+    require_program(programs / name, "the directory must contain gavel-node, gavel-web and gavel-mail");
   return programs;
 }
 
 TargetOptions site_cluster(const SiteOptions& options, const std::filesystem::path& programs) {
-  if (options.target.given)
-    cli::fail_with(cli::Exit::usage,
-                   "this command starts a temporary cluster; omit --node, --cluster and the beacon options");
   TargetOptions target = options.target;
   target.own.program = programs / "gavel-node";
   target.own.draws_key = true;
@@ -43,14 +34,6 @@ TargetOptions site_cluster(const SiteOptions& options, const std::filesystem::pa
 }
 
 }  // namespace
-
-void wait_for_site(const std::string& what, Duration patience, const std::function<bool()>& condition) {
-  for (const TimePoint limit = bus::steady_now() + patience; !condition(); std::this_thread::sleep_for(20ms)) {
-    if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
-    if (bus::steady_now() > limit)
-      cli::fail_with(cli::Exit::no_quorum, "timed out waiting until " + what + "; run with --keep and read the logs");
-  }
-}
 
 void require_success(const HttpResponse& response) {
   if (response.status == 0) cli::fail_with(cli::Exit::internal, "gavel-web closed a connection");
@@ -76,21 +59,15 @@ BidderSite::BidderSite(const SiteOptions& options)
   post_for_all("/api/person", [](std::size_t bidder) {
     return R"({"details":{"name":"Bidder","email":")" + std::to_string(bidder) + R"(@example.org"}})";
   });
-  wait_for_site("the verification links are sent", 5min,
-                [this] { return cli::need(cluster().call(mail::AskMailStatus{})).waiting == 0; });
+  wait_or_fail("the verification links are sent", 5min,
+               [this] { return cli::need(cluster().call(mail::AskMailStatus{})).waiting == 0; });
 }
 
-std::unique_ptr<NodeProcess> BidderSite::launch(const std::string& name, std::vector<std::string> arguments) const {
-  const cli::Settings& settings = target_.settings();
-  const auto cluster_key = keys::read_key(settings.key);
-  const std::string key = directory_ / (name + ".key");
-  const auto holder = name == "web" ? keys::Holder::web : keys::Holder::operators;
-  if (!cluster_key || !keys::write_key(key, keys::share_of(cluster_key->key, holder)))
-    cli::fail_with(cli::Exit::internal, "cannot write " + key);
-  arguments.insert(arguments.begin(), {programs_ / ("gavel-" + name), "--cluster", settings.cluster, "--key", key,
-                                       "--beacon-port", std::to_string(settings.beacon_port)});
-  for (const std::string& node : settings.nodes) arguments.push_back("--node=" + node);
-  return std::make_unique<NodeProcess>(arguments, directory_ / (name + ".log"));
+std::unique_ptr<Process> BidderSite::launch(const std::string& name, keys::Holder holder,
+                                            std::vector<std::string> arguments) {
+  arguments.insert(arguments.end(), {"--beacon-port", std::to_string(target_.settings().beacon_port)});
+  for (const std::string& node : target_.settings().nodes) arguments.push_back("--node=" + node);
+  return target_.own()->launch_server(name, holder, std::move(arguments));
 }
 
 void BidderSite::launch_servers() {
@@ -99,9 +76,9 @@ void BidderSite::launch_servers() {
     write_certificate(directory_ / "tls.pem");
     arguments.push_back("--certificate=" + (directory_ / "tls.pem").string());
   }
-  web_ = launch("web", arguments);
-  mail_ = launch("mail", {"--folder", mail_folder(), "--site", "https://localhost"});
-  wait_for_site("gavel-web listens", 30s, [this] {
+  web_ = launch("web", keys::Holder::web, arguments);
+  mail_ = launch("mail", keys::Holder::operators, {"--folder", mail_folder(), "--site", "https://localhost"});
+  wait_or_fail("gavel-web listens", 30s, [this] {
     const std::string_view address = caddy_ ? "http://127.0.0.1:" : "https://127.0.0.1:";
     std::ifstream log(directory_ / "web.log");
     for (std::string line; std::getline(log, line) && !log.eof();)
@@ -142,7 +119,7 @@ void BidderSite::sign_up(const SiteOptions& options) {
     connections.push_back(std::make_unique<cli::Connection>(target_.settings(), endpoint));
     for (int in_flight = 0; in_flight < 2; ++in_flight) next(*connections.back());
   }
-  wait_for_site("all bidders have signed up", 1h, [&] {
+  wait_or_fail("all bidders have signed up", 1h, [&] {
     for (const auto& connection : connections) connection->turn_without_waiting();
     return signed_up == options.bidders;
   });

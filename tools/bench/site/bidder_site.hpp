@@ -60,7 +60,7 @@ class BidderSite {
   void kill_node(pid_t node);
 
  private:
-  std::unique_ptr<NodeProcess> launch(const std::string& name, std::vector<std::string> arguments) const;
+  std::unique_ptr<Process> launch(const std::string& name, keys::Holder holder, std::vector<std::string> arguments);
   void launch_servers();
   void sign_up(const SiteOptions& options);
   void post_for_all(const std::string& path, const std::function<std::string(std::size_t)>& body_of) const;
@@ -70,15 +70,13 @@ class BidderSite {
   std::filesystem::path directory_;
   std::vector<pid_t> nodes_;
   std::chrono::nanoseconds killed_cpu_{};
-  std::unique_ptr<NodeProcess> web_;
-  std::unique_ptr<NodeProcess> mail_;
+  std::unique_ptr<Process> web_;
+  std::unique_ptr<Process> mail_;
   std::optional<CaddyProxy> caddy_;
   std::uint16_t port_ = 0;
   std::vector<std::string> headers_;
 };
 
-/// Throws cli::Failure after `patience`, or on Ctrl-C.
-void wait_for_site(const std::string& what, Duration patience, const std::function<bool()>& condition);
 /// Throws cli::Failure unless the status is 200.
 void require_success(const HttpResponse& response);
 std::string bid_json(std::int64_t amount);

@@ -1,15 +1,14 @@
 #include "tools/bench/site/caddy_proxy.hpp"
 
-#include <netinet/in.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <fstream>
 #include <nlohmann/json.hpp>
-#include <sstream>
 
-#include "common/bus/clock.hpp"
-#include "tools/bench/site/bidder_site.hpp"
+#include "client/print/failure.hpp"
+#include "tools/bench/cluster/ports.hpp"
+#include "tools/bench/cluster/waiting.hpp"
+#include "tools/bench/report/files.hpp"
+#include "tools/bench/site/https_clients.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -19,30 +18,6 @@ constexpr int kWebPortOffset = 13;
 constexpr int kHttpPortOffset = 14;
 constexpr int kHttpsPortOffset = 15;
 constexpr int kPortsOfHouse = 16;
-
-bool is_free_port(int port) {
-  const sockaddr_in address{AF_INET, htons(static_cast<std::uint16_t>(port)), {htonl(INADDR_LOOPBACK)}, {}};
-  const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  const bool is_bound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-  ::close(fd);
-  return is_bound;
-}
-
-/// The ports are below those that the kernel assigns to outgoing connections.
-std::uint16_t first_of_free_ports() {
-  int free_in_a_row = 0;
-  for (int port = 7'600; port < 10'000; ++port) {
-    free_in_a_row = is_free_port(port) ? free_in_a_row + 1 : 0;
-    if (free_in_a_row == kPortsOfHouse) return static_cast<std::uint16_t>(port + 1 - kPortsOfHouse);
-  }
-  cli::fail_with(cli::Exit::internal, "cannot start Caddy: too few ports from 7600 to 9999 are free");
-}
-
-std::string text_of_file(const std::filesystem::path& file) {
-  std::ostringstream text;
-  text << std::ifstream(file).rdbuf();
-  return text.str();
-}
 
 std::vector<std::string> words_of_proc_file(const std::filesystem::path& file) {
   std::vector<std::string> words;
@@ -54,15 +29,15 @@ std::vector<std::string> words_of_proc_file(const std::filesystem::path& file) {
 }  // namespace
 
 CaddyProxy::CaddyProxy(const std::filesystem::path& gavel, std::filesystem::path directory)
-    : directory_(std::move(directory)), first_port_(first_of_free_ports()) {
+    : directory_(std::move(directory)), first_port_(first_of_free_ports(kPortsOfHouse)) {
   const auto number = [this](int offset) { return std::to_string(first_port_ + offset); };
   const auto house = std::filesystem::canonical(directory_) / "house";
-  NodeProcess serve({gavel, "serve", house, "--domain", kSiteHost, "--listen=127.0.0.1:" + number(kWebPortOffset),
-                     "--set=site.authority=internal", "--set=machine.bind=127.0.0.1", "--set=backups.every=0",
-                     "--set=machine.port=" + number(0), "--set=site.http-port=" + number(kHttpPortOffset),
-                     "--set=site.https-port=" + number(kHttpsPortOffset)},
-                    directory_ / "serve.log");
-  wait_for_site("gavel serve has started Caddy", 1min, [&] {
+  Process serve({{gavel, "serve", house, "--domain", kSiteHost, "--listen=127.0.0.1:" + number(kWebPortOffset),
+                  "--set=site.authority=internal", "--set=machine.bind=127.0.0.1", "--set=backups.every=0",
+                  "--set=machine.port=" + number(0), "--set=site.http-port=" + number(kHttpPortOffset),
+                  "--set=site.https-port=" + number(kHttpsPortOffset)},
+                 directory_ / "serve.log"});
+  wait_or_fail("gavel serve has started Caddy", 1min, [&] {
     if (!serve.alive())
       cli::fail_with(cli::Exit::usage, "--caddy needs Caddy and " + gavel.string() + " serve, which failed. " +
                                            text_of_file(directory_ / "serve.log"));
@@ -76,7 +51,7 @@ CaddyProxy::CaddyProxy(const std::filesystem::path& gavel, std::filesystem::path
     });
   });
   serve.ask_to_end();
-  wait_for_site("gavel serve has stopped", 1min, [&] { return !serve.alive(); });
+  wait_or_fail("gavel serve has stopped", 1min, [&] { return !serve.alive(); });
 }
 
 std::uint16_t CaddyProxy::port() const { return static_cast<std::uint16_t>(first_port_ + kHttpsPortOffset); }
@@ -89,8 +64,8 @@ void CaddyProxy::start(std::uint16_t web_port) {
   config["storage"]["root"] = (directory_ / "certificates").string();  // The first Caddy may have left a lock behind.
   command_.back() = directory_ / "caddy.json";
   std::ofstream(command_.back()) << config;
-  process_.emplace(command_, directory_ / "caddy.log");
-  wait_for_site("Caddy has a certificate", 1min, [this] {
+  process_.emplace(ProcessOptions{command_, directory_ / "caddy.log"});
+  wait_or_fail("Caddy has a certificate", 1min, [this] {
     if (text_of_file(directory_ / "caddy.log").find("serving initial configuration") == std::string::npos) return false;
     int status = 0;
     HttpsClients client(port(), 1);

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/bench/cluster/node_process.hpp"
+#include "tools/bench/cluster/process.hpp"
 
 namespace gavel::bench {
 
@@ -27,7 +27,7 @@ class CaddyProxy {
   std::uint16_t first_port_;
   std::vector<std::string> command_{"/usr/bin/env", "-i"};
   std::string config_;
-  std::optional<NodeProcess> process_;
+  std::optional<Process> process_;
 };
 
 }  // namespace gavel::bench

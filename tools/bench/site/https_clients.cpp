@@ -20,6 +20,7 @@
 #include "client/print/failure.hpp"
 #include "client/remote/interrupts.hpp"
 #include "common/bus/clock.hpp"
+#include "tools/bench/cluster/waiting.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -110,7 +111,7 @@ void HttpsClients::send_message(std::size_t connection, std::string_view text) {
 void HttpsClients::run_until(const std::function<bool()>& condition, Duration patience) {
   std::array<epoll_event, 128> events{};
   for (const TimePoint limit = bus::steady_now() + patience; !condition();) {
-    if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
+    stop_if_interrupted();
     const TimePoint now = bus::steady_now();
     if (now > limit)
       cli::fail_with(cli::Exit::no_quorum, "gavel-web stopped responding; run with --keep and read web.log");
