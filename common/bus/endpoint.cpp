@@ -8,10 +8,11 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <charconv>
 #include <limits>
 #include <memory>
 #include <string_view>
+
+#include "common/base/numbers.hpp"
 
 namespace gavel::bus {
 namespace {
@@ -20,12 +21,8 @@ constexpr std::string_view kTcp = "tcp://";
 constexpr int kLastBasePort = 65533;
 
 Result<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  if (error != std::errc{} || end != text.data() + text.size()) {
-    return fail("'" + std::string(text) + "' is not a valid port: expected a number from 1 to 65535");
-  }
-  return port;
+  if (const auto port = number_in<std::uint16_t>(text)) return *port;
+  return fail("'" + std::string(text) + "' is not a valid port: expected a number from 1 to 65535");
 }
 
 // These return the canonical form of an address, or an empty string if it is not of that family.

@@ -2,30 +2,22 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <iterator>
 #include <optional>
 #include <system_error>
 
 #include "common/base/check.hpp"
+#include "common/base/numbers.hpp"
 
 namespace gavel::bus {
 namespace {
 
-std::optional<unsigned> number_in(std::string_view text) {
-  unsigned number = 0;
-  const char* const end = text.data() + text.size();
-  const auto [at, error] = std::from_chars(text.data(), end, number);
-  if (error != std::errc() || at != end || number >= CPU_SETSIZE) return {};
-  return number;
-}
-
 /// "2" or "2-3"; false if it is neither.
 bool add_range(Processors& processors, std::string_view text) {
   const auto dash = text.find('-');
-  const auto first = number_in(text.substr(0, dash));
-  const auto last = dash == std::string_view::npos ? first : number_in(text.substr(dash + 1));
-  if (!first || !last || *last < *first) return false;
+  const auto first = number_in<unsigned>(text.substr(0, dash));
+  const auto last = dash == std::string_view::npos ? first : number_in<unsigned>(text.substr(dash + 1));
+  if (!first || !last || *last < *first || *last >= CPU_SETSIZE) return false;
   for (unsigned number = *first; number <= *last; ++number) processors.push_back(number);
   return true;
 }

@@ -1,20 +1,14 @@
 #include "common/hosting/life_record.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <sstream>
 
 #include "common/base/digest.hpp"
+#include "common/base/numbers.hpp"
 #include "common/base/print.hpp"
 
 namespace gavel::hosting {
 namespace {
-
-std::uint64_t number_in(const std::string& text, int base) {
-  std::uint64_t value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value, base);
-  return value;
-}
 
 std::string text_of(const Lives& lives) {
   std::string out;
@@ -26,7 +20,7 @@ Lives lives_in(const std::string& text) {
   Lives out;
   std::istringstream words(text);
   for (std::string word; words >> word;)
-    if (const Incarnation life{number_in(word, 16)}; life) add_life(out, life);
+    if (const Incarnation life{number_in(word, 16).value_or(0)}; life) add_life(out, life);
   return out;
 }
 
@@ -48,8 +42,8 @@ std::optional<LifeRecord> parse_life(const std::string& text) {
     const auto space = line.find(' ');
     const auto key = line.substr(0, space);
     const auto value = space == std::string::npos ? std::string() : line.substr(space + 1);
-    if (key == "node") out.node.value = number_in(value, 16);
-    if (key == "starts") out.starts = number_in(value, 10);
+    if (key == "node") out.node.value = number_in(value, 16).value_or(0);
+    if (key == "starts") out.starts = number_in(value).value_or(0);
     if (key == "took-part") out.took_part = lives_in(value);
     if (key == "overtaken") out.overtaken = value;
   }

@@ -1,10 +1,11 @@
 #include "common/store/segment.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <system_error>
 #include <utility>
+
+#include "common/base/numbers.hpp"
 
 namespace gavel::store {
 namespace {
@@ -13,11 +14,8 @@ namespace fs = std::filesystem;
 constexpr std::string_view kPrefix = "segment-";
 
 /// The number in a segment file's name; 0 if it is none.
-std::uint64_t number_in(const std::string& name) {
-  std::uint64_t number = 0;
-  if (!name.starts_with(kPrefix)) return 0;
-  const auto [end, error] = std::from_chars(name.data() + kPrefix.size(), name.data() + name.size(), number);
-  return error == std::errc() && end == name.data() + name.size() ? number : 0;
+std::uint64_t segment_number(std::string_view name) {
+  return name.starts_with(kPrefix) ? number_in(name.substr(kPrefix.size())).value_or(0) : 0;
 }
 
 Result<std::vector<std::uint64_t>> list(const std::string& directory) {
@@ -25,7 +23,7 @@ Result<std::vector<std::uint64_t>> list(const std::string& directory) {
   std::error_code error;
   fs::directory_iterator at(directory, error);
   for (; !error && at != fs::directory_iterator(); at.increment(error)) {
-    if (const auto number = number_in(at->path().filename().string())) numbers.push_back(number);
+    if (const auto number = segment_number(at->path().filename().string())) numbers.push_back(number);
   }
   if (error) return fail(directory + ": cannot be listed: " + error.message());
   std::sort(numbers.begin(), numbers.end());

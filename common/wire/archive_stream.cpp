@@ -65,7 +65,7 @@ Result<void> ArchiveWriter::end(const std::vector<std::string>& warnings) {
 
 namespace {
 
-std::uint64_t number_in(BytesView bytes) {
+std::uint64_t little_endian(BytesView bytes) {
   std::uint64_t value = 0;
   for (std::size_t i = 0; i < bytes.size(); ++i)
     value |= static_cast<std::uint64_t>(static_cast<unsigned char>(bytes[i])) << (8 * i);
@@ -96,7 +96,7 @@ class Front {
   Result<bool> ends_whole() {
     if (auto filled = fill(1); !filled) return tl::unexpected<Error>(filled.error());
     return ahead_.size() - at_ == kDigestBytes &&
-           number_in(BytesView(ahead_).substr(at_, kDigestBytes)) == digest_.value().value;
+           little_endian(BytesView(ahead_).substr(at_, kDigestBytes)) == digest_.value().value;
   }
   Result<void> skip_all() {
     for (;;) {
@@ -110,9 +110,9 @@ class Front {
     const auto length = take(kLengthBytes);
     if (!length) return length;
     if (length->size() < kLengthBytes) return damaged("it ends where a record should be");
-    if (number_in(*length) > most) return damaged("a record has an impossible length");
-    auto record = take(number_in(*length));
-    if (record && record->size() < number_in(*length)) return damaged("it ends within a record");
+    if (little_endian(*length) > most) return damaged("a record has an impossible length");
+    auto record = take(little_endian(*length));
+    if (record && record->size() < little_endian(*length)) return damaged("it ends within a record");
     return record;
   }
   template <Fielded T>
@@ -227,7 +227,7 @@ class Reading {
       const auto piece = from_.take(length);
       if (!piece) return tl::unexpected<Error>(piece.error());
       if (piece->size() < length) return damaged("it ends within the database of group " + print(group.group));
-      if (number_in(*digest) != digest_of(*piece).value)
+      if (little_endian(*digest) != digest_of(*piece).value)
         changed.push_back(at / kDatabasePiece + 1);
       else if (take_ && changed.empty() && changed_.empty())
         if (auto taken = take_(group, at, *piece); !taken) return taken;

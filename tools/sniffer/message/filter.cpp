@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstring>
 #include <limits>
 
 #include "client/print/output.hpp"
 #include "common/base/ascii.hpp"
+#include "common/base/numbers.hpp"
 #include "common/wire/describe.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "tools/sniffer/message/contents.hpp"
@@ -100,13 +100,6 @@ bool summary_contains(const std::vector<std::string>& texts, const Seen& seen, c
 
 std::string quoted(const std::string& text) { return "'" + cli::harmless(text.substr(0, 60)) + "'"; }
 
-std::optional<std::uint64_t> number_of(std::string_view text) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return number;
-}
-
 std::vector<std::string> split(std::string_view text) {
   std::vector<std::string> parts;
   for (;;) {
@@ -174,7 +167,7 @@ Result<void> Filter::take_value(Term& term, const std::string& value) {
       return {};
     }
     case Key::type: {
-      if (const auto number = number_of(value))
+      if (const auto number = number_in(value))
         term.kinds.insert(*number);
       else if (equal_ignoring_case(value, "Heartbeat"))
         term.kinds.insert(wire::Beat::kKind);
@@ -215,9 +208,9 @@ Result<Filter::Range> Filter::parse_range(const std::string& value, const std::s
   const auto dots = value.find("..");
   const std::string first = value.substr(0, dots);
   const std::string last = dots == std::string::npos ? first : value.substr(dots + 2);
-  const auto from = first.empty() ? std::optional<std::uint64_t>(0) : number_of(first);
+  const auto from = first.empty() ? std::optional<std::uint64_t>(0) : number_in(first);
   const auto to =
-      last.empty() ? std::optional<std::uint64_t>(std::numeric_limits<std::uint64_t>::max()) : number_of(last);
+      last.empty() ? std::optional<std::uint64_t>(std::numeric_limits<std::uint64_t>::max()) : number_in(last);
   if (!from || !to || value == "..")
     return fail(quoted(value) + " is not a valid " + what + " or range; use a form such as 17, 10..20, 10.. or ..20");
   if (*from > *to) return fail(quoted(value) + " ends before it begins; did you mean " + last + ".." + first + "?");

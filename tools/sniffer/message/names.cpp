@@ -1,10 +1,10 @@
 #include "tools/sniffer/message/names.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 
 #include "client/print/output.hpp"
+#include "common/base/numbers.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/codec.hpp"
 
@@ -53,9 +53,7 @@ std::vector<Key> called(const std::map<Key, std::string>& names, std::string_vie
   for (const auto& [key, name] : names)
     if (name == text) found.push_back(key);
   if (!found.empty()) return found;
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
-  if (error == std::errc() && end == text.data() + text.size() && number != 0) found.push_back(Key{number});
+  if (const auto number = number_in(text, base).value_or(0)) found.push_back(Key{number});
   return found;
 }
 

@@ -1,12 +1,12 @@
 #include "tools/sniffer/stories/follow.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
+#include "common/base/numbers.hpp"
 #include "common/base/print.hpp"
 #include "tools/sniffer/stories/purchase.hpp"
 #include "tools/sniffer/view/lines.hpp"
@@ -14,13 +14,9 @@
 namespace gavel::sniffer {
 namespace {
 
-std::optional<std::uint64_t> number_in(std::string_view text) {
-  const bool hexadecimal = text.starts_with("0x");
-  if (hexadecimal) text.remove_prefix(2);
-  std::uint64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, hexadecimal ? 16 : 10);
-  if (error != std::errc() || end != text.data() + text.size() || value == 0) return std::nullopt;
-  return value;
+std::optional<std::uint64_t> nonzero_id(std::string_view text) {
+  const auto id = text.starts_with("0x") ? number_in(text.substr(2), 16) : number_in(text);
+  return id == 0U ? std::nullopt : id;
 }
 
 std::string millis(Duration time) {
@@ -185,8 +181,8 @@ Result<FollowRequest> parse_follow(std::string_view text) {
   if (text == "next") return FollowRequest{};
   const auto slash = text.find('/');
   if (slash != std::string_view::npos) {
-    const auto session = number_in(text.substr(0, slash));
-    const auto number = number_in(text.substr(slash + 1));
+    const auto session = nonzero_id(text.substr(0, slash));
+    const auto number = nonzero_id(text.substr(slash + 1));
     if (session && number) return FollowRequest{false, SessionId{*session}, RequestNumber{*number}};
   }
   return fail("'" + std::string(text) +
