@@ -1,8 +1,9 @@
 #include "client/print/zones.hpp"
 
-#include <date/tz.h>
+#include <unistd.h>
 
 #include <array>
+#include <chrono>
 #include <cstring>
 #include <ctime>
 #include <optional>
@@ -11,13 +12,27 @@
 
 #include "client/print/output.hpp"
 
+// libstdc++ reads its time zones from this folder. conda-forge's build would otherwise use a compiled-in copy, which
+// updates of the system never correct.
+namespace __gnu_cxx {  // NOLINT(bugprone-reserved-identifier): libstdc++ chose the name
+const char* zoneinfo_dir_override() { return "/usr/share/zoneinfo"; }
+}  // namespace __gnu_cxx
+
 namespace gavel::cli {
 namespace {
 
-const date::time_zone* zone_named(const std::string& name) {
-  if (name.empty() || name == "localtime") return nullptr;
+std::string zone_file() { return std::string(__gnu_cxx::zoneinfo_dir_override()) + "/tzdata.zi"; }
+
+/// Without the file, libstdc++ would silently use its compiled-in copy too.
+bool has_zones() {
+  static const bool exists = ::access(zone_file().c_str(), R_OK) == 0;
+  return exists;
+}
+
+const std::chrono::time_zone* zone_named(const std::string& name) {
+  if (name.empty() || !has_zones()) return nullptr;
   try {
-    return date::locate_zone(name);
+    return std::chrono::locate_zone(name);
   } catch (const std::runtime_error&) {
     return nullptr;
   }
@@ -45,7 +60,7 @@ std::optional<std::chrono::seconds> read_utc_offset(const std::string& text, con
     return std::chrono::seconds(parts.tm_gmtoff);
   const auto* named = zone_named(zone);
   if (!named) return {};
-  const auto found = named->get_info(date::local_seconds(local));
+  const auto found = named->get_info(std::chrono::local_seconds(local));
   if (found.first.abbrev == text) return found.first.offset;
   if (found.second.abbrev == text) return found.second.offset;
   return {};
@@ -55,6 +70,7 @@ std::optional<std::chrono::seconds> read_utc_offset(const std::string& text, con
 
 Result<void> check_zone(const std::string& zone) {
   if (zone_named(zone)) return {};
+  if (!has_zones()) return fail("cannot read the time zones in " + zone_file() + "; install the package tzdata");
   return fail("unknown time zone '" + harmless(zone.substr(0, 64)) + "'; use a name such as Europe/Berlin or UTC");
 }
 
@@ -74,10 +90,10 @@ Result<WallTime> parse_time(const std::string& text, const std::string& zone) {
     return fail(
         "no time zone is set; run gavel cluster settings --zone Europe/Berlin, or add an offset such as +01:00");
   if (auto known = check_zone(zone); !known) return fail(known.error().message);
-  const auto found = zone_named(zone)->get_info(date::local_seconds(local));
-  if (found.result == date::local_info::nonexistent)
+  const auto found = zone_named(zone)->get_info(std::chrono::local_seconds(local));
+  if (found.result == std::chrono::local_info::nonexistent)
     return fail(shown + " does not exist in " + zone + ": the clocks go forward at that time");
-  if (found.result == date::local_info::ambiguous)
+  if (found.result == std::chrono::local_info::ambiguous)
     return fail(shown + " occurs twice in " + zone + ": add " + as_offset(found.first.offset) + " for the first, or " +
                 as_offset(found.second.offset) + " for the second");
   return WallTime{} + (local - found.first.offset);
@@ -86,7 +102,8 @@ Result<WallTime> parse_time(const std::string& text, const std::string& zone) {
 std::string moment_at(WallTime time, const std::string& zone) {
   const std::chrono::seconds since(time.micros / 1'000'000);
   const auto* named = zone_named(zone);
-  const auto rule = named ? named->get_info(date::sys_seconds(since)) : date::sys_info{{}, {}, {}, {}, "UTC"};
+  const auto rule =
+      named ? named->get_info(std::chrono::sys_seconds(since)) : std::chrono::sys_info{{}, {}, {}, {}, "UTC"};
   const std::time_t local = (since + rule.offset).count();
   std::tm parts{};
   ::gmtime_r(&local, &parts);

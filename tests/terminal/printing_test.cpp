@@ -1,11 +1,14 @@
 // Rows, printed in each of the three ways.
 #include <catch2/catch.hpp>
+#include <chrono>
+#include <fstream>
 #include <sstream>
 
 #include "client/cli/house/sale/rows.hpp"
 #include "client/cli/terminal/piped_line.hpp"
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
+#include "client/print/zones.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -113,6 +116,16 @@ TEST_CASE("terminal: programs get times in UTC, people in their own zone, and an
   CHECK(until(time, time) == "2023-11-14 23:13:20 XST");
   CHECK(printed(Format::table, [](Output& o) { o.list(ends()); }) == "ENDS\n2023-11-14 23:13:20 XST, 2h left\n");
   CHECK(printed(Format::jsonl, [](Output& o) { o.list(ends()); }) == "{\"end\":\"2023-11-14T22:13:20.007Z\"}\n");
+}
+
+TEST_CASE("terminal: time zones are the system's, with their former names") {
+  std::string version;
+  std::getline(std::ifstream("/usr/share/zoneinfo/tzdata.zi"), version);
+  CHECK(version == "# version " + std::chrono::get_tzdb().version);
+  const WallTime time{1'700'000'000'000'000};
+  CHECK(moment_at(time, "Asia/Kolkata") == "2023-11-15 03:43:20 IST");
+  CHECK(moment_at(time, "Asia/Calcutta") == "2023-11-15 03:43:20 IST");
+  CHECK_FALSE(check_zone("localtime"));
 }
 
 TEST_CASE("terminal: a number that JavaScript would round stands beside itself as a text") {
