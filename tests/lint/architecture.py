@@ -167,6 +167,11 @@ SERVICE = re.compile(r"(node|common/wire)/services/|node/(auction|rooms|likes)/"
 REGISTRATION = ("node/core/services.hpp", "node/core/services.cpp")
 KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|refusals|replies|service|records|text|mistakes)\.hpp$")
 
+# The auction house is an application on the bus. HOUSE_USERS lists the product's other files that include it.
+HOUSE = re.compile(r"(.*/house|client/web|tools/mail|common/wire/(sale|ledger|people))/")
+NOT_PRODUCT = ("tests/", "tools/sim/", "tools/bench/")
+HOUSE_USERS = "tests/lint/house_users.txt"
+
 TOP_LEVEL = set("CMakeLists.txt CMakePresets.json Makefile README.md LICENSE common node client tools tests "
                 ".ci .dockerignore .gitattributes .gitignore .clang-format .clang-tidy .clangd .editorconfig".split())
 MACHINE_PATH = re.compile(r"/(?<![\w./]/)([w]ork|[r]oot|[h]ome/\w+)/")
@@ -285,9 +290,23 @@ def check_place(path, text, files):
             yield Violation(path, number, "machine-path", f"'{match[0]}' is a place on somebody's machine")
 
 
+def check_house_users(files):
+    lines = enumerate(files.get(HOUSE_USERS, "").splitlines(), 1)
+    listed = {path: line for line, path in lines if path and not path.startswith("#")}
+    for path, text in sorted(files.items()):
+        if not path.endswith((".cpp", ".hpp")) or path.startswith(NOT_PRODUCT) or HOUSE.match(path):
+            continue
+        used = [(line, target) for line, target in includes(without_comments(text)) if HOUSE.match(target)]
+        if used and listed.pop(path, None) is None:
+            yield Violation(path, used[0][0], "house-user",
+                            f"{used[0][1]} belongs to the auction house: move this code into a house folder, or list it in {HOUSE_USERS}")
+    for path, line in listed.items():
+        yield Violation(HOUSE_USERS, line, "stale-house-user", f"{path} no longer includes the auction house from outside: delete this line")
+
+
 def check_tree(files):
     """Every violation in a tree, given as {path from the root: text}."""
-    found = []
+    found = list(check_house_users(files))
     for path, original in sorted(files.items()):
         found += check_place(path, original, files)
         if path.endswith((".cpp", ".hpp")):

@@ -39,6 +39,14 @@ EXAMPLES = {
         ("node/process/runtime.cpp", '#include "node/rooms/rooms.hpp"', '#include "node/host/node.hpp"'),
         ("node/core/node.cpp", '#include "node/auction/floor.hpp"', '#include "node/core/services.hpp"'),
     ],
+    "house-user": [
+        ("node/gateway/a.cpp", '#include "node/gateway/house/archiver.hpp"', '#include "node/gateway/guard.hpp"'),
+        ("node/access/a.cpp", '#include "common/wire/sale/terms.hpp"', '#include "common/wire/shop/products.hpp"'),
+    ],
+    "stale-house-user": [
+        (architecture.HOUSE_USERS, "node/gateway/user.cpp\nnode/gateway/gone.cpp\n", "# A comment\nnode/gateway/user.cpp\n"),
+        ("node/gateway/user.cpp", '#include "node/gateway/guard.hpp"', '#include "common/wire/people/person.hpp"'),
+    ],
     "include-from-root": [("common/order/a.cpp", '#include "replica.hpp"', '#include "common/order/replica.hpp"')],
     "zmq": [
         ("node/main.cpp", "#include <zmq.hpp>", "// what zmq does is not our concern"),
@@ -72,7 +80,10 @@ EXAMPLES = {
     "top-level": [("common.md", "text\n", None), ("scripts/run", "text\n", None)],
     "machine-path": [("README.md", "see /" + "home/ann/gavel", "see common/home/ann and /tmp/x")],
 }
-SURROUNDINGS = {"common/order/held.hpp": HEAD + "class Held { std::unordered_map<int, int> held_; };"}
+SURROUNDINGS = {"common/order/held.hpp": HEAD + "class Held { std::unordered_map<int, int> held_; };",
+                architecture.HOUSE_USERS: "node/gateway/user.cpp\n",
+                "node/gateway/user.cpp": '#include "node/gateway/house/archiver.hpp"',
+                "node/gateway/house/archiver.cpp": '#include "node/gateway/house/archiver.hpp"'}
 
 
 def rules_broken(path, text):

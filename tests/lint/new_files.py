@@ -28,7 +28,7 @@ ALONE = ("common/requests/table.cpp", "client/screen/terminal.cpp",  # Their mac
          # The constants of sniffer_frames.hpp are ambiguous beside those of sniffer_bus.hpp.
          "tests/unit/tools/sniffer/sniffer_keeping_test.cpp", "tests/unit/tools/sniffer/sniffer_services_test.cpp")
 HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
-MODULES = f"{ROOT}/tools/cluster:{ROOT}/tests/cluster"  # where Python programs have their modules
+MODULES = f"{ROOT}/tools/cluster"  # where Python programs have their modules
 
 
 class Unit(NamedTuple):

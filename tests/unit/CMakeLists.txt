@@ -1,4 +1,4 @@
-# The folders mirror the source tree. The first word of a file's name selects its program, unless the file is listed here.
+# The folders mirror the source tree, without house. The first word of a file's name selects its program, unless the file is listed here.
 gavel_add_tests_by_layer(unit)
 target_link_libraries(unit_base PRIVATE gavel_threads)
 target_link_libraries(unit_group PRIVATE gavel_keys gavel_group_client)
