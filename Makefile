@@ -19,6 +19,9 @@ install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
            --output-junit "$(CURDIR)/build/results/$@-$(notdir $(1)).xml"
 
+# Many tests wait for timers, and locks limit how many of those run at once. One more job keeps the cores busy.
+busy = $$(($(JOBS) + 1))
+
 # Only the demo and the lab run in a container. CONTAINER counts only on the command line, because it is common in the environment.
 ifneq ($(shell uname -s),Linux)
 container_only = This target needs Linux
@@ -64,7 +67,7 @@ help: ## list the targets
 	@awk -f tools/make-help.awk Makefile
 
 deps: ## install all packages for development (tools/packages.txt)
-	@$(install) programs $(quick_compiler) documents test-libraries quick-tests lab long-tests lint model
+	@$(install) programs $(quick_compiler) photos documents test-libraries quick-tests lab long-tests lint model
 
 deps-programs:
 	@$(install) programs
@@ -73,7 +76,7 @@ deps-quick:
 	@$(install) programs $(quick_compiler)
 
 deps-tests:
-	@$(install) programs $(quick_compiler) documents test-libraries quick-tests
+	@$(install) programs $(quick_compiler) photos documents test-libraries quick-tests
 
 # What the tests of the pages and of client/js need from npm.
 modules = client/js/node_modules tests/web/node_modules
@@ -85,16 +88,14 @@ deps-peers: ## install the systems that bench-peers compares
 	@tools/install-packages tools/bench/peers/packages.txt
 
 build: ## build the optimized programs into build/bin/
-	@$(install) programs documents test-libraries
+	@$(install) programs photos documents test-libraries
 	@$(call targets,release,$(shipped) gavel-sim,$(with_tests))
 
 quick: deps-tests ## build unoptimized programs, or TARGETS="gavel unit_sale"
 	@$(call targets,quick,$(or $(TARGETS),$(shipped)),$(with_tests))
 
 .PHONY: bus test-bus
-bus: house ## build only the node, the client and the sniffer
-
-house: deps-quick
+bus: deps-quick ## build only the node, the client and the sniffer
 	@$(call targets,quick,$(bus))
 
 all: deps modules ## build the programs and all tests
@@ -111,7 +112,7 @@ demo: deps-quick ## kill two leaders during an auction (WEB=1 adds a web page)
 	@$(call targets,quick,gavel-node gavel $(if $(filter-out 0,$(WEB)),gavel-web))
 	@$(cluster) demo
 
-lab: deps-lab house ## open the sniffer, the bidding screen and a shell together
+lab: deps-lab bus ## open the sniffer, the bidding screen and a shell together
 	@$(cluster) lab $(if $(BIDDER),--as "$$BIDDER")
 else
 demo:
@@ -122,24 +123,27 @@ lab:
 	@exec tools/package/run-in-container lab --as "$${BIDDER:-$$(id -un)}"
 endif
 
-up: house ## start a local cluster of N nodes (default 5)
+up: bus ## start a local cluster of N nodes (default 5)
+	@$(install) photos
 	@$(cluster) up $(N)
 
 shop: deps-quick ## start a cluster with a shop (WEB=4 adds four web servers)
+	@$(install) photos
 	@$(call targets,quick,gavel-node gavel gavel-payment $(if $(WEB),gavel-web))
 	@$(cluster) shop $(N) $(if $(WEB),--web $(WEB))
 
 serve: ## run an auction house in folder HOUSE (ARGS="--listen ...")
-	@$(install) programs documents
+	@$(install) programs photos documents
 	@$(call targets,release,$(served))
 	@exec build/release/bin/gavel serve $(HOUSE) $(ARGS)
 
 sale: ## start a cluster and a web server with the sample sale
-	@$(install) programs $(quick_compiler) documents
+	@$(install) programs $(quick_compiler) photos documents
 	@$(call targets,quick,gavel-node gavel gavel-payment gavel-web gavel-mail gavel-pdf)
 	@$(cluster) sale
 
 web: deps-quick ## serve the local cluster's web UI at http://127.0.0.1:7480
+	@$(install) photos
 	@$(call targets,quick,gavel-web)
 	@$(cluster) web
 
@@ -149,17 +153,17 @@ required_node = $(or $(node),$(error Name the node with N=, as in "make $@ N=$(f
 
 .PHONY: bid sniff restart add
 
-bid: house ## open the bidding screen on a sample auction (BIDDER=ann)
+bid: bus ## open the bidding screen on a sample auction (BIDDER=ann)
 	@$(cluster) bid $(if $(BIDDER),--as "$$BIDDER") $(call typed,CLUSTER,cluster) $(call typed,JOIN,join)
 
-sniff: house ## open the sniffer, which shows requests and diagnoses faults
+sniff: bus ## open the sniffer, which shows requests and diagnoses faults
 	@$(cluster) sniff $(call typed,CLUSTER,cluster) $(call typed,JOIN,join)
 
 # $(call typed,VARIABLE,OPTION) passes on a variable only from the command line, because names such as KEY are common in the environment.
 typed = $(if $(filter command line,$(origin $(1))),--$(2)="$$$(1)")
 
 .PHONY: node
-node: house ## run a node on your network (FIRST=1 creates the join code)
+node: bus ## run a node on your network (FIRST=1 creates the join code)
 	@exec $(cluster) node $(call typed,FIRST,first) $(call typed,INTERFACE,interface) $(call typed,CLUSTER,cluster) \
 	  $(call typed,KEY,key) $(call typed,JOIN,join) $(call typed,ARGS,args)
 
@@ -240,12 +244,12 @@ bench-peers: deps-programs ## compare with other systems (ARGS="--only etcd --ru
 	@build/bin/gavel-bench-peers $(ARGS)
 
 test: test-programs ## run the quick tests
-	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)' -E $(call listed,slow)
+	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick,$(busy)) -LE '$(slow)' -E $(call listed,slow)
 
 test-bus: ## run only the quick tests of the bus, without npm
 	@$(install) programs $(quick_compiler) test-libraries
 	@$(call targets,quick,bus-tests,$(with_tests))
-	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -L '^bus$$' -E $(call listed,slow)
+	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick,$(busy)) -L '^bus$$' -E $(call listed,slow)
 
 test-programs: deps-tests tests/web/node_modules
 	@$(call targets,quick,quick-tests $(filter-out gavel-bench,$(shipped)),$(with_tests))
@@ -262,10 +266,9 @@ check long-tests: ## run all tests, or AREA=bus, sale, books, serve or web
 thorough-tests: test-programs
 	@$(call ctest,build/quick) -LE '$(slow)'
 
-# Cluster tests mostly wait, and their locks limit how many run at once, so they get one more job.
 cluster-tests: deps modules build
 	@$(install) webkit
-	@$(call ctest,build/release,$$(($(JOBS) + 1))) -L '^cluster$$'
+	@$(call ctest,build/release,$(busy)) -L '^cluster$$'
 
 sim-tests: deps build
 	@cmake --build --preset release -j $(call compilers,release) --target sim-tests
@@ -274,10 +277,10 @@ sim-tests: deps build
 # What .ci/run adds to test. None of it needs the optimized build.
 .PHONY: slow-tests quick-cluster-tests quick-sim-tests
 slow-tests: test-programs
-	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)' -R $(call listed,slow)
+	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick,$(busy)) -LE '$(slow)' -R $(call listed,slow)
 
 quick-cluster-tests: deps modules quick
-	@$(call ctest,build/quick,$$(($(JOBS) + 1))) -L '^cluster$$' $(if $(area),-L '^area-$(area)$$') -E $(call listed,speed)
+	@$(call ctest,build/quick,$(busy)) -L '^cluster$$' $(if $(area),-L '^area-$(area)$$') -E $(call listed,speed)
 
 quick-sim-tests: deps quick
 	@$(call targets,quick,gavel-sim sim-tests,$(with_tests))
@@ -379,7 +382,7 @@ format: deps ## reformat all sources
 	@clang-format -i $(sources)
 
 install: install-lib ## install the programs and the library (PREFIX=/usr/local)
-	@$(install) programs documents
+	@$(install) programs photos documents
 	@$(call targets,release,$(shipped))
 	@cmake --install build/release --prefix $(PREFIX) --component programs
 
@@ -409,7 +412,7 @@ check-lab-image: ## build the lab's image, and run the demo in it (needs root)
 	@$(install) check-lab-image
 	@tests/install/check_image lab
 
-check-arm64: house ## test an emulated arm64 node among x86 nodes (needs root)
+check-arm64: bus ## test an emulated arm64 node among x86 nodes (needs root)
 	@$(install) quick-compiler check-arm64
 	@tests/install/arm64_sysroot
 	@$(call compile,arm64) --target $(bus)
@@ -420,4 +423,4 @@ clean: ## stop the local cluster, and remove all build output
 	@test ! -f build/cluster/cluster.json || tools/cluster/cluster down || true
 	@rm -rf build $(modules)
 
-.PHONY: generate thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-features bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: generate thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-features bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

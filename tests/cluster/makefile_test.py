@@ -25,7 +25,7 @@ class MakeTargets(unittest.TestCase):
 
     def command(self, target: str) -> list[str]:
         """The target skips the build, and uses this test's cluster."""
-        return ["env", "MAKEFLAGS=", f"XDG_STATE_HOME={self.directory}", "make", "--silent", "-C", str(ROOT), "--old-file=house",
+        return ["env", "MAKEFLAGS=", f"XDG_STATE_HOME={self.directory}", "make", "--silent", "-C", str(ROOT), "--old-file=bus",
                 "--old-file=deps-lab", f"cluster=tools/cluster/cluster --dir {self.directory / 'cluster'}", *target.split()]
 
     def make(self, target: str, code: int = 0) -> str:
@@ -111,7 +111,7 @@ class MakeTargets(unittest.TestCase):
         lab = self.enterContext(Tmux(self.command("lab"), columns=160, rows=50))
         lab.wait_for("Latest bids", 90)
         lab.press("F2")
-        lab.type("make down && make --old-file=house up N=1; echo $((6 * 7))nd\r")
+        lab.type("make down && make --old-file=bus up N=1; echo $((6 * 7))nd\r")
         lab.wait_for("42nd", PATIENCE)
         name = LocalCluster.load(self.directory / "cluster").name
         lab.wait_for(rf"(?s)gavel-sniff [^\n]*{name}.*minimum bid.*Sample cluster {name}", PATIENCE)

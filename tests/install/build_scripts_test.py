@@ -209,8 +209,18 @@ esac""")
 
     def test_a_cmake_that_is_too_old_points_to_the_image(self) -> None:
         self.write_program("cmake", "exit 1")
-        shown = self.output("sh", "-c", 'PATH=$PWD:$PATH make -s -C "$0" house SKIP_DEPS=1 2>&1', ROOT, code=2)
+        shown = self.output("sh", "-c", 'PATH=$PWD:$PATH make -s -C "$0" bus SKIP_DEPS=1 2>&1', ROOT, code=2)
         self.assertRegex(shown, 'CONTAINER=1.*run "make image"')
+
+    def test_each_target_installs_what_it_uses_and_the_demo_no_libvips(self) -> None:
+        sections = dict(re.findall(r"(?s)\[([a-z-]+)\]\n([^[]*)", (ROOT / "tools/packages.txt").read_text()))
+
+        def packages(target: str) -> str:
+            commands = re.findall(r"packages\.txt ([a-z -]+)\n", self.output("make", "--dry-run", "-C", ROOT, target))
+            return "".join(sections[name] for command in commands for name in command.split())
+        for target, has_vips in (("demo", False), ("lab", False), ("up", True), ("serve", True)):
+            self.assertEqual("libvips" in packages(target), has_vips, target)
+        self.assertIn("python3-zmq", packages("test"))
 
     def test_memory_limits_the_jobs_unless_the_user_sets_them(self) -> None:
         self.write_program("nproc", "echo 16")
