@@ -68,6 +68,7 @@ void Gateway::answer(BytesView routing_id, const Client& client, wire::Answer&& 
 void Gateway::send_gathered(host::NodeEffects& effects) {
   front_.gathered.take_answers([&](BytesView routing_id, const wire::ToClient& answers) {
     if (const Client* peer = nodes_.find(routing_id)) return send_to_node(*peer->node, answers, effects);
+    if (is_reserved_for_nodes(routing_id)) return;  // The peer was forgotten during this turn.
     front_.send_answers(routing_id, answers, ClientOutlet{effects, counters_});
   });
 }
