@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/ascii.hpp"
+#include "common/base/phrase.hpp"
 
 namespace gavel {
 namespace {
@@ -69,7 +70,7 @@ std::string quoted(std::string_view text) {
 /// Both texts reach the replies of state machines, which are hashed into replica digests. Never reword them.
 tl::unexpected<Error> unknown_currency(std::string_view code, Level level) {
   if (level < kAllCodesSince) return fail(quoted(code) + ": not a known currency; one of " + std::string(kFirstCodes));
-  return fail(quoted(code) + ": not a known currency; use an ISO 4217 code in capitals, such as EUR or USD");
+  return fail(phrase("{0}: not a known currency; use an ISO 4217 code in capitals, such as EUR or USD", quoted(code)));
 }
 
 // ---- amounts as people type them --------------------------------------------------------------------------------
@@ -108,7 +109,7 @@ std::string_view trimmed(std::string_view text) {
 std::string example(Currency currency) { return format_amount({120 * currency.scale(), currency}); }
 
 tl::unexpected<Error> no_amount(std::string_view text, Currency currency) {
-  return fail(quoted(text) + ": not an amount; write it like " + example(currency));
+  return fail(phrase("{0}: not an amount; write it like {1}", quoted(text), example(currency)));
 }
 
 // ---- the currency -----------------------------------------------------------------------------------------------
@@ -166,8 +167,8 @@ Result<Currency> currency_of(std::string_view word, Currency otherwise) {
   if (const Sign* sign = find_sign(word)) {
     if (sign->codes.size() == 3) return Currency::parse(sign->codes);
     if (sign->codes.find(otherwise.code()) != std::string_view::npos) return otherwise;
-    return fail("'" + std::string(word) + "' is used by several currencies; write the code, such as " +
-                std::string(sign->codes.substr(0, 3)));
+    return fail(
+        phrase("'{0}' is used by several currencies; write the code, such as {1}", word, sign->codes.substr(0, 3)));
   }
   // Many codes are also words ("all", "top", "try"), so only the expected currency and the first 16 may be lower case.
   const std::string code = upper_case(word);
@@ -247,30 +248,30 @@ std::optional<std::int64_t> append_digits(std::int64_t value, std::string_view d
 
 tl::unexpected<Error> too_precise(std::string_view text, const Parts& parts, Currency currency) {
   const auto places = static_cast<std::size_t>(currency.exponent());
-  const std::string most =
-      places == 0 ? "no decimals" : "at most " + std::to_string(places) + (places == 1 ? " decimal" : " decimals");
+  const Phrase most = places == 0 ? phrase("no decimals") : phrase("at most {0} decimals", places);
   std::string right = parts.whole.substr(0, 20);
   if (places > 0) right += "." + std::string(parts.decimals.substr(0, places));
-  return fail(quoted(text) + ": " + most + " for " + std::string(currency.code()) + ", e.g. " + right);
+  return fail(phrase("{0}: {1} for {2}, e.g. {3}", quoted(text), most, currency.code(), right));
 }
 
 Result<Money> parse_number(std::string_view text, Currency currency, bool even = false) {
-  if (text.empty()) return fail("the amount is empty; write it like " + example(currency));
+  if (text.empty()) return fail(phrase("the amount is empty; write it like {0}", example(currency)));
   if (text.front() == '-')
-    return fail(quoted(text) + ": an amount cannot be negative; write it like " + example(currency));
+    return fail(phrase("{0}: an amount cannot be negative; write it like {1}", quoted(text), example(currency)));
   const auto all = readings(text, currency, even);
   if (all.empty()) return no_amount(text, currency);
   const auto places = static_cast<std::size_t>(currency.exponent());
   const Parts& parts = all.front();
   if (all.size() > 1)
-    return fail(quoted(text) + " is ambiguous; write " + all.back().whole + " or " + parts.whole + "." +
-                (std::string(parts.decimals) + "0").substr(0, places));
+    return fail(phrase("{0} is ambiguous; write {1} or {2}.{3}", quoted(text), all.back().whole, parts.whole,
+                       (std::string(parts.decimals) + "0").substr(0, places)));
   if (parts.decimals.size() > places) return too_precise(text, parts, currency);
   auto minor = append_digits(0, parts.whole);
   if (minor)
     minor = append_digits(*minor, std::string(parts.decimals) + std::string(places - parts.decimals.size(), '0'));
   if (!minor)
-    return fail(quoted(text) + ": too large, at most " + format({std::numeric_limits<std::int64_t>::max(), currency}));
+    return fail(phrase("{0}: too large, at most {1}", quoted(text),
+                       format({std::numeric_limits<std::int64_t>::max(), currency})));
   return Money{*minor, currency};
 }
 
@@ -327,8 +328,7 @@ Result<Money> parse_money(std::string_view typed, Currency otherwise) {
     if (!written && !std::all_of(word.begin(), word.end(), is_letter)) return no_amount(text, otherwise);
     if (!written) return tl::unexpected(written.error());
     if (named && *written != currency)
-      return fail("the amount names two currencies, " + std::string(currency.code()) + " and " +
-                  std::string(written->code()));
+      return fail(phrase("the amount names two currencies, {0} and {1}", currency.code(), written->code()));
     currency = *written;
     named = true;
   }

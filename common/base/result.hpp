@@ -1,6 +1,15 @@
 // Results that may fail without an exception: bytes from outside and the environment (node/DESIGN.md, "Errors").
 #pragma once
 
+// Dropping a Result fails Gavel's own build. Other projects do not get the attribute, so that their -Werror still passes.
+#ifdef GAVEL_OWN_BUILD
+namespace tl {
+template <class T, class E>
+class [[nodiscard]] expected;
+}
+#endif
+
+#include <memory>
 #include <string>
 #include <tl/expected.hpp>
 #include <utility>
@@ -19,17 +28,23 @@ enum class ErrorCode : unsigned char {
   out_of_memory  ///< The process could not allocate what the operation needs.
 };
 
+class Phrase;
+
 struct Error {
   /// For people: what failed, why, and what to do next. The wording may change between releases.
   std::string message;
   ErrorCode code = ErrorCode::unspecified;
   /// Set if the failure is the reason to refuse a request.
   RefusalCode refusal = {};
+  /// Set if `message` can be translated (phrase.hpp).
+  std::shared_ptr<const Phrase> phrase = {};
 };
 
 template <class T>
 using Result = tl::expected<T, Error>;
 
+/// Passes on the error of another result, with its codes.
+inline tl::unexpected<Error> fail(Error error) { return tl::unexpected<Error>(std::move(error)); }
 inline tl::unexpected<Error> fail(std::string message) { return tl::unexpected<Error>(Error{std::move(message)}); }
 inline tl::unexpected<Error> fail(ErrorCode code, std::string message) {
   return tl::unexpected<Error>(Error{std::move(message), code});

@@ -17,6 +17,8 @@ WordingScope::~WordingScope() { wording_level = outer_; }
 
 Level scope_level() { return wording_level; }
 
+bool has_released_wording() { return wording_level < kRewordedSince; }
+
 void WordingArgument::append_to(std::string& out) const {
   if (kind_ == Kind::text)
     out += text_;
@@ -26,7 +28,7 @@ void WordingArgument::append_to(std::string& out) const {
 
 std::string fill_wording(std::string_view released, std::string_view current,
                          std::span<const WordingArgument> arguments) {
-  std::string_view rest = wording_level < kRewordedSince ? released : current;
+  std::string_view rest = has_released_wording() ? released : current;
   std::string out;
   for (auto at = rest.find('{'); at != std::string_view::npos; at = rest.find('{')) {
     out += rest.substr(0, at);

@@ -18,6 +18,7 @@
 #include <type_traits>
 
 #include "common/base/level.hpp"
+#include "common/base/phrase.hpp"
 
 namespace gavel {
 
@@ -35,6 +36,8 @@ class WordingScope {
 
 /// The level of the innermost scope on this thread, or kLevel outside any scope.
 Level scope_level();
+/// Whether that level has the texts of version 1.0.0.
+bool has_released_wording();
 
 /// A value for a placeholder: an integer, or text that outlives the call of worded().
 class WordingArgument {
@@ -55,18 +58,6 @@ class WordingArgument {
   std::uint64_t number_ = 0;
 };
 
-/// A literal with placeholders from {0} to {N-1}. Any other use of '{' fails to compile.
-template <std::size_t N>
-struct Wording {
-  static_assert(N <= 10, "a placeholder has one digit");
-  consteval Wording(const char* literal) : text(literal) {
-    for (std::size_t i = 0; i < text.size(); ++i)
-      if (text[i] == '{' && (static_cast<std::size_t>(text.at(i + 1) - '0') >= N || text.at(i + 2) != '}'))
-        throw "the placeholder has no argument";
-  }
-  std::string_view text;
-};
-
 /// The implementation of worded(), which has checked the placeholders.
 std::string fill_wording(std::string_view released, std::string_view current,
                          std::span<const WordingArgument> arguments);
@@ -78,6 +69,12 @@ template <std::size_t N>
 std::string worded(std::type_identity_t<Wording<N>> released, std::type_identity_t<Wording<N>> current,
                    const WordingArgument (&arguments)[N]) {
   return fill_wording(released.text, current.text, arguments);
+}
+
+/// The same for a message that the web pages translate.
+template <class... Value>
+Phrase worded_phrase(Wording<sizeof...(Value)> released, Wording<sizeof...(Value)> current, const Value&... values) {
+  return phrase(has_released_wording() ? released : current, values...);
 }
 
 }  // namespace gavel

@@ -9,6 +9,8 @@
 #include <string_view>
 #include <utility>
 
+#include "common/base/phrase.hpp"
+
 namespace gavel::unicode {
 namespace {
 
@@ -34,11 +36,12 @@ void shorten_in_place(std::string& text, std::string_view what, std::string_view
 }
 
 /// `option` has the likely values of --encoding.
-tl::unexpected<Error> refuse_encoding(std::string reason, EncodingInput input, std::string_view option) {
-  reason += ". Save it as UTF-8";
-  if (input == EncodingInput::option) reason.append(", or add --encoding ").append(option);
-  if (input == EncodingInput::form) reason += ", or choose its character encoding in the import options";
-  return fail(std::move(reason));
+tl::unexpected<Error> refuse_encoding(const Phrase& reason, EncodingInput input, std::string_view option) {
+  if (input == EncodingInput::form)
+    return fail(phrase("{0}. Save it as UTF-8, or choose its character encoding in the import options", reason));
+  Phrase advice = phrase("{0}. Save it as UTF-8", reason);
+  if (input == EncodingInput::option) advice.append(Phrase(option), ", or add --encoding ");
+  return fail(std::move(advice));
 }
 
 Result<std::string> as_utf8(BytesView bytes, const std::string& encoding, EncodingInput input) {
@@ -51,15 +54,15 @@ Result<std::string> as_utf8(BytesView bytes, const std::string& encoding, Encodi
   if (is_text(text)) return text;
   if (!marked.empty())
     return refuse_encoding(
-        text ? "the file is not a text file" : text.error().message + ", although the file is marked so",
+        text ? phrase("the file is not a text file") : phrase("{0}, although the file is marked so", text.error()),
         EncodingInput::none, {});
   if (!encoding.empty()) text = converted(bytes, encoding, "UTF-8");
   if (is_text(text)) return text;
   if (bytes.find('\0') != BytesView::npos)
-    return refuse_encoding("the file is not a text file, or is UTF-16 without a byte order mark", input,
+    return refuse_encoding(phrase("the file is not a text file, or is UTF-16 without a byte order mark"), input,
                            "UTF-16LE or UTF-16BE");
-  return refuse_encoding(text.error().message + ", so the file probably has " +
-                             (encoding.empty() ? "a Windows" : "another") + " code page",
+  return refuse_encoding(encoding.empty() ? phrase("{0}, so the file probably has a Windows code page", text.error())
+                                          : phrase("{0}, so the file probably has another code page", text.error()),
                          input, "windows-1252 (Western Europe), windows-1250 (Central Europe) or another code page");
 }
 
@@ -68,7 +71,7 @@ Result<std::string> as_utf8(BytesView bytes, const std::string& encoding, Encodi
 Result<Bytes> converted(BytesView bytes, const std::string& from, const std::string& to) {
   iconv_t converter = ::iconv_open(to.c_str(), from.c_str());
   if (reinterpret_cast<std::intptr_t>(converter) == -1)
-    return fail("unknown encoding " + from + ". Run iconv --list to see the valid names");
+    return fail(phrase("unknown encoding {0}. Run iconv --list to see the valid names", from));
   Bytes text;
   text.reserve(bytes.size());
   std::array<char, 65'536> piece{};
@@ -86,7 +89,7 @@ Result<Bytes> converted(BytesView bytes, const std::string& from, const std::str
   ::iconv_close(converter);
   if (left == 0) return text;
   const auto line_ends = std::max(std::ranges::count(text, '\n'), std::ranges::count(text, '\r'));
-  return fail("line " + std::to_string(line_ends + 1) + " is not " + from);
+  return fail(phrase("line {0} is not {1}", line_ends + 1, from));
 }
 
 Result<std::string> decode_text(BytesView bytes, const std::string& encoding, EncodingInput input) {

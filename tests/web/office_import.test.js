@@ -262,9 +262,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const german = await open(`${url}/office`, { locale: 'de-DE', storageState: await page.context().storageState() });
     await german.goto(`${url}/office#/sales/spring/import`);
     await german.locator('.drop input[accept^=".xlsx"]').setInputFiles(
-      sheet('Los;Titel;Startpreis;Limit;Regal', '7;Uhr;viel;;oben', '7;Vase;5;;unten', '8;Krug;5,00;9,999;oben'));
+      sheet('Los;Titel;Startpreis;Limit;Regal', '7;Uhr;viel;;oben', '7;Vase;5;;unten', '8;Krug;5,00;9,999;oben', '9;Topf;{1};;oben', '10;Glas;words;;oben'));
     for (const text of ["Startpreis: 'viel' ist kein Betrag; schreiben Sie etwa", 'Zeile 2 hat dieselbe Losnummer; für ein Konvolut', "Spalten, die nicht importiert werden: 'Regal'"])
       await shows(german, 'main', text);
+    // A cell's text is neither a placeholder nor a word to translate.
+    for (const cell of ['{1}', 'words']) await shows(german, 'main', `Startpreis: '${cell}' ist kein Betrag; schreiben Sie etwa 120.00`);
     await look(german, 'office-import-german');
+    await german.locator('.drop input[accept^=".xlsx"]').setInputFiles(sheet('Los;Titel;Startpreis'));
+    await shows(german, 'main [role=alert]', 'Unter der Kopfzeile stehen keine Lose.');
   });
 });

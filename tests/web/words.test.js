@@ -11,7 +11,11 @@ const inPages = readdirSync(pages).filter(page => !['house', 'languages'].includ
 // The server names the details of a lot. The page has its own places for the maker and the condition.
 const lotFields = ['Category', 'Fair market value'];
 for (const label of lotFields) assert.ok(read(`${root}client/house/office/lot_fields.cpp`).includes(`"${label}"`), label);
-const used = new Set([...inPages.map(([, words]) => words.trim()).filter(words => words.length > 1), ...lotFields]);
+// The server sends an import's messages as phrases. A code is one or more adjacent literals (common/base/phrase.hpp).
+const inServer = ['client', 'common'].flatMap(folder => readdirSync(root + folder, { recursive: true }).filter(file => /\.[ch]pp$/.test(file)).flatMap(file =>
+  [...read(`${root}${folder}/${file}`).matchAll(/(?:\bphrase\(|\bworded_phrase\(\s*released::\w+,)((?:\s*"(?:[^"\\]|\\.)*")+)/g)]))
+  .map(([, literals]) => literals.match(/"(?:[^"\\]|\\.)*"/g).map(literal => JSON.parse(literal)).join(''));
+const used = new Set([...inServer, ...inPages.map(([, words]) => words.trim()).filter(words => words.length > 1), ...lotFields]);
 const languages = readdirSync(`${pages}/languages`).map(file => file.replace('.js', ''));
 assert.ok(languages.includes('de'));
 for (const language of languages) {
@@ -91,15 +95,6 @@ const [stored] = read(`${pages}/all/server_words.js`).split('const meanings');
 const fixedParts = [...stored.matchAll(/phrase\(\s*(['"])(.+?)\1/g)].flatMap(found => found[2].split(/\{\d\}|[:,] /));
 const ofOlderReleases = ["the consignor's record was linked"];
 assert.deepEqual(fixedParts.filter(part => !sources.includes(part.trim()) && !ofOlderReleases.includes(part)), []);
-
-// An import's messages are translated clause by clause. The source builds each clause from one or more literals.
-const importSource = ['client/house/office', 'client/house/sheet', 'client/house/staff', 'common/base', 'common/house/sale', 'common/text', 'common/unicode'].flatMap(folder =>
-  readdirSync(root + folder, { recursive: true }).filter(file => file.endsWith('.cpp')).map(file => read(`${root}${folder}/${file}`))).join();
-const literals = [...importSource.replace(/"\s+"/g, '').matchAll(/"((?:[^"\\\n]|\\.)*)"/g)].map(found => found[1]).join('\n') + '\n';
-const isWritten = (text, start = '') => literals.includes(start + text)
-  || [...text].some((_, i) => i > 0 && literals.includes(`${start}${text.slice(0, i)}\n`) && isWritten(text.slice(i), '\n'));
-const [clauses] = read(`${pages}/office/import_words.js`).split('const terms');
-assert.deepEqual([...clauses.matchAll(/phrase\(\s*(['"])(.+?)\1/g)].flatMap(found => found[2].split(/\{\d\}|[:,] /)).filter(part => !isWritten(part.trim())), []);
 
 // The reason of a failed payment can begin with a marker that the payment protocol fixes.
 const [, marker] = read(`${root}common/wire/payment.hpp`).match(/kNoCheckout = "([^"]+)"/);

@@ -82,9 +82,9 @@ Sheet read_csv(const std::string& text, char separator, bool only_top) {
       line.has_stray_quote = line.has_stray_quote || !strict.feed(next);
     }
     if (!lenient.ended || (line.has_stray_quote && number > line.number))
-      line.fault = "a quote is not closed, so the row runs to " +
-                   (lenient.ended ? "line " + std::to_string(number) : "the end of the file") +
-                   "; inside a quoted cell, write a quote as \"\"";
+      line.set_fault(
+          phrase("a quote is not closed, so the row runs to {0}; inside a quoted cell, write a quote as \"\"",
+                 lenient.ended ? phrase("line {0}", number) : phrase("the end of the file")));
     builder.add(line);
   }
   return std::move(builder.take().front());

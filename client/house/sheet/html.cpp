@@ -165,7 +165,7 @@ Result<std::string> html_to_text(std::string text) {
   constexpr std::ptrdiff_t kMostTags = 10'000;  // Bounds the depth of the recursion.
   if (text.find('<') == std::string::npos && text.find('&') == std::string::npos) return text;
   if (std::ranges::count(text, '<') > kMostTags)
-    return fail("the text has more than " + std::to_string(kMostTags) + " HTML tags; paste it as plain text");
+    return fail(phrase("the text has more than {0} HTML tags; paste it as plain text", kMostTags));
   if (text.find("<![CDATA[") != std::string::npos)
     for (const char* wrapper : {"<![CDATA[", "]]>"}) replace_all(text, wrapper, "");
   const auto html = prepared_html(text);

@@ -122,7 +122,7 @@ Cell number_cell(std::string_view stored, const NumberFormat& format) {
   if (std::from_chars(stored.begin(), stored.end(), value).ptr != stored.end()) return {cell.text};
   if (!format.otherwise.empty() && !meets_format_condition(value, format.condition))
     return number_cell(stored, format.otherwise.front());
-  if (format.is_date) cell.fault = kTurnedIntoDate;
+  if (format.is_date) cell.fault = CellFault::turned_into_date;
   if (format.is_share) return {spreadsheet_digits(value * 100) + '%'};
   cell.text = padded_as(spreadsheet_digits(value), format);
   if (const auto point = cell.text.find('.');
@@ -133,9 +133,9 @@ Cell number_cell(std::string_view stored, const NumberFormat& format) {
     std::from_chars(scaled.data(), scaled.data() + scaled.size(), value);
     cell.rounded = padded_as(spreadsheet_digits(std::round(value) / scale), format);
   }
-  if (cell.fault.empty() && !format.mask.empty() && cell.text.find_first_not_of("0123456789") == std::string::npos)
+  if (!cell.has_fault() && !format.mask.empty() && cell.text.find_first_not_of("0123456789") == std::string::npos)
     cell.shown = masked_number(cell.text, format.mask);
-  else if (cell.fault.empty() && !(format.prefix + format.suffix).empty())
+  else if (!cell.has_fault() && !(format.prefix + format.suffix).empty())
     cell.shown = format.prefix + (cell.rounded.empty() ? cell.text : cell.rounded) + format.suffix;
   return cell;
 }

@@ -10,9 +10,6 @@
 
 namespace gavel::sheet {
 
-inline constexpr const char* kTurnedIntoDate =
-    "the spreadsheet turned the value into a date; format the column as text and retype it";
-
 struct NumberFormat {
   NumberFormat() = default;
   explicit NumberFormat(std::string code);

@@ -21,11 +21,11 @@ struct OdsCell {
 
   Cell finish() const {
     const std::string& shown = text.empty() ? value : text;
-    if (type == "error") return {shown, false, {}, "the cell shows " + shown};
+    if (type == "error") return {shown, false, {}, CellFault::shows_error};
     if (type == "boolean") return {value == "true" ? "TRUE" : "FALSE"};
-    if (type == "date" || type == "time") return {shown, false, {}, kTurnedIntoDate};
+    if (type == "date" || type == "time") return {shown, false, {}, CellFault::turned_into_date};
     if (has_formula && paragraphs == 0 && value.empty() && type != "string")
-      return {"=", false, {}, kFormulaWithoutResult};
+      return {"=", false, {}, CellFault::formula_without_result};
     if (type == "string" || value.empty()) return {shown};
     if (type == "percentage") return number_cell(value, NumberFormat("0%"));
     Cell cell = displayed_number_cell(value, text);
@@ -174,7 +174,8 @@ Result<void> read_ods(ZippedXml& archive, SheetBuilder& builder) {
   auto read = archive.read("content.xml", reader);
   if (reader.is_done()) return workbook_too_large();
   if (reader.is_spreadsheet || (!read && read.error().code == ErrorCode::too_large)) return read;
-  return fail("the OpenDocument file is not a spreadsheet or has a password; save it as ods or CSV without a password");
+  return fail(
+      phrase("the OpenDocument file is not a spreadsheet or has a password; save it as ods or CSV without a password"));
 }
 
 }  // namespace gavel::sheet

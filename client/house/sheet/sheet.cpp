@@ -20,6 +20,20 @@ std::string_view PackedCells::text(std::size_t column) const {
   return {bytes_.data() + entries_[position].begin, entries_[position].size};
 }
 
+Phrase Cell::problem() const {
+  switch (fault) {
+    case CellFault::none:
+      break;
+    case CellFault::turned_into_date:
+      return phrase("the spreadsheet turned the value into a date; format the column as text and retype it");
+    case CellFault::shows_error:
+      return phrase("the cell shows {0}", text);
+    case CellFault::formula_without_result:
+      return phrase("the formula has no stored result; open the file in a spreadsheet and save it");
+  }
+  return {};
+}
+
 Cell PackedCells::at(std::size_t column) const {
   Cell cell{std::string(text(column))};
   if (cell.text.empty()) return cell;
@@ -27,8 +41,8 @@ Cell PackedCells::at(std::size_t column) const {
   cell.is_number = entry.is_number;
   if (!entry.has_details) return cell;
   const char* next = bytes_.data() + entry.begin + entry.size;
-  for (std::string* detail : {&cell.unit, &cell.fault, &cell.rounded, &cell.shown})
-    next += detail->assign(next).size() + 1;
+  cell.fault = static_cast<CellFault>(*next++);
+  for (std::string* detail : {&cell.unit, &cell.rounded, &cell.shown}) next += detail->assign(next).size() + 1;
   return cell;
 }
 
@@ -44,13 +58,13 @@ void PackedCells::set(std::size_t column, const Cell& cell) {
   size_ = std::max(size_, column + 1);
   if (position != entries_.end() && position->column == column) position = entries_.erase(position);
   if (cell.text.empty()) return;
-  const bool has_details = !cell.unit.empty() || !cell.fault.empty() || !cell.rounded.empty() || !cell.shown.empty();
+  const bool has_details = !cell.unit.empty() || cell.has_fault() || !cell.rounded.empty() || !cell.shown.empty();
   entries_.insert(position, {static_cast<std::uint16_t>(column), cell.is_number, has_details,
                              static_cast<std::uint32_t>(bytes_.size()), static_cast<std::uint32_t>(cell.text.size())});
   bytes_ += cell.text;
   if (!has_details) return;
-  for (const std::string* detail : {&cell.unit, &cell.fault, &cell.rounded, &cell.shown})
-    bytes_.append(*detail).push_back('\0');
+  bytes_ += static_cast<char>(cell.fault);
+  for (const std::string* detail : {&cell.unit, &cell.rounded, &cell.shown}) bytes_.append(*detail).push_back('\0');
 }
 
 Result<std::vector<Sheet>> read_workbook(BytesView file) {

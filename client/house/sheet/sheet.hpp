@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,7 +38,7 @@ class PackedCells {
   struct Entry {
     std::uint16_t column;
     bool is_number;
-    bool has_details;  ///< The other strings of the cell follow its text, each with a null at its end.
+    bool has_details;  ///< Its fault follows the text, and then its other strings, each ended by a null.
     std::uint32_t begin;
     std::uint32_t size;
   };
@@ -51,17 +52,19 @@ class PackedCells {
 struct SheetRow {
   std::size_t number = 0;  ///< As an editor or a spreadsheet counts.
   PackedCells cells = {};
-  std::string fault = {};        ///< Why the row cannot be read.
-  bool has_stray_quote = false;  ///< A misplaced quote may have joined two cells.
-  bool is_struck = false;        ///< Some of its text is struck through.
+  std::shared_ptr<const Phrase> fault = {};  ///< Why the row cannot be read. Null if it can.
+  bool has_stray_quote = false;              ///< A misplaced quote may have joined two cells.
+  bool is_struck = false;                    ///< Some of its text is struck through.
+
+  void set_fault(Phrase why) { fault = std::make_shared<const Phrase>(std::move(why)); }
 };
 
 struct Sheet {
   std::string name = {};             ///< Empty for a text file.
   std::vector<SheetRow> lines = {};  ///< Without the empty ones.
-  std::vector<std::string> remarks = {};
+  std::vector<Phrase> remarks = {};
   /// The limit that the sheet exceeds. It then has only its first lines, and must not be imported.
-  std::string fault = {};
+  Phrase fault = {};
 };
 
 /// Expects UTF-8 with plain line ends (text_file.hpp). With `only_top`, stops after kMostTitleLines.

@@ -20,8 +20,7 @@ void SheetBuilder::begin_sheet(std::string_view name) {
 void SheetBuilder::put(SheetRow& row, std::size_t column, const Cell& cell) {
   if (is_full()) return;
   if (row.cells.memory() + cell.text.size() > 2 * kMostCellBytes || cell.text.size() > kMostCellBytes)
-    give_up("line " + std::to_string(row.number) + " has more than " + std::to_string(kMostCellBytes >> 20U) +
-            " MiB of text; shorten it");
+    give_up(phrase("line {0} has more than {1} MiB of text; shorten it", row.number, kMostCellBytes >> 20U));
   else if (column < kMostColumns)
     row.cells.set(column, cell);
   else if (!cell.text.empty())
@@ -29,20 +28,18 @@ void SheetBuilder::put(SheetRow& row, std::size_t column, const Cell& cell) {
 }
 
 void SheetBuilder::add(const SheetRow& row, bool is_hidden, bool is_struck) {
-  if (is_full() || (!row.cells.has_values() && row.fault.empty() && too_wide_ == 0)) return;
+  if (is_full() || (!row.cells.has_values() && !row.fault && too_wide_ == 0)) return;
   Sheet& sheet = sheets_.back();
   charge(memory_of_row(sheet.lines.emplace_back(row)));
   sheet.lines.back().is_struck = is_struck;
   if (is_hidden) {
-    sheet.remarks.push_back("line " + std::to_string(row.number) +
-                            " is hidden but is still imported; delete it to leave it out");
-    charge(2 * sheet.remarks.back().capacity());
+    sheet.remarks.push_back(phrase("line {0} is hidden but is still imported; delete it to leave it out", row.number));
+    charge(3 * sizeof(Phrase) + sheet.remarks.back().text().capacity());
   }
   if (too_wide_ != 0)
-    give_up("line " + std::to_string(too_wide_) + " exceeds the limit of " + std::to_string(kMostColumns) +
-            " columns; delete the columns that you do not need");
-  if (sheet.lines.size() > kMostLines)
-    give_up("the file exceeds the limit of " + std::to_string(kMostLines) + " rows; split it");
+    give_up(phrase("line {0} exceeds the limit of {1} columns; delete the columns that you do not need", too_wide_,
+                   kMostColumns));
+  if (sheet.lines.size() > kMostLines) give_up(phrase("the file exceeds the limit of {0} rows; split it", kMostLines));
 }
 
 void SheetBuilder::fill_down(std::size_t column, std::size_t first_row, std::size_t last_row) {
@@ -59,8 +56,8 @@ void SheetBuilder::fill_down(std::size_t column, std::size_t first_row, std::siz
 
 void SheetBuilder::note_pictures() {
   if (!std::exchange(has_pictures_, true))
-    sheets_.back().remarks.emplace_back(
-        "pictures embedded in the workbook are not imported; list their file names in a column");
+    sheets_.back().remarks.push_back(
+        phrase("pictures embedded in the workbook are not imported; list their file names in a column"));
 }
 
 bool SheetBuilder::is_exhausted() const { return memory_ > kMostSheetBytes || ever_charged_ > 3 * kMostSheetBytes; }
@@ -69,11 +66,13 @@ void SheetBuilder::charge(std::size_t bytes) {
   memory_ += bytes;
   ever_charged_ += bytes;
   if (memory_ > kMostSheetBytes)
-    give_up("the file is too large: its cells exceed the limit of " + std::to_string(kMostSheetBytes >> 20U) +
-            " MiB; split it, or delete the columns that you do not need");
+    give_up(
+        phrase("the file is too large: its cells exceed the limit of {0} MiB; split it, or delete the columns that you "
+               "do not need",
+               kMostSheetBytes >> 20U));
 }
 
-void SheetBuilder::give_up(std::string fault) {
+void SheetBuilder::give_up(Phrase fault) {
   Sheet& sheet = sheets_.back();
   sheet.fault = std::move(fault);
   for (; sheet.lines.size() > kMostTitleLines; sheet.lines.pop_back()) memory_ -= memory_of_row(sheet.lines.back());

@@ -26,7 +26,7 @@ class SheetBuilder {
 
  private:
   void charge(std::size_t bytes);
-  void give_up(std::string fault);
+  void give_up(Phrase fault);
 
   std::vector<Sheet> sheets_;
   std::size_t memory_ = 0;

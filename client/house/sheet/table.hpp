@@ -2,25 +2,33 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "common/base/bytes.hpp"
-#include "common/base/result.hpp"
+#include "common/base/phrase.hpp"
 
 namespace gavel::sheet {
+
+/// Why the text of a cell is not the value that its author meant.
+enum class CellFault : std::uint8_t { none, turned_into_date, shows_error, formula_without_result };
 
 struct Cell {
   std::string text;
   /// The text is digits, with a point before any decimals.
   bool is_number = false;
-  std::string unit = {};   ///< The currency with which a number is displayed.
-  std::string fault = {};  ///< If not empty, why `text` differs from what the spreadsheet displays.
+  std::string unit = {};  ///< The currency with which a number is displayed.
+  CellFault fault = CellFault::none;
   /// The number as its format rounds it. Empty if the format does not change it.
   std::string rounded = {};
   /// The number with the literal text of its format, such as "12A". Empty if the format has none.
   std::string shown = {};
+
+  bool has_fault() const { return fault != CellFault::none; }
+  /// Describes the fault. It is empty if there is none.
+  Phrase problem() const;
 };
 
 struct Line {

@@ -6,9 +6,6 @@
 
 namespace gavel::sheet {
 
-inline constexpr const char* kFormulaWithoutResult =
-    "the formula has no stored result; open the file in a spreadsheet and save it";
-
 Result<void> read_xlsx(ZippedXml& archive, SheetBuilder& builder);
 Result<void> read_ods(ZippedXml& archive, SheetBuilder& builder);
 

@@ -183,10 +183,10 @@ class XlsxSheetReader final : public XmlHandler {
     is_struck_ = is_struck_ || style.struck || value_.struck;
     const std::string& value = value_.text;
     if (type_ == "inlineStr" || (type_ == "str" && has_value_)) return {value_.decoded()};
-    if (value.empty()) return has_formula_ ? Cell{"=", false, {}, kFormulaWithoutResult} : Cell();
+    if (value.empty()) return has_formula_ ? Cell{"=", false, {}, CellFault::formula_without_result} : Cell();
     if (type_ == "s") return shared_string(value);
     if (type_ == "b") return {value == "0" ? "FALSE" : "TRUE"};
-    if (!type_.empty() && type_ != "n") return {value, false, {}, "the cell shows " + value};
+    if (!type_.empty() && type_ != "n") return {value, false, {}, CellFault::shows_error};
     return number_cell(value, *style.format);
   }
 

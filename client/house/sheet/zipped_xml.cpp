@@ -120,7 +120,7 @@ Result<void> ZippedXml::read(const std::string& path, XmlHandler& handler) {
 
 Result<std::map<std::string, Bytes>> ZippedXml::unpack(std::size_t most) {
   const auto corrupt =
-      fail(ErrorCode::corrupt, "the ZIP file is corrupt or has a password; download it again, or unpack it");
+      fail(ErrorCode::corrupt, phrase("the ZIP file is corrupt or has a password; download it again, or unpack it"));
   if (!archive_) return corrupt;
   std::map<std::string, Bytes> files;
   std::array<char, 65'536> piece{};
@@ -133,8 +133,10 @@ Result<std::map<std::string, Bytes>> ZippedXml::unpack(std::size_t most) {
       if (count < 0) return corrupt;
       unpacked_ += static_cast<std::size_t>(count);
       if (unpacked_ > most)
-        return fail(ErrorCode::too_large, "the ZIP file is too large: the limit is " + std::to_string(most >> 20U) +
-                                              " MiB after unpacking. Import its files one at a time");
+        return fail(
+            ErrorCode::too_large,
+            phrase("the ZIP file is too large: the limit is {0} MiB after unpacking. Import its files one at a time",
+                   most >> 20U));
       content.append(piece.data(), static_cast<std::size_t>(count));
     }
   }
@@ -150,22 +152,21 @@ Result<void> read_xml(std::string_view text, XmlHandler& handler) {
     const std::string_view piece = text.substr(0, 65'536);
     text.remove_prefix(piece.size());
     if (XML_Parse(parser.get(), piece.data(), static_cast<int>(piece.size()), text.empty() ? 1 : 0) != XML_STATUS_OK)
-      return fail(ErrorCode::corrupt, "invalid XML in line " + std::to_string(XML_GetCurrentLineNumber(parser.get())) +
-                                          ": " + XML_ErrorString(XML_GetErrorCode(parser.get())));
+      return fail(ErrorCode::corrupt, phrase("invalid XML in line {0}: {1}", XML_GetCurrentLineNumber(parser.get()),
+                                             XML_ErrorString(XML_GetErrorCode(parser.get()))));
   } while (!text.empty() && !handler.is_done());
   return {};
 }
 
 tl::unexpected<Error> workbook_corrupt() {
   return fail(ErrorCode::corrupt,
-              "the file is corrupt or is not an xlsx or ods workbook; save it again as xlsx or CSV");
+              phrase("the file is corrupt or is not an xlsx or ods workbook; save it again as xlsx or CSV"));
 }
 
 tl::unexpected<Error> workbook_too_large() {
-  return fail(ErrorCode::too_large, "the workbook is too large: the limit is " +
-                                        std::to_string(kMostSheetBytes >> 20U) + " MiB of cells in " +
-                                        std::to_string(kMostUnpackedBytes >> 30U) +
-                                        " GiB of XML; copy the rows to a new workbook, or save them as CSV");
+  return fail(ErrorCode::too_large, phrase("the workbook is too large: the limit is {0} MiB of cells in {1} GiB of "
+                                           "XML; copy the rows to a new workbook, or save them as CSV",
+                                           kMostSheetBytes >> 20U, kMostUnpackedBytes >> 30U));
 }
 
 }  // namespace gavel::sheet

@@ -110,21 +110,26 @@ cli::ClusterResult<std::vector<ChangedAddress>> plan_changed_addresses(cli::Clus
   return found;
 }
 
-std::string describe_old_access(const ChangedAddress& changed) {
+Phrase describe_old_access(const ChangedAddress& changed) {
   const people::Person& person = changed.person;
-  std::string words = "the old address " + person.details.email + " keeps its access to person " +
-                      std::to_string(person.id) + " (" + office::display_name(person) + ")";
-  if (changed.holder == AccountHolder::guest) return words;
-  return words + ", because " + (changed.holder == AccountHolder::staff ? "staff" : "consignors") + " stay linked";
+  Phrase words = phrase("the old address {0} keeps its access to person {1} ({2})", person.details.email, person.id,
+                        office::display_name(person));
+  if (changed.holder == AccountHolder::staff)
+    words.append(phrase("because staff stay linked"), ", ");
+  else if (changed.holder != AccountHolder::guest)
+    words.append(phrase("because consignors stay linked"), ", ");
+  return words;
 }
 
-std::string describe_kept_login(const ChangedAddress& changed) {
-  std::string words = "while person " + std::to_string(changed.person.id) + " stays linked, " +
-                      (changed.has_new_address ? "neither address" : "no address") +
-                      " logs in or gets a login link. They must log in with the user name " + changed.person.account +
-                      " and their password";
-  if (changed.has_new_address) words += ", and then verify the new address";
-  if (changed.holder == AccountHolder::guest) words += ". If they have no password, unlink the account";
+Phrase describe_kept_login(const ChangedAddress& changed) {
+  Phrase words = phrase(
+      "while person {0} stays linked, {1} logs in or gets a login link. They must log in with the user name {2} and "
+      "their password",
+      changed.person.id, changed.has_new_address ? phrase("neither address") : phrase("no address"),
+      changed.person.account);
+  if (changed.has_new_address) words.append(phrase("and then verify the new address"), ", ");
+  if (changed.holder == AccountHolder::guest)
+    words.append(phrase("If they have no password, unlink the account"), ". ");
   return words;
 }
 

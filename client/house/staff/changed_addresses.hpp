@@ -35,10 +35,10 @@ cli::ClusterResult<std::vector<ChangedAddress>> plan_changed_addresses(cli::Clus
                                                                        bool will_unlink);
 
 /// Says who keeps access to the record, and why. It advises no remedy.
-std::string describe_old_access(const ChangedAddress& changed);
+Phrase describe_old_access(const ChangedAddress& changed);
 /// Says how the person logs in if the account stays linked. A guest's password may be a random one that was discarded,
 /// and Gavel cannot tell, so the advice to unlink has a condition.
-std::string describe_kept_login(const ChangedAddress& changed);
+Phrase describe_kept_login(const ChangedAddress& changed);
 
 struct UnlinkingChange {
   std::string account = {};

@@ -25,16 +25,16 @@ bool find_known_lots(cli::Cluster& cluster, GroupId group, const std::vector<con
   return true;
 }
 
-std::string status_of_known(const handover::MatchingLot& lot) {
-  if (!lot.moved_to) return "is " + std::string(words_for(lot.state));
-  return lot.moved_to->empty() ? "has moved to the shop" : "has moved to sale " + *lot.moved_to;
+Phrase status_of_known(const handover::MatchingLot& lot) {
+  if (!lot.moved_to) return phrase("is {0}", words_for(lot.state));
+  return lot.moved_to->empty() ? phrase("has moved to the shop") : phrase("has moved to sale {0}", *lot.moved_to);
 }
 
-std::string known_lots_in_brief(const std::vector<std::string>& lots) {
+Phrase known_lots_in_brief(const std::vector<Phrase>& lots) {
   constexpr std::size_t kShown = 10;
-  std::string text;
-  for (std::size_t i = 0; i < std::min(lots.size(), kShown); ++i) text += (i == 0 ? "" : ", ") + lots[i];
-  return lots.size() > kShown ? text + " and " + std::to_string(lots.size() - kShown) + " more" : text;
+  Phrase list;
+  for (std::size_t i = 0; i < std::min(lots.size(), kShown); ++i) list.append(lots[i], ", ");
+  return lots.size() > kShown ? phrase("{0} and {1} more", list, lots.size() - kShown) : list;
 }
 
 }  // namespace
@@ -45,28 +45,31 @@ void remark_on_known_lots(cli::Cluster& cluster, const std::string& sale_id, off
     if (line.finding == office::Finding::added && !line.lot.seller.empty()) added.push_back(&line.lot);
   if (added.empty()) return;
   const auto sales = cluster.sales();
-  if (!sales) return plan.remarks.push_back("cannot search the other sales for these lots: " + sales.error().message);
+  if (!sales)
+    return plan.remarks.push_back(phrase("cannot search the other sales for these lots: {0}", sales.error().message));
   KnownLots known;
   for (const directory::Sale& other : *sales)
     if (!other.archived && other.id != sale_id && !find_known_lots(cluster, other.group, added, known))
-      plan.remarks.push_back("cannot search sale " + other.id + " for these lots. Check that it offers none of them");
+      plan.remarks.push_back(
+          phrase("cannot search sale {0} for these lots. Check that it offers none of them", other.id));
 
-  std::vector<std::string> moving;
-  std::vector<std::string> conflicting;
+  std::vector<Phrase> moving;
+  std::vector<Phrase> conflicting;
   for (const sale::LotTerms* lot : added) {
     const auto [unsold, conflict] = sale::origin_of(*lot, sale_id, false, known);
-    if (unsold != nullptr) moving.push_back(lot->number + " (from " + unsold->sale + '/' + unsold->lot + ')');
+    if (unsold != nullptr) moving.push_back(phrase("{0} (from {1}/{2})", lot->number, unsold->sale, unsold->lot));
     if (conflict != nullptr)
-      conflicting.push_back(lot->number + " (" + conflict->sale + '/' + conflict->lot + ' ' +
-                            status_of_known(*conflict) + ')');
+      conflicting.push_back(
+          phrase("{0} ({1}/{2} {3})", lot->number, conflict->sale, conflict->lot, status_of_known(*conflict)));
   }
   if (!moving.empty())
-    plan.remarks.push_back("the import moves these unsold lots out of their earlier sales: " +
-                           known_lots_in_brief(moving));
+    plan.remarks.push_back(
+        phrase("the import moves these unsold lots out of their earlier sales: {0}", known_lots_in_brief(moving)));
   if (!conflicting.empty())
     plan.remarks.push_back(
-        "these lots could sell twice, because another lot has the same seller, title and description: " +
-        known_lots_in_brief(conflicting) + ". If it is the same object, omit its row or withdraw one of the two lots");
+        phrase("these lots could sell twice, because another lot has the same seller, title and description: {0}. If "
+               "it is the same object, omit its row or withdraw one of the two lots",
+               known_lots_in_brief(conflicting)));
 }
 
 cli::ClusterResult<sale::Done> remove_picture(cli::RemoteSale& sale, const std::string& lot, const std::string& seen,

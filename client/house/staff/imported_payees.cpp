@@ -18,10 +18,10 @@ void add_payee_change(office::PersonLine& line, const char* field, const std::st
   line.changes.push_back(office::field_change(field, before, after));
   if (line.finding == office::Finding::added) return;
   line.finding = office::Finding::changed;
-  line.words.append(line.words.empty() ? "" : ", ").append(field);
+  line.words.append(Phrase::field(field), ", ");
 }
 
-void refuse_payee(office::PersonLine& line, const std::string& problem) {
+void refuse_payee(office::PersonLine& line, const Phrase& problem) {
   line.finding = office::Finding::bad;
   line.words = problem;
 }
@@ -30,28 +30,28 @@ void refuse_payee(office::PersonLine& line, const std::string& problem) {
 bool leave_out_if_refused(office::PeoplePlan& plan, const char* field, const cli::ClusterError& error) {
   if (error.kind != cli::ErrorKind::not_allowed) return false;
   office::ImportColumn& column = plan.columns[plan.column_for(field)->index];
-  plan.remarks.push_back(column.label() + " is not imported, because that needs an admin account");
+  plan.remarks.push_back(phrase("{0} is not imported, because that needs an admin account", column.label()));
   column.unmap();
   return true;
 }
 
 /// A name never decides who is paid, or how much.
-std::string missing_customer_number(const office::PersonLine& line) {
-  const std::string id = std::to_string(line.put.id);
-  return "the row has no customer number that is stored for person " + id +
-         "; add that, or a column 'person' with the ID " + id;
+Phrase missing_customer_number(const office::PersonLine& line) {
+  return phrase(
+      "the row has no customer number that is stored for person {0}; add that, or a column 'person' with the ID {0}",
+      line.put.id);
 }
 
 /// Returns why the row's account is left out, if the user should know.
-std::string plan_bank_account(office::PersonLine& line, const people::BankAccount& stored) {
+Phrase plan_bank_account(office::PersonLine& line, const people::BankAccount& stored) {
   people::BankAccount& account = line.bank_account;
   if (sheet::bare_word(stored.number) == sheet::bare_word(account.number) && !stored.number.empty()) return {};
-  if (!stored.number.empty()) return "the person has another one; if it has changed, change it in their record";
+  if (!stored.number.empty()) return phrase("the person has another one; if it has changed, change it in their record");
   if (line.put.id != 0 && !line.found_by_number) return missing_customer_number(line);
   const people::Details& details = line.put.details;
   if (account.holder.empty()) account.holder = details.company.empty() ? details.name : details.company;
-  if (const auto refused = people::check_bank_account(account))
-    refuse_payee(line, refused->message);
+  if (const auto invalid = people::find_invalid_field(account))
+    refuse_payee(line, invalid->why);
   else
     add_payee_change(line, "bank_account", {}, account.number + ", " + account.holder);
   return {};
@@ -76,18 +76,17 @@ cli::ClusterResult<void> plan_bank_accounts(cli::Cluster& cluster, office::Peopl
   for (office::PersonLine& line : plan.lines) {
     if (line.finding == office::Finding::bad || line.bank_account.number.empty()) continue;
     if (has_lost_zeros(line.bank_account, plan)) {
-      refuse_payee(line, "a sort code has 6 digits, and its account number has 8; format both columns as text");
+      refuse_payee(line, phrase("a sort code has 6 digits, and its account number has 8; format both columns as text"));
       continue;
     }
     const bool lacks_holder = line.bank_account.holder.empty();
-    if (const std::string why = plan_bank_account(line, (*stored)[line.put.id].bank_account); !why.empty())
-      plan.remarks.push_back("line " + std::to_string(line.number) + ": the bank account is left out, because " + why);
+    if (const Phrase why = plan_bank_account(line, (*stored)[line.put.id].bank_account); !why.empty())
+      plan.note_line(line.number, phrase("the bank account is left out, because {0}", why));
     if (const people::Details& details = line.put.details; lacks_holder && !line.bank_account.holder.empty() &&
                                                            !details.name.empty() &&
                                                            line.bank_account.holder != details.name)
-      plan.remarks.push_back("line " + std::to_string(line.number) +
-                             ": the company is used as the account holder. If the account is the contact's own, add a "
-                             "column 'account holder'");
+      plan.note_line(line.number, phrase("the company is used as the account holder. If the account is the contact's "
+                                         "own, add a column 'account holder'"));
   }
   return {};
 }
@@ -99,7 +98,7 @@ Result<std::optional<sale::Bands>> standing_commission_in(const std::string& tex
   if (const auto read = office::read_field(*office::find_field("commission"), {text}, terms, reading); !read)
     return tl::unexpected(read.error());
   if (text.find(':') != std::string::npos || (terms.billing.commission && terms.billing.commission->size() > 1))
-    return gavel::fail("write one rate, and set a sliding scale in the person's record");
+    return gavel::fail(phrase("write one rate, and set a sliding scale in the person's record"));
   return terms.billing.commission;
 }
 
@@ -119,17 +118,16 @@ cli::ClusterResult<void> plan_commissions(cli::Cluster& cluster, office::PeopleP
       return bands ? office::print_bands(*bands, Currency::parse(before.currency).value_or(Currency())) : std::string();
     };
     if (const auto after = standing_commission_in(line.commission); !after) {
-      refuse_payee(line, "invalid commission: " + after.error().message);
+      refuse_payee(line, phrase("invalid commission: {0}", after.error()));
     } else if (*after != before.commission && line.put.id != 0 && !line.found_by_number) {
-      plan.remarks.push_back("line " + std::to_string(line.number) + ": the commission is left out, because " +
-                             missing_customer_number(line));
+      plan.note_line(line.number, phrase("the commission is left out, because {0}", missing_customer_number(line)));
     } else if (*after != before.commission) {
       add_payee_change(line, "commission", printed(before.commission), printed(*after));
       changes_stored_people = changes_stored_people || line.put.id != 0;
     }
   }
   if (changes_stored_people)
-    plan.remarks.emplace_back("a changed commission also applies to lots that are sold but not yet settled");
+    plan.remarks.push_back(phrase("a changed commission also applies to lots that are sold but not yet settled"));
   return {};
 }
 

@@ -30,16 +30,16 @@ class BuyerIndex {
   }
 
   Result<const Buyer*> find(const office::ResultRow& row, const sale::LotTerms& lot) const {
-    const std::string key = row.email.empty() ? "paddle " + std::to_string(row.paddle) : gavel::quoted(row.email);
+    const Phrase key = row.email.empty() ? phrase("paddle {0}", row.paddle) : Phrase(gavel::quoted(row.email));
     if (row.email.empty() && !by_paddle_.contains(row.paddle))
-      return fail(key + " is not registered; check the number or register the bidder");
+      return fail(phrase("{0} is not registered; check the number or register the bidder", key));
     auto buyer =
         row.email.empty() ? Result<const Buyer*>(by_paddle_.at(row.paddle)) : with_email(row.email, row.paddle);
     for (const std::string& name : row.names)
       // A column "Name" can also have the titles.
       if (buyer && name != lot.title && contradicts(name, **buyer, !row.email.empty()))
-        return fail(key + " belongs to " + gavel::quoted((*buyer)->name()) + ", not to " + gavel::quoted(name) +
-                    "; correct the row, or leave out the column of names");
+        return fail(phrase("{0} belongs to {1}, not to {2}; correct the row, or leave out the column of names", key,
+                           gavel::quoted((*buyer)->name()), gavel::quoted(name)));
     return buyer;
   }
 
@@ -62,14 +62,15 @@ class BuyerIndex {
   /// The paddle only chooses among bidders who share the address.
   Result<const Buyer*> with_email(const std::string& email, sale::Paddle paddle) const {
     // The index would also match a name.
-    if (email.find('@') == std::string::npos) return fail("invalid e-mail address " + gavel::quoted(email));
+    if (email.find('@') == std::string::npos) return fail(phrase("invalid e-mail address {0}", gavel::quoted(email)));
     const auto found = by_email_.find(email);
     for (const people::Person* person : found)
       if (const Buyer* buyer = by_person_.at(person->id); found.size() == 1 || buyer->entry.paddle == paddle)
         return buyer;
-    return fail(
-        (found.empty() ? "no bidder of this sale has the confirmed address " : "several bidders have the address ") +
-        gavel::quoted(email) + "; register the buyer, or give the paddle instead");
+    return fail(phrase("{0}; register the buyer, or give the paddle instead",
+                       found.empty()
+                           ? phrase("no bidder of this sale has the confirmed address {0}", gavel::quoted(email))
+                           : phrase("several bidders have the address {0}", gavel::quoted(email))));
   }
 
   std::map<sale::Paddle, const Buyer*> by_paddle_;
@@ -119,7 +120,7 @@ cli::ClusterResult<void> mark_refused(cli::RemoteSale& sale, const sale::EnterRe
     } else if (count > 1) {
       count /= 2;
     } else if (++found <= kMostRefusedResults) {
-      rows[at++].problem = *refusal;
+      rows[at++].problem = Phrase(*refusal);
     } else {
       return cli::fail(cli::ErrorKind::rejected, "nothing was imported, because the sale refuses more than " +
                                                      std::to_string(kMostRefusedResults) +
@@ -132,10 +133,12 @@ cli::ClusterResult<void> mark_refused(cli::RemoteSale& sale, const sale::EnterRe
 Result<void> plan_result(const office::ResultRow& row, const sale::LotEntry& lot,
                          std::span<const sale::LotEntry> catalogue, const BuyerIndex& buyers, PlannedResult& planned) {
   if (office::names_another_lot(row.title, lot.terms, catalogue))
-    return fail("the row is for " + gavel::quoted(row.title) +
-                ", which is not this lot; check the lot number and the sale, or leave out the column of titles");
+    return fail(
+        phrase("the row is for {0}, which is not this lot; check the lot number and the sale, or leave out the column "
+               "of titles",
+               gavel::quoted(row.title)));
   if (row.per_piece && __builtin_mul_overflow(row.price, lot.terms.quantity, &planned.price))
-    return fail("the price times the quantity is too large; check the price");
+    return fail(phrase("the price times the quantity is too large; check the price"));
   const auto buyer = buyers.find(row, lot.terms);
   if (!buyer) return tl::unexpected(buyer.error());
   planned.paddle = (*buyer)->entry.paddle;
@@ -185,11 +188,11 @@ cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::Remo
     if (!row.problem.empty())
       planned.problem = row.problem;
     else if (lot == by_key.end())
-      planned.problem = "the sale has no such lot; check its number";
+      planned.problem = phrase("the sale has no such lot; check its number");
     else if (rows_of_lot[lot->first] > 1)
-      planned.problem = "the lot is listed twice; keep one result";
+      planned.problem = phrase("the lot is listed twice; keep one result");
     else if (const auto sound = plan_result(row, *lot->second, *lots, index, planned); !sound)
-      planned.problem = sound.error().message;
+      planned.problem = Phrase(sound.error());
   }
   std::size_t refusals = 0;
   for (std::size_t at = 0; at < plan.size(); at += sale::kMaxResults) {
@@ -203,8 +206,8 @@ cli::ClusterResult<void> import_results(cli::RemoteSale& sale, const PlannedResu
                                         const sale::EnterResults& options, bool skip_bad, const Progress& progress) {
   for (const PlannedResult& row : plan)
     if (!row.problem.empty() && !skip_bad)
-      return cli::fail(cli::ErrorKind::rejected,
-                       "nothing was imported. Line " + std::to_string(row.row) + ": " + cli::harmless(row.problem));
+      return cli::fail(cli::ErrorKind::rejected, "nothing was imported. Line " + std::to_string(row.row) + ": " +
+                                                     cli::harmless(row.problem.text()));
   for (std::size_t at = 0; at < plan.size(); at += sale::kMaxResults) {
     const auto batch = std::span(plan).subspan(at, std::min(sale::kMaxResults, plan.size() - at));
     if (const sale::EnterResults command = with_results(options, batch); !command.results.empty())

@@ -18,9 +18,8 @@ struct PlannedResult {
   sale::Paddle paddle = 0;
   std::string buyer = {};  ///< The name of the paddle's holder.
   bool unchanged = false;
-  std::string problem = {};
+  Phrase problem = {};
   std::string lot_id = {};  ///< As in sale::EnteredResult.
-  GAVEL_FIELDS(row, lot, title, price, paddle, buyer, unchanged, problem, lot_id);
 
   bool is_new() const { return problem.empty() && !unchanged; }
 };

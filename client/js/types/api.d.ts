@@ -888,6 +888,7 @@ export interface components {
             changed_accounts: string[];
             uploads: components["schemas"]["LotPhotoNames"][];
             unused_pictures: string[];
+            remark_phrases: components["schemas"]["Phrase"][];
         };
         InvitedAccount: {
             exists: boolean;
@@ -1315,6 +1316,7 @@ export interface components {
             lots: components["schemas"]["LotPhotoNames"][];
             unmatched: string[];
             ambiguous: string[];
+            ambiguous_phrases: components["schemas"]["Phrase"][];
         };
         MergeConflict: {
             field: string;
@@ -1697,10 +1699,18 @@ export interface components {
         PhotoRef: {
             hash: components["schemas"]["Bytes"];
         };
+        /** @description A message of an import, in a form that a client can translate */
+        Phrase: {
+            /** @description The English text with placeholders such as {0}, which may change between releases. If it is empty, join the values. If it is `field`, the value is the key of a field. */
+            code: string;
+            /** @description A string is verbatim text */
+            values: (string | components["schemas"]["Phrase"])[];
+        };
         PlanQuestion: {
             problem: string;
             column: number | null;
             blocks: boolean;
+            problem_phrase: components["schemas"]["Phrase"];
         };
         PlannedColumn: {
             header: string;
@@ -1717,6 +1727,7 @@ export interface components {
             unchanged: boolean;
             problem: string;
             lot_id: string;
+            problem_phrase: components["schemas"]["Phrase"];
         };
         PlannedRow: {
             row: number;
@@ -1728,6 +1739,7 @@ export interface components {
             photos: string[];
             changes: components["schemas"]["FieldChange"][];
             replaces: boolean;
+            remark_phrase: components["schemas"]["Phrase"];
         };
         Pledge: {
             id: number;
@@ -1843,6 +1855,7 @@ export interface components {
             code: string;
             /** @description A human-readable explanation, which may change between releases */
             message: string;
+            phrase?: components["schemas"]["Phrase"];
         };
         RegistrationRules: {
             /** @description A verified e-mail address */
@@ -1887,6 +1900,8 @@ export interface components {
             rows: components["schemas"]["PlannedResult"][];
             remarks: string[];
             unclear: number[];
+            problem_phrase: components["schemas"]["Phrase"];
+            remark_phrases: components["schemas"]["Phrase"][];
         };
         RoomReply: {
             /** @enum {string} */

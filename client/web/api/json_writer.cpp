@@ -92,6 +92,8 @@ class JsonWriter {
       case Form::text:
       case Form::bytes:
         return write_string(shape);
+      case Form::phrase:
+        return write_phrase();
       case Form::optional:
         if (!in_.nil()) return write(shape.parts.front());
         out_.put("null");
@@ -146,6 +148,13 @@ class JsonWriter {
       write_text(bytes);
     else
       out_.quote(in_hex(bytes));
+    return true;
+  }
+
+  bool write_phrase() {
+    BytesView json;
+    if (!in_.bin(json) || !Json::accept(json)) return false;
+    out_.put(json);
     return true;
   }
 

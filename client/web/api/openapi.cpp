@@ -80,6 +80,8 @@ class OpenApi {
         return {{"type", "string"}};
       case Form::bytes:
         return reference("schemas/Bytes");
+      case Form::phrase:
+        return reference("schemas/Phrase");
       case Form::word:
         return {{"type", "string"}, {"enum", shape.words}};
       case Form::optional:

@@ -105,6 +105,7 @@ Shape shape_from(const cli::Schema& schema, std::string_view field, std::string_
   if (schema.type == time) shape.form = Form::time;
   if (schema.type == duration) shape.form = Form::duration;
   if (schema.type == bytes) shape.form = is_binary(owner, field) ? Form::bytes : Form::text;
+  if (schema.type == bytes && owner == "PhraseJson") shape.form = Form::phrase;
   if (schema.type == enumeration) shape.form = Form::word;
   if (schema.type == optional) shape.form = Form::optional;
   if (schema.type == list) shape.form = Form::list;
@@ -188,6 +189,8 @@ Json read_as(const Shape& shape, std::optional<wire::Value> value) {
       return in_hex(bytes);
     case Form::word:
       return shape.word(number);
+    case Form::phrase:
+      return Json::accept(bytes) ? Json::parse(bytes) : json;
     case Form::optional:
       return value && !value->is_nil() ? read_as(shape.parts.front(), value) : json;
     case Form::wrapper:

@@ -19,8 +19,9 @@ enum class Form : std::uint8_t {
   time,      ///< microseconds on the wire, milliseconds in JSON
   duration,  ///< likewise
   text,
-  bytes,  ///< hexadecimal in JSON
-  word,   ///< an enumeration
+  bytes,   ///< hexadecimal in JSON
+  word,    ///< an enumeration
+  phrase,  ///< the JSON inside a PhraseJson
   optional,
   list,
   record,

@@ -12,6 +12,7 @@
 #include "client/house/staff/imports.hpp"
 #include "client/house/staff/seller_links.hpp"
 #include "client/remote/house/people_queries.hpp"
+#include "client/web/api/phrase_json.hpp"
 #include "client/web/office/chosen_pictures.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -59,7 +60,8 @@ struct PlanQuestion {
   std::string problem = {};
   std::optional<std::uint32_t> column = {};
   bool blocks = false;
-  GAVEL_FIELDS(problem, column, blocks);
+  PhraseJson problem_phrase = {};
+  GAVEL_FIELDS(problem, column, blocks, problem_phrase);
 };
 struct PlannedRow {
   std::uint32_t row = 0;
@@ -71,7 +73,8 @@ struct PlannedRow {
   std::vector<std::string> photos = {};  ///< The picture files that the row names.
   std::vector<office::FieldChange> changes = {};
   bool replaces = false;  ///< The row is bad unless `replace` is set.
-  GAVEL_FIELDS(row, finding, lot, title, remark, cells, photos, changes, replaces);
+  PhraseJson remark_phrase = {};
+  GAVEL_FIELDS(row, finding, lot, title, remark, cells, photos, changes, replaces, remark_phrase);
 };
 struct ImportPlan {
   std::vector<std::string> known_fields = {};
@@ -85,8 +88,14 @@ struct ImportPlan {
   std::vector<std::string> changed_accounts = {};   ///< Their user names, in the same order.
   std::vector<LotPhotoNames> uploads = {};          ///< The lots that get some of the request's `pictures`.
   std::vector<std::string> unused_pictures = {};
+  std::vector<PhraseJson> remark_phrases = {};
   GAVEL_FIELDS(known_fields, columns, questions, rows, remarks, edition, ready, changed_addresses, changed_accounts,
-               uploads, unused_pictures);
+               uploads, unused_pictures, remark_phrases);
+
+  void add_remark(const Phrase& remark) {
+    remarks.push_back(remark.text());
+    remark_phrases.push_back(phrase_json(remark));
+  }
 };
 
 office::CatalogueFile spreadsheet_in(TaskCall& call, const SheetImport& request, const office::Vocabulary& vocabulary) {
@@ -119,9 +128,11 @@ ImportPlan plan_of(const office::ColumnPlan& columns, const office::Vocabulary& 
     plan.columns.push_back(
         {column.header, std::string(column.field != nullptr ? column.field->key : ""), column.samples});
   for (const office::OpenQuestion& question : columns.questions) {
-    plan.questions.push_back({question.problem, {}, question.kind != guessed_column});
+    plan.questions.push_back(
+        {question.problem.text(), {}, question.kind != guessed_column, phrase_json(question.problem)});
     if (question.kind <= rival_column) plan.questions.back().column = static_cast<std::uint32_t>(question.column);
   }
+  for (const Phrase& remark : columns.remarks) plan.add_remark(remark);
   return plan;
 }
 
@@ -130,7 +141,8 @@ void add_planned_row(ImportPlan& plan, const office::PlannedLine& line, const st
   constexpr std::array<const char*, 4> kFindings{"added", "changed", "same", "bad"};
   PlannedRow row{static_cast<std::uint32_t>(line.number), kFindings.at(static_cast<std::size_t>(line.finding))};
   row.title = title;
-  row.remark = line.words;
+  row.remark = line.words.text();
+  row.remark_phrase = phrase_json(line.words);
   row.changes = line.changes;
   row.replaces = line.replaces;
   if (line.finding == office::Finding::bad && cells < kMostCells)
@@ -163,7 +175,6 @@ ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
     plan.uploads.back().replaced_picture = line.replaced_picture();
   }
   for (const std::size_t unused : comparison.unused_pictures) plan.unused_pictures.push_back(request.pictures[unused]);
-  plan.remarks = comparison.remarks;
   plan.edition = view.edition;
   plan.ready = comparison.can_be_imported();
   if (request.commit)
@@ -186,15 +197,14 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
   for (const office::PersonLine& line : people.lines)
     add_planned_row(plan, line, line.put.details.name.empty() ? line.put.details.company : line.put.details.name,
                     cells);
-  plan.remarks = people.remarks;
   for (const auto& one :
        must(staff::plan_changed_addresses(call.cluster, people, request.unlink_changed.value_or(false)))) {
     if (one.holder == staff::AccountHolder::guest) {
       plan.changed_addresses.push_back(office::display_name(one.person));
       plan.changed_accounts.push_back(one.person.account);
     } else {
-      plan.remarks.push_back(staff::describe_old_access(one));
-      plan.remarks.push_back(staff::describe_kept_login(one));
+      plan.add_remark(staff::describe_old_access(one));
+      plan.add_remark(staff::describe_kept_login(one));
     }
   }
   const bool is_undecided = !plan.changed_addresses.empty() && !request.unlink_changed.has_value();

@@ -3,6 +3,7 @@
 
 #include "client/house/office/import/photo_names.hpp"
 #include "client/house/staff/imported_lots.hpp"
+#include "client/web/api/phrase_json.hpp"
 #include "client/web/office/chosen_pictures.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -17,7 +18,8 @@ struct MatchedPhotos {
   std::vector<LotPhotoNames> lots = {};
   std::vector<std::string> unmatched = {};
   std::vector<std::string> ambiguous = {};  ///< One message for each file whose lot is unclear.
-  GAVEL_FIELDS(lots, unmatched, ambiguous);
+  std::vector<PhraseJson> ambiguous_phrases = {};
+  GAVEL_FIELDS(lots, unmatched, ambiguous, ambiguous_phrases);
 };
 
 MatchedPhotos match_photos(TaskCall& call, const PhotoNames& request) {
@@ -26,7 +28,10 @@ MatchedPhotos match_photos(TaskCall& call, const PhotoNames& request) {
   MatchedPhotos reply;
   for (const office::LotPictures& lot : match.lots) {
     if (!lot.files.empty()) reply.lots.push_back(photo_names_of(lot.lot, lot.files, request.names));
-    reply.ambiguous.insert(reply.ambiguous.end(), lot.ambiguous.begin(), lot.ambiguous.end());
+    for (const Phrase& why : lot.ambiguous) {
+      reply.ambiguous.push_back(why.text());
+      reply.ambiguous_phrases.push_back(phrase_json(why));
+    }
   }
   for (const std::size_t file : match.unused) reply.unmatched.push_back(request.names[file]);
   return reply;

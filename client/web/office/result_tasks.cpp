@@ -3,6 +3,7 @@
 
 #include "client/house/staff/buyers.hpp"
 #include "client/house/staff/result_import.hpp"
+#include "client/web/api/phrase_json.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {
@@ -76,13 +77,29 @@ struct ResultColumn {
   std::vector<std::string> samples = {};
   GAVEL_FIELDS(header, field, samples);
 };
+/// A staff::PlannedResult in a reply.
+struct PlannedResult {
+  std::uint64_t row = 0;
+  std::string lot = {};
+  std::string title = {};
+  sale::Amount price = 0;
+  sale::Paddle paddle = 0;
+  std::string buyer = {};
+  bool unchanged = false;
+  std::string problem = {};
+  std::string lot_id = {};
+  PhraseJson problem_phrase = {};
+  GAVEL_FIELDS(row, lot, title, price, paddle, buyer, unchanged, problem, lot_id, problem_phrase);
+};
 struct ResultImportPlan {
   std::vector<ResultColumn> columns = {};
   std::string problem = {};
-  staff::PlannedResults rows = {};
+  std::vector<PlannedResult> rows = {};
   std::vector<std::string> remarks = {};
   std::vector<std::uint64_t> unclear = {};  ///< The columns that need a decision, counted from 0.
-  GAVEL_FIELDS(columns, problem, rows, remarks, unclear);
+  PhraseJson problem_phrase = {};
+  std::vector<PhraseJson> remark_phrases = {};
+  GAVEL_FIELDS(columns, problem, rows, remarks, unclear, problem_phrase, remark_phrases);
 };
 
 ResultImportPlan import_result_file(TaskCall& call, const ResultImport& request) {
@@ -100,14 +117,21 @@ ResultImportPlan import_result_file(TaskCall& call, const ResultImport& request)
     file.choices.push_back(must(office::parse_column_choice(choice, office::result_vocabulary())));
   const office::ResultSheet results = must(office::read_results(file, must(sale.view()).terms.limit.currency));
   const sale::EnterResults options{{}, request.reason, request.replace, request.force};
-  ResultImportPlan plan{
-      {}, results.problem, must(staff::plan_results(call.cluster, sale, results, options)), results.plan.remarks};
+  const staff::PlannedResults rows = must(staff::plan_results(call.cluster, sale, results, options));
+  ResultImportPlan plan{.problem = results.problem.text(), .problem_phrase = phrase_json(results.problem)};
+  for (const staff::PlannedResult& one : rows)
+    plan.rows.push_back({one.row, one.lot, one.title, one.price, one.paddle, one.buyer, one.unchanged,
+                         one.problem.text(), one.lot_id, phrase_json(one.problem)});
+  for (const Phrase& remark : results.plan.remarks) {
+    plan.remarks.push_back(remark.text());
+    plan.remark_phrases.push_back(phrase_json(remark));
+  }
   plan.unclear.assign(results.unclear.begin(), results.unclear.end());
   for (const office::ImportColumn& column : results.plan.columns)
     plan.columns.push_back({column.header, std::string(column.field ? column.field->key : "none"), column.samples});
   if (!request.commit) return plan;
-  if (!plan.problem.empty()) throw TaskFailure(cli::ErrorKind::misused, plan.problem);
-  must(staff::import_results(sale, plan.rows, options, request.skip_bad_rows));
+  if (!plan.problem.empty()) throw TaskFailure(fail(results.problem).value());
+  must(staff::import_results(sale, rows, options, request.skip_bad_rows));
   return plan;
 }
 

@@ -6,6 +6,7 @@
 #include "client/house/sheet/cancellation.hpp"
 #include "client/web/api/json_body.hpp"
 #include "client/web/api/log_in.hpp"
+#include "client/web/api/phrase_json.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/photos/store_access.hpp"
 #include "client/web/photos/workers.hpp"
@@ -49,11 +50,20 @@ struct PendingTask {
   Response response = {};
 };
 
+Response malformed_response(const TaskFailure& failure) {
+  if (!failure.phrase) return refusal(400, "malformed", failure.what(), failure.code);
+  const Json body{{"verdict", "malformed"},
+                  {"message", failure.what()},
+                  {"code", failure.code.empty() ? "malformed" : failure.code},
+                  {"phrase", phrase_tree(*failure.phrase)}};
+  return json_response(text_of(body), 400);
+}
+
 Response response_for(const TaskFailure& failure) {
   using enum cli::ErrorKind;
   switch (failure.kind) {
     case misused:
-      return refusal(400, "malformed", failure.what(), failure.code);
+      return malformed_response(failure);
     case not_allowed:
       return refusal(403, "forbidden", failure.what(), failure.code);
     case not_found:

@@ -2,6 +2,7 @@
 // that acts for the visitor's login, so the cluster still checks the role for every request.
 #pragma once
 
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "client/web/api/shape.hpp"
 #include "client/web/link.hpp"
 #include "client/web/route.hpp"
+#include "common/base/phrase.hpp"
 #include "common/wire/shop/account.hpp"
 
 namespace gavel::web {
@@ -21,8 +23,13 @@ namespace gavel::web {
 struct TaskFailure : std::runtime_error {
   TaskFailure(cli::ErrorKind its_kind, const std::string& message, std::string its_code = {})
       : std::runtime_error(message), kind(its_kind), code(std::move(its_code)) {}
+  /// For what the visitor has sent.
+  explicit TaskFailure(const Error& error) : TaskFailure(cli::ErrorKind::misused, error.message, error.refusal.name) {
+    if (error.phrase) phrase.emplace(error);
+  }
   cli::ErrorKind kind;
   std::string code;
+  std::optional<Phrase> phrase;  ///< Set if the pages can translate the message.
 };
 
 template <class T>
@@ -31,10 +38,9 @@ T must(cli::ClusterResult<T> result) {
   if constexpr (!std::is_void_v<T>) return *std::move(result);
 }
 
-/// For what the visitor has sent.
 template <class T>
 T must(Result<T> result) {
-  if (!result) throw TaskFailure(cli::ErrorKind::misused, result.error().message, result.error().refusal.name);
+  if (!result) throw TaskFailure(result.error());
   if constexpr (!std::is_void_v<T>) return *std::move(result);
 }
 

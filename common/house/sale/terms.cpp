@@ -17,53 +17,54 @@ namespace {
 constexpr bool is_amount(Amount amount) { return amount >= 0 && amount <= kMaxAmount; }
 constexpr bool is_span(Duration span) { return span >= Duration{} && span <= kMaxSpan; }
 
-tl::unexpected<Error> no_text(const std::string& what, std::size_t most) {
+template <class Name>
+tl::unexpected<Error> no_text(const Name& what, std::size_t most) {
   return fail("text_invalid"_code,
-              worded(released::kInvalidField, "{0} must be plain text of at most {1} bytes, without control characters",
-                     {what, most}));
+              worded_phrase(released::kInvalidField,
+                            "{0} must be plain text of at most {1} bytes, without control characters", what, most));
 }
 
-Result<void> check_description(const LotTerms& lot, const std::string& which) {
-  if (!is_user_text(lot.title, 0, kMaxTitle)) return no_text(which + "a title", kMaxTitle);
-  if (!is_user_text(lot.seller, 0, kMaxName)) return no_text(which + "a seller's name", kMaxName);
+Result<void> check_description(const LotTerms& lot, const Phrase& which) {
+  if (!is_user_text(lot.title, 0, kMaxTitle)) return no_text(phrase("{0}a title", which), kMaxTitle);
+  if (!is_user_text(lot.seller, 0, kMaxName)) return no_text(phrase("{0}a seller's name", which), kMaxName);
   const std::size_t longest = has(scope_level(), Feature::large_catalogues) ? kMaxDescription : kMaxShortDescription;
-  if (!is_user_lines(lot.description, longest)) return no_text(which + "a description", longest);
-  if (!is_user_text(lot.maker, 0, kMaxMaker)) return no_text(which + "a maker", kMaxMaker);
-  if (!is_user_text(lot.category, 0, kMaxCategory)) return no_text(which + "a category", kMaxCategory);
+  if (!is_user_lines(lot.description, longest)) return no_text(phrase("{0}a description", which), longest);
+  if (!is_user_text(lot.maker, 0, kMaxMaker)) return no_text(phrase("{0}a maker", which), kMaxMaker);
+  if (!is_user_text(lot.category, 0, kMaxCategory)) return no_text(phrase("{0}a category", which), kMaxCategory);
   if (!is_user_lines(lot.condition, kMaxConditionReport))
-    return no_text(which + "a condition report", kMaxConditionReport);
-  if (!is_user_text(lot.marks, 0, kMaxMarks)) return no_text(which + "a mark", kMaxMarks);
-  if (!is_plain_text(lot.picture, 0, kMaxAddress)) return no_text(which + "a picture's address", kMaxAddress);
+    return no_text(phrase("{0}a condition report", which), kMaxConditionReport);
+  if (!is_user_text(lot.marks, 0, kMaxMarks)) return no_text(phrase("{0}a mark", which), kMaxMarks);
+  if (!is_plain_text(lot.picture, 0, kMaxAddress)) return no_text(phrase("{0}a picture's address", which), kMaxAddress);
   std::string files;
   for (const std::string& name : lot.picture_files.value_or(std::vector<std::string>())) files.append(name) += ';';
   if (!is_plain_text(files, 0, kMaxPictureFileBytes))
-    return no_text(which + "the list of picture files", kMaxPictureFileBytes);
+    return no_text(phrase("{0}the list of picture files", which), kMaxPictureFileBytes);
   const bool is_address =
       lot.picture.empty() || lot.picture.starts_with("https://") || lot.picture.starts_with("http://");
   if (lot.picture_hash.empty() ? !is_address : lot.picture_hash.size() != kHashBytes)
-    return fail(
-        "url_invalid"_code,
-        worded(released::kInvalidPicture, "{0}the picture must be a file or a URL that begins with https://", {which}));
+    return fail("url_invalid"_code,
+                worded_phrase(released::kInvalidPicture,
+                              "{0}the picture must be a file or a URL that begins with https://", which));
   if (lot.quantity == 0)
     return fail("quantity_invalid"_code,
-                worded(released::kZeroQuantity, "{0}the quantity must be at least 1", {which}));
+                worded_phrase(released::kZeroQuantity, "{0}the quantity must be at least 1", which));
   if (lot.estimate_high != 0 && lot.estimate_high < lot.estimate_low)
-    return fail("estimate_invalid"_code, which + "the high estimate is below the low one");
+    return fail("estimate_invalid"_code, phrase("{0}the high estimate is below the low one", which));
   return {};
 }
 
-Result<void> check_treatment_name(const std::string& name, const std::string& which) {
+Result<void> check_treatment_name(const std::string& name, const Phrase& which) {
   if (name.empty() || is_tax_name(name)) return {};
-  return fail("tax_name_invalid"_code,
-              which + "invalid tax treatment: expected a name from the tax table, such as standard or margin-art");
+  return fail(
+      "tax_name_invalid"_code,
+      phrase("{0}invalid tax treatment: expected a name from the tax table, such as standard or margin-art", which));
 }
 
-Result<void> check_billing(const LotBilling& billing, const std::string& which) {
+Result<void> check_billing(const LotBilling& billing, const Phrase& which) {
   if (!are_bands(billing.premium.value_or(Bands())) || !are_bands(billing.commission.value_or(Bands())))
-    return fail("rate_invalid"_code,
-                which +
-                    "premium and commission must be 0 to 100 %, and each band must start at a higher price than the "
-                    "previous one");
+    return fail("rate_invalid"_code, phrase("{0}premium and commission must be 0 to 100 %, and each band must start at "
+                                            "a higher price than the previous one",
+                                            which));
   return check_treatment_name(billing.tax_treatment, which);
 }
 
@@ -174,62 +175,65 @@ Result<void> check_terms(const Terms& terms) {
                 worded(released::kInvalidSaleSecret, "the sale's secret must be 32 random bytes"));
   if (terms.sale.size() > kMaxTitle || terms.endorsement.size() > 2 * kHashBytes)
     return fail("sale_id_invalid"_code, "the id or the endorsement of the sale is too long");
-  if (auto sound = check_treatment_name(terms.tax_treatment, ""); !sound) return sound;
+  if (auto sound = check_treatment_name(terms.tax_treatment, {}); !sound) return sound;
   return check_steps(terms.steps);
 }
 
 Result<Terms> read_terms(BytesView encoded, Level level) {
   auto terms = wire::decode_at<Terms>(encoded, level);
   if (!terms) return terms;
-  if (auto sound = check_terms(*terms); !sound) return fail(sound.error().refusal, sound.error().message);
+  if (auto sound = check_terms(*terms); !sound) return fail(sound.error());
   return terms;
 }
 
 Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
   if (!is_lot_number(lot.number))
-    return fail("lot_number_invalid"_code,
-                worded(released::kInvalidLotNumber,
-                       "invalid lot number; use 1 to {0} letters and digits with single '.', '-' or '_' between them, "
-                       "such as 12A or 7.1",
-                       {kMaxLotNumber}));
-  const std::string which = "lot " + lot.number + ": ";
+    return fail(
+        "lot_number_invalid"_code,
+        worded_phrase(released::kInvalidLotNumber,
+                      "invalid lot number; use 1 to {0} letters and digits with single '.', '-' or '_' between them, "
+                      "such as 12A or 7.1",
+                      kMaxLotNumber));
+  const Phrase which = phrase("lot {0}: ", lot.number);
   if (auto sound = check_description(lot, which); !sound) return sound;
   if (auto sound = check_billing(lot.billing, which); !sound) return sound;
   if (lot.start_price.currency != sale.limit.currency)
-    return fail("wrong_currency"_code, which + "the sale is in " + std::string(sale.limit.currency.code()) +
-                                           ", not in " + std::string(lot.start_price.currency.code()));
+    return fail("wrong_currency"_code, phrase("{0}the sale is in {1}, not in {2}", which, sale.limit.currency.code(),
+                                              lot.start_price.currency.code()));
   const Amount start = lot.start_price.minor;
   for (const Amount amount :
        {start, lot.reserve, lot.buy_now, lot.floor, lot.fall, lot.estimate_low, lot.estimate_high, lot.fair_value})
     if (!is_amount(amount))
-      return fail("amount_invalid"_code, worded(released::kInvalidAmount, "{0}amounts must be between 0 and {1}",
-                                                {which, format({kMaxAmount, sale.limit.currency})}));
+      return fail("amount_invalid"_code, worded_phrase(released::kInvalidAmount, "{0}amounts must be between 0 and {1}",
+                                                       which, format({kMaxAmount, sale.limit.currency})));
   if (lot.kind != Kind::english && (lot.buy_now != 0 || !lot.steps.empty()))
     return fail(
         "wrong_lot_kind"_code,
-        worded(released::kEnglishOnly,
-               "{0}only an English auction can have bid increments or a buy-now price; remove them or change the kind",
-               {which}));
+        worded_phrase(
+            released::kEnglishOnly,
+            "{0}only an English auction can have bid increments or a buy-now price; remove them or change the kind",
+            which));
   if (lot.kind != Kind::english && lot.is_live())
-    return fail("wrong_lot_kind"_code, which + "only an English auction can be sold live; change its kind");
+    return fail("wrong_lot_kind"_code, phrase("{0}only an English auction can be sold live; change its kind", which));
   if (lot.buy_now != 0 && lot.buy_now < std::max({start, lot.reserve, Amount{1}}))
     return fail("buy_now_too_low"_code,
-                worded(released::kBuyNowTooLow, "{0}the buy-now price must be at least the start price and the reserve",
-                       {which}));
+                worded_phrase(released::kBuyNowTooLow,
+                              "{0}the buy-now price must be at least the start price and the reserve", which));
   if (lot.kind == Kind::dutch) {
     if (lot.reserve != 0)
       return fail(
           "wrong_lot_kind"_code,
-          worded(released::kDutchReserve, "{0}a Dutch lot cannot have a reserve; set a 'floor' instead", {which}));
+          worded_phrase(released::kDutchReserve, "{0}a Dutch lot cannot have a reserve; set a 'floor' instead", which));
     if (lot.floor > start || lot.fall < 1 || lot.every <= Duration{} || !is_span(lot.every))
       return fail(
           "dutch_terms_invalid"_code,
-          which + "a Dutch lot needs 'fall' (by how much), 'every' (how often), and a 'floor' below its start price");
+          phrase("{0}a Dutch lot needs 'fall' (by how much), 'every' (how often), and a 'floor' below its start price",
+                 which));
   } else if (lot.floor != 0 || lot.fall != 0 || lot.every != Duration{}) {
-    return fail(
-        "wrong_lot_kind"_code,
-        worded(released::kDutchOnly,
-               "{0}only a Dutch lot can have 'floor', 'fall' or 'every'; remove them or change the kind", {which}));
+    return fail("wrong_lot_kind"_code,
+                worded_phrase(released::kDutchOnly,
+                              "{0}only a Dutch lot can have 'floor', 'fall' or 'every'; remove them or change the kind",
+                              which));
   }
   return lot.steps.empty() ? Result<void>() : check_steps(lot.steps);
 }
@@ -251,49 +255,52 @@ Result<void> check_presentation(const Presentation& presentation) {
 
 Result<void> check_imported(const LotTerms& before, State state, bool has_bids, const LotTerms& after) {
   if (has_bids && !is_same_offer(before, after))
-    return fail("lot_has_bids"_code,
-                worded(released::kImportOverBids,
-                       "lot {0} has bids, so an import can change only descriptive fields such as its title, estimates "
-                       "and picture; correct the lot to change its terms",
-                       {before.number}));
+    return fail(
+        "lot_has_bids"_code,
+        worded_phrase(released::kImportOverBids,
+                      "lot {0} has bids, so an import can change only descriptive fields such as its title, estimates "
+                      "and picture; correct the lot to change its terms",
+                      before.number));
   return check_correction(before, state, has_bids, after);
 }
 
 Result<void> check_correction(const LotTerms& before, State state, bool has_bids, const LotTerms& after) {
   if (state != State::planned && after.kind != before.kind)
     return fail("lot_already_opened"_code,
-                worded(released::kKindFixed,
-                       "cannot change the kind of lot {0}: it has already opened; withdraw it and add a new lot",
-                       {before.number}));
+                worded_phrase(released::kKindFixed,
+                              "cannot change the kind of lot {0}: it has already opened; withdraw it and add a new lot",
+                              before.number));
   LotTerms retaxed = before;
   retaxed.taxed = after.taxed;
   retaxed.seller = after.seller;
   retaxed.billing = after.billing;
   if ((state == State::sold || state == State::passed) && has_bids && !is_same_offer(retaxed, after))
-    return fail("lot_ended"_code,
-                worded(released::kEndedLotFixed,
-                       "lot {0} has ended, so you can change only its descriptive fields, its seller and its tax",
-                       {before.number}));
+    return fail(
+        "lot_ended"_code,
+        worded_phrase(released::kEndedLotFixed,
+                      "lot {0} has ended, so you can change only its descriptive fields, its seller and its tax",
+                      before.number));
   if (!has_bids) return {};
-  const std::string which = "lot " + before.number + " has bids: ";
+  const Phrase which = phrase("lot {0} has bids: ", before.number);
   if (after.kind != before.kind || after.start_price != before.start_price || after.steps != before.steps ||
       after.floor != before.floor || after.fall != before.fall || after.every != before.every)
     return fail(
         "lot_has_bids"_code,
-        worded(released::kPricesFixed,
-               "{0}you cannot change its kind, start price, currency or bid increments; withdraw it and add a new lot",
-               {which}));
+        worded_phrase(
+            released::kPricesFixed,
+            "{0}you cannot change its kind, start price, currency or bid increments; withdraw it and add a new lot",
+            which));
   if (after.quantity != before.quantity)
-    return fail(
-        "lot_has_bids"_code,
-        worded(released::kQuantityFixed, "{0}you cannot change its quantity; withdraw it and add a new lot", {which}));
+    return fail("lot_has_bids"_code,
+                worded_phrase(released::kQuantityFixed,
+                              "{0}you cannot change its quantity; withdraw it and add a new lot", which));
   if (after.reserve > before.reserve)
     return fail("lot_has_bids"_code,
-                worded(released::kReserveOnlyFalls, "{0}you can lower its reserve, but not raise it", {which}));
+                worded_phrase(released::kReserveOnlyFalls, "{0}you can lower its reserve, but not raise it", which));
   if (after.buy_now != 0 && (before.buy_now == 0 || after.buy_now < before.buy_now))
     return fail("lot_has_bids"_code,
-                worded(released::kBuyNowOnlyRises,
-                       "{0}you can raise or remove its buy-now price, but not add or lower one", {which}));
+                worded_phrase(released::kBuyNowOnlyRises,
+                              "{0}you can raise or remove its buy-now price, but not add or lower one", which));
   return {};
 }
 

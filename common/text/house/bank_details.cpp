@@ -69,20 +69,23 @@ bool is_same_account(const BankAccount& one, const BankAccount& other) {
   return bare(one.number) == bare(other.number) && (begins_like_iban(one.number) || bare(one.bank) == bare(other.bank));
 }
 
-std::optional<Refused> check_bank_account(const BankAccount& account, Level level) {
+std::optional<InvalidField> find_invalid_field(const BankAccount& account, Level level) {
   if (account == BankAccount{}) return {};
   if (!is_user_text(account.holder, 1, 140))
-    return Refused{Refusal::bad_field, "enter the account holder as one line of at most 140 bytes", "holder"};
+    return InvalidField{"holder", phrase("enter the account holder as one line of at most 140 bytes")};
   if (!is_user_text(account.number, 1, 64))
-    return Refused{Refusal::bad_field, "enter the account number as one line of at most 64 bytes", "number"};
+    return InvalidField{"number", phrase("enter the account number as one line of at most 64 bytes")};
   if (has(level, Feature::checked_payouts) && has_wrong_iban_length(account.number))
-    return Refused{Refusal::bad_field, "the IBAN is too short or too long for its country. Look for a typing error",
-                   "number"};
+    return InvalidField{"number", phrase("the IBAN is too short or too long for its country. Look for a typing error")};
   if (is_mistyped_iban(account.number, level))
-    return Refused{Refusal::bad_field, "the IBAN does not match its check digits. Look for a typing error", "number"};
+    return InvalidField{"number", phrase("the IBAN does not match its check digits. Look for a typing error")};
   if (!is_user_text(account.bank, 0, 64))
-    return Refused{Refusal::bad_field, "enter the bank code as one line of at most 64 bytes", "bank"};
+    return InvalidField{"bank", phrase("enter the bank code as one line of at most 64 bytes")};
   return {};
+}
+
+std::optional<Refused> check_bank_account(const BankAccount& account, Level level) {
+  return find_invalid_field(account, level).transform(&InvalidField::refusal);
 }
 
 }  // namespace gavel::people

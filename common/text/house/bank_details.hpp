@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "common/text/house/person_details.hpp"
 #include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/messages.hpp"
 
@@ -17,6 +18,8 @@ std::string with_plain_spaces(std::string number);
 /// Whether money for both reaches the same account, however they are written.
 bool is_same_account(const BankAccount& one, const BankAccount& other);
 
+std::optional<InvalidField> find_invalid_field(const BankAccount& account, Level level = kLevel);
+/// The same as a reply.
 std::optional<Refused> check_bank_account(const BankAccount& account, Level level = kLevel);
 
 }  // namespace gavel::people

@@ -28,14 +28,15 @@ bool is_language_tag(std::string_view tag) {
          std::ranges::all_of(tag, [](char c) { return c == '-' || is_ascii_alphanumeric(c); });
 }
 
-Refused invalid_field(std::string_view key, const std::string& expected) {
-  return {Refusal::bad_field, "invalid " + std::string(key) + ": expected " + expected, std::string(key)};
+InvalidField invalid_field(std::string_view key, const Phrase& expected) {
+  return {key, phrase("invalid {0}: expected {1}", Phrase::field(key), expected)};
 }
 
-std::optional<Refused> check_field(std::string_view key, const std::string& value, std::size_t max, bool multiline) {
+std::optional<InvalidField> check_field(std::string_view key, const std::string& value, std::size_t max,
+                                        bool multiline) {
   if (multiline ? is_user_lines(value, max) : is_user_text(value, 0, max)) return {};
-  return invalid_field(key, std::string(multiline ? "text" : "one line") + " of at most " + std::to_string(max) +
-                                " bytes, without control characters or a space at either end");
+  return invalid_field(key, phrase("{0} of at most {1} bytes, without control characters or a space at either end",
+                                   multiline ? phrase("text") : phrase("one line"), max));
 }
 
 }  // namespace
@@ -63,24 +64,32 @@ bool is_country(std::string_view code) {
   return code.size() == 2 && std::ranges::all_of(code, is_ascii_letter) && kCodes.find(code) != std::string_view::npos;
 }
 
-std::optional<Refused> check(const Details& details) {
+std::optional<InvalidField> find_invalid_field(const Details& details) {
   for (const DetailField& field : kDetailFields) {
     const std::string& value = field.of(details);
     if (value.empty()) continue;
     if (field.key.ends_with("_country") && !is_country(value))
-      return invalid_field(field.key, "a two-letter ISO 3166 code, such as DE, GB or US");
+      return invalid_field(field.key, phrase("a two-letter ISO 3166 code, such as DE, GB or US"));
     if (auto refused = check_field(field.key, value, field.max_bytes, field.multiline)) return refused;
   }
   if (!details.email.empty() && !is_email(details.email))
-    return invalid_field("email", "one address, such as ann@example.org");
+    return invalid_field("email", phrase("one address, such as ann@example.org"));
   if (!details.language.empty() && !is_language_tag(details.language))
-    return invalid_field("language", "a language tag, such as de or en-GB");
+    return invalid_field("language", phrase("a language tag, such as de or en-GB"));
   return {};
 }
 
-std::optional<Refused> check(const StaffNotes& staff) {
+std::optional<InvalidField> find_invalid_field(const StaffNotes& staff) {
   if (auto refused = check_field("reference", staff.reference, kMaxReference, false)) return refused;
   return check_field("notes", staff.notes, kMaxNotes, true);
+}
+
+std::optional<Refused> check(const Details& details) {
+  return find_invalid_field(details).transform(&InvalidField::refusal);
+}
+
+std::optional<Refused> check(const StaffNotes& staff) {
+  return find_invalid_field(staff).transform(&InvalidField::refusal);
 }
 
 Person merged_person(Person into, const Person& duplicate) {

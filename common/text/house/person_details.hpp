@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/phrase.hpp"
 #include "common/wire/people/messages.hpp"
 
 namespace gavel::people {
@@ -51,7 +52,16 @@ std::string email_key(std::string_view email);
 /// A two-letter code of ISO 3166-1 in upper case, or XK for Kosovo.
 bool is_country(std::string_view code);
 
-/// Each returns the first field that is invalid. The message does not repeat its value.
+struct InvalidField {
+  std::string_view key;
+  Phrase why;  ///< It does not repeat the value.
+
+  Refused refusal() const { return {Refusal::bad_field, why.text(), std::string(key)}; }
+};
+/// Each returns the first field that is invalid.
+std::optional<InvalidField> find_invalid_field(const Details& details);
+std::optional<InvalidField> find_invalid_field(const StaffNotes& staff);
+/// The same as a reply.
 std::optional<Refused> check(const Details& details);
 std::optional<Refused> check(const StaffNotes& staff);
 

@@ -50,7 +50,7 @@ std::vector<office::Resemblance> resembling(const people::Details& details, cons
 void warn_of_duplicates(const people::Person& added, const std::vector<people::Person>& others) {
   for (const office::Resemblance& one : resembling(added.details, others)) {
     const people::Person& other = others[one.index];
-    std::cerr << "gavel: " << describe_person(other) << " has the " << one.reason
+    std::cerr << "gavel: " << describe_person(other) << " has the " << one.reason.text()
               << (is_unverified_visitor(other) ? ", but anyone may have typed that: the account is not verified" : "")
               << ". If they are one person, run: gavel person merge " << added.id << ' ' << other.id << '\n';
   }
@@ -65,7 +65,7 @@ std::optional<people::Person> existing_record(Context& context, const people::De
     if (is_unverified_visitor(other) || other.state != people::State::active) continue;
     const std::string address = other.details.email.empty() ? "" : ", " + harmless(other.details.email) + ",";
     if (agrees(context,
-               describe_person(other) + address + " has the " + one.reason + ". Register that record instead?"))
+               describe_person(other) + address + " has the " + one.reason.text() + ". Register that record instead?"))
       return other;
   }
   return {};
@@ -120,12 +120,12 @@ void set_person(Context& context, const TypedWords& typed) {
   const bool is_guest = !changed.empty() && changed.front().holder == staff::AccountHolder::guest;
   if (unlinks && is_guest) return move_access_to_new_address(context, changed.front().person, put);
   if (is_guest)
-    confirm_or_refuse(context,
-                      harmless(staff::describe_old_access(changed.front())) + ", unless you add --unlink-changed",
-                      "keep that access");
+    confirm_or_refuse(
+        context, harmless(staff::describe_old_access(changed.front()).text()) + ", unless you add --unlink-changed",
+        "keep that access");
   change_person(context, people::PutPeople{{put}}, "changed {}");
   if (!changed.empty())
-    std::cerr << "gavel: " << harmless(staff::describe_old_access(changed.front()));
+    std::cerr << "gavel: " << harmless(staff::describe_old_access(changed.front()).text());
   else if (unlinks && !person.account.empty())
     std::cerr << "gavel: the account stays linked, because --unlink-changed applies only when you replace the verified "
                  "address of an account with a generated name";
@@ -133,7 +133,7 @@ void set_person(Context& context, const TypedWords& typed) {
     return;
   std::cerr << ". To end that account's access, run: gavel person unlink " << person.id
             << (is_guest ? ". Then invite the new address with gavel sale invite\n" : "\n");
-  if (!changed.empty()) std::cerr << "gavel: " << harmless(staff::describe_kept_login(changed.front())) << '\n';
+  if (!changed.empty()) std::cerr << "gavel: " << harmless(staff::describe_kept_login(changed.front()).text()) << '\n';
 }
 
 void show_record(Context& context, const TypedWords& typed) {

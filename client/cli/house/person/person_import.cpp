@@ -52,7 +52,7 @@ void preview_people(Context& context, const office::PeoplePlan& plan, bool regis
         .text("finding", finding_name(line.finding))
         .text("name", details.name.empty() ? details.company : details.name)
         .number("paddle", line.paddle)
-        .text("what", line.words)
+        .text("what", line.words.text())
         .row;
   };
   list_lines(
@@ -69,13 +69,13 @@ bool plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
   for (const staff::ChangedAddress& one : need(staff::plan_changed_addresses(context.cluster(), plan, unlinks))) {
     const bool is_guest = one.holder == staff::AccountHolder::guest;
     if (is_guest && unlinks) {
-      plan.remarks.push_back("the import unlinks the account of " + one.person.details.email + " from person " +
-                             std::to_string(one.person.id) + " (" + office::display_name(one.person) +
-                             "). Afterwards, invite the new address with gavel sale invite");
+      plan.remarks.emplace_back("the import unlinks the account of " + one.person.details.email + " from person " +
+                                std::to_string(one.person.id) + " (" + office::display_name(one.person) +
+                                "). Afterwards, invite the new address with gavel sale invite");
       continue;
     }
-    plan.remarks.push_back(
-        staff::describe_old_access(one) + ". To end it, " +
+    plan.remarks.emplace_back(
+        staff::describe_old_access(one).text() + ". To end it, " +
         (is_guest ? "add --unlink-changed before the new address is saved. Once it is saved, " : "") +
         "run: gavel person unlink " + std::to_string(one.person.id));
     plan.remarks.push_back(staff::describe_kept_login(one));

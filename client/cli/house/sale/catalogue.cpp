@@ -31,7 +31,7 @@ Row lot_finding_row(const office::CatalogueLine& line, Currency currency) {
                 .text("title", line.lot.title)
                 .money_if_any("start", bad ? 0 : line.lot.start_price.minor)
                 .money_if_any("reserve", bad ? 0 : line.lot.reserve)
-                .text("what", line.words)
+                .text("what", line.words.text())
                 .row;
   if (!bad && line.lot.start_price.minor == 0) row.update(SaleRow(currency).money("start", 0).row);
   return row;
@@ -222,7 +222,7 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
     typed_right(option, office::read_field(field, {clears ? "" : typed[option]}, lot, reading));
     any = true;
   }
-  for (const auto& warning : reading.warnings) std::cerr << "gavel: " << harmless(warning) << '\n';
+  for (const auto& warning : reading.warnings) std::cerr << "gavel: " << harmless(warning.text()) << '\n';
   if (adds) typed_right({}, office::complete_new(lot, typed.has("--start")));
   if (!any) fail_with(Exit::usage, "no change was given; for the options, see gavel lot correct --help");
   if (!adds && !typed.has("--reason") && (known->lots[0].has_bids || known->lots[0].view.state != sale::State::planned))

@@ -144,9 +144,9 @@ void list_lines(Context& context, Section section, const office::ColumnPlan& pla
 }
 
 void print_remarks(const office::ColumnPlan& plan) {
-  for (const std::string& remark : plan.remarks) std::cerr << "gavel: " << harmless(remark) << '\n';
+  for (const Phrase& remark : plan.remarks) std::cerr << "gavel: " << harmless(remark.text()) << '\n';
   for (const office::OpenQuestion& question : plan.questions)
-    std::cerr << "gavel: " << harmless(question.problem + "; " + question.remedy) << '\n';
+    std::cerr << "gavel: " << harmless(question.problem.text() + "; " + question.remedy) << '\n';
 }
 
 std::string why_not_imported(const std::string& file, const office::ColumnPlan& plan, std::size_t bad,
@@ -190,7 +190,7 @@ std::string import_summary(const std::vector<const office::PlannedLine*>& lines)
 std::string settle_question(Context& context, const office::OpenQuestion& question, const std::string& prompt,
                             const std::function<Result<std::string>(const std::string& answer)>& apply) {
   constexpr int kAttempts = 5;
-  std::cerr << harmless(question.problem) << '\n';
+  std::cerr << harmless(question.problem.text()) << '\n';
   for (int attempt = 0; attempt < kAttempts; ++attempt) {
     const auto option = apply(sheet::tidied(read_answer(context, harmless(prompt)), ' '));
     if (option) return *option;

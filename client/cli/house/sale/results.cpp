@@ -80,7 +80,7 @@ office::ResultSheet read_typed_results(Context& context, const TypedWords& typed
   }
   if (!results.plan.needs_answers()) return results;
   print_remarks(results.plan);
-  fail_with(Exit::usage, "nothing was imported: " + harmless(results.problem));
+  fail_with(Exit::usage, "nothing was imported: " + harmless(results.problem.text()));
 }
 
 void warn_of_mistyped_prices(OpenedSale& opened, const staff::PlannedResults& plan) {
@@ -115,7 +115,7 @@ void import_sale_results(Context& context, const TypedWords& typed) {
                                .text("status", !one.problem.empty() ? "error"
                                                : one.unchanged      ? "unchanged"
                                                                     : "new")
-                               .text("problem", one.problem)
+                               .text("problem", one.problem.text())
                                .row);
   }
   context.output().list(section);

@@ -80,7 +80,7 @@ std::vector<LotFiles> files_for_lots(const std::filesystem::path& folder, const 
   std::vector<LotFiles> wanted;
   for (const office::LotPictures& lot : match.lots) {
     if (!lot.ambiguous.empty())
-      fail_with(Exit::rejected, harmless("nothing was imported. Lot " + lot.lot + ": " + lot.ambiguous.front()));
+      fail_with(Exit::rejected, harmless("nothing was imported. Lot " + lot.lot + ": " + lot.ambiguous.front().text()));
     if (!lot.files.empty()) wanted.push_back({.lot = lot.lot});
     for (const std::size_t file : lot.files) wanted.back().files.push_back(folder / files.all()[file].path);
   }

@@ -352,7 +352,7 @@ class CsvStatementReader {
   }
 
   Result<void> read_row(const sheet::SheetRow& row, const HouseFacts& house) {
-    if (!row.fault.empty()) return fail(row.fault);
+    if (row.fault) return fail(*row.fault);
     const std::string_view date = layout_.cell(row, Field::date);
     const auto day = parse_day(date, date_order_);
     const bool has_amount =

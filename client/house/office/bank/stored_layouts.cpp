@@ -136,9 +136,9 @@ class LayoutFinder {
     if (file.problem.empty() && !confirmed) file.problem = confirmed.error().message;
     if (!file.problem.empty()) return file;
     if (!has_answers(stored) && file.may_be_in_cents)
-      file.remarks.emplace_back(
-          "no amount has decimals. If this bank writes cents, choose that in the import options, or use --decimal "
-          "cents");
+      file.remarks.push_back(
+          std::string("no amount has decimals. If this bank writes cents, choose that in the import options") +
+          (options.encoding_input == unicode::EncodingInput::form ? "" : ", or use --decimal cents"));
 
     BankLayout& next = file.next_layout.emplace(stored.id == 0 ? outline : stored);
     if (options.encoding != stored.encoding) next.headers = outline.headers;

@@ -6,7 +6,7 @@
 #include "client/house/office/bank/readers.hpp"
 #include "client/house/office/bank/values.hpp"
 #include "client/house/sheet/cancellation.hpp"
-#include "client/house/sheet/number_format.hpp"
+#include "client/house/sheet/table.hpp"
 #include "client/house/sheet/zipped_xml.hpp"
 #include "common/text/text.hpp"
 
@@ -26,7 +26,7 @@ class WorkbookEpoch final : public sheet::XmlHandler {
 
 std::string text_of_cell(const sheet::Cell& cell, Day epoch) {
   if (!cell.is_number) return cell.text;
-  if (cell.fault == sheet::kTurnedIntoDate) {
+  if (cell.fault == sheet::CellFault::turned_into_date) {
     std::uint16_t days = 0;
     std::from_chars(cell.text.data(), cell.text.data() + cell.text.size(), days);
     return days == 0 ? "" : print_day(epoch + days);

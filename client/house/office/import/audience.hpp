@@ -2,15 +2,17 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 #include <string_view>
+
+#include "common/base/phrase.hpp"
 
 namespace gavel::office {
 
 enum class Audience : std::uint8_t { command_line, back_office };
 
-inline std::string advice_for(Audience audience, std::string_view command_line, std::string_view back_office) {
-  return std::string(audience == Audience::command_line ? command_line : back_office);
+/// Only the back office translates.
+inline Phrase advice_for(Audience audience, std::string_view command_line, const Phrase& back_office) {
+  return audience == Audience::command_line ? Phrase(command_line) : back_office;
 }
 
 }  // namespace gavel::office

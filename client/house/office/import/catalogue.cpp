@@ -24,10 +24,6 @@ namespace {
 constexpr const char* kDigits = "0123456789";
 using QuestionKind = OpenQuestion::Kind;
 
-void add_to_list(std::string& list, std::string_view word, const char* between = ", ") {
-  list.append(list.empty() ? "" : between).append(word);
-}
-
 std::string text_at(const SheetRow& line, const ImportColumn* column) {
   return column && column->index < line.cells.size() ? tidied(line.cells.at(column->index).text, ' ') : "";
 }
@@ -47,8 +43,7 @@ bool is_placeholder(const std::string& text) {
 }
 
 tl::unexpected<Error> too_many_lots() {
-  return fail(ErrorCode::too_large,
-              "a sale can have at most " + std::to_string(sale::kMaxLots) + " lots; split the file");
+  return fail(ErrorCode::too_large, phrase("a sale can have at most {0} lots; split the file", sale::kMaxLots));
 }
 
 /// The amounts that a row of totals adds up.
@@ -113,9 +108,9 @@ class CatalogueReader {
     std::size_t unfilled = 0;
     for (; !body_.empty() && is_unfilled(body_.back(), true); body_ = body_.first(body_.size() - 1)) ++unfilled;
     if (file_.join_rows && file_.number_from)
-      return fail("a mixed lot is found by its number, so " +
-                  advice_for(file_.audience, "--join-rows cannot be used with --number-from",
-                             "you cannot both join rows and number the lots"));
+      return fail(phrase("a mixed lot is found by its number, so {0}",
+                         advice_for(file_.audience, "--join-rows cannot be used with --number-from",
+                                    phrase("you cannot both join rows and number the lots"))));
     if (file_.join_rows && lot_) find_mixed_lots();
     for (const SheetRow& line : body_) {
       sheet::stop_if_cancelled();
@@ -126,15 +121,16 @@ class CatalogueReader {
       else
         take(line);
     }
-    if (out_.lines.empty()) return fail("there are no lots below the header row");
+    if (out_.lines.empty()) return fail(phrase("there are no lots below the header row"));
     pictures_.assign(catalogue_, out_);
     if (unfilled > 0)
-      out_.remarks.push_back("skipped " + std::to_string(unfilled) + (unfilled == 1 ? " line" : " lines") +
-                             " without lot data");
+      out_.remarks.push_back(unfilled == 1 ? phrase("skipped 1 line without lot data")
+                                           : phrase("skipped {0} lines without lot data", unfilled));
     if (present_.size() + out_.count(Finding::added) > sale::kMaxLots) return too_many_lots();
     if (donated_ > 0)
-      out_.remarks.push_back(out_.column_for("donor")->label() + " makes " + std::to_string(donated_) +
-                             (donated_ == 1 ? " new lot" : " new lots") + " donated, so the house keeps the proceeds");
+      out_.remarks.push_back(phrase("{0} makes {1} donated, so the house keeps the proceeds",
+                                    out_.column_for("donor")->label(),
+                                    donated_ == 1 ? phrase("1 new lot") : phrase("{0} new lots", donated_)));
     add_questions();
     return std::move(out_);
   }
@@ -147,8 +143,8 @@ class CatalogueReader {
       if (!column.field) continue;
       const auto one = parse_money("1 " + column.unit, reading_.currency);
       if (!one || one->currency != reading_.currency)
-        return fail("the sale is in " + std::string(reading_.currency.code()) + ", but " + column.label() +
-                    " is in another currency; convert the amounts, or " + out_.how_to_choose(column));
+        return fail(phrase("the sale is in {0}, but {1} is in another currency; convert the amounts, or {2}",
+                           reading_.currency.code(), column.label(), out_.how_to_choose(column)));
     }
     out_.note_unused_columns();
     out_.note_struck_rows();
@@ -175,20 +171,22 @@ class CatalogueReader {
 
   void add_questions() {
     if (!has_titles() && (lacks_title_ || !has_numbers()))
-      out_.ask_for_column(QuestionKind::no_title, "no column has the titles", "title", kWords);
+      out_.ask_for_column(QuestionKind::no_title, phrase("no column has the titles"), "title", kWords);
     if (!has_numbers()) {
-      out_.ask_for_column(QuestionKind::no_lot_numbers, "no column has the lot numbers", "lot", kNumbers | kCodes);
+      out_.ask_for_column(QuestionKind::no_lot_numbers, phrase("no column has the lot numbers"), "lot",
+                          kNumbers | kCodes);
       out_.questions.back().remedy +=
           ", or number the lots in order with --number-from " + std::to_string(out_.next_free_number);
     }
     if (reading_.needs_decimal_mark)
       out_.questions.push_back({QuestionKind::decimal_mark,
-                                "the file does not show whether its decimal mark is a point or a comma",
+                                phrase("the file does not show whether its decimal mark is a point or a comma"),
                                 "use --decimal point or --decimal comma"});
     if (without_start_ > 0 && (!file_.skip_bad || out_.count(Finding::bad) == out_.lines.size()))
       out_.questions.push_back({QuestionKind::no_start_price,
-                                std::to_string(without_start_) + (without_start_ == 1 ? " lot has" : " lots have") +
-                                    " no start price and no estimate",
+                                without_start_ == 1
+                                    ? phrase("1 lot has no start price and no estimate")
+                                    : phrase("{0} lots have no start price and no estimate", without_start_),
                                 "set one with --default-start AMOUNT"});
   }
 
@@ -196,7 +194,7 @@ class CatalogueReader {
 
   /// A row of a template. Below the last lot, it can also have a lot number that was filled in ahead.
   bool is_unfilled(const SheetRow& line, bool is_last) const {
-    if (!line.fault.empty() || !has_titles()) return false;
+    if (line.fault || !has_titles()) return false;
     const std::string number = text_at(line, lot_);
     const bool is_whole = !table_.name.empty() || line.cells.size() == header_.cells.size();
     if (!number.empty() && (!is_last || !is_whole || number.find_first_not_of(kDigits) != std::string::npos ||
@@ -278,15 +276,15 @@ class CatalogueReader {
   CatalogueLine read_rows_from(const SheetRow& line) {
     const auto rows = rows_of_lot_.find(line.number);
     if (rows == rows_of_lot_.end()) return read_line(line);
-    std::string numbers;
-    for (const SheetRow* row : rows->second) add_to_list(numbers, std::to_string(row->number));
-    out_.remarks.push_back("lines " + numbers + " are joined into one lot");
+    Phrase numbers;
+    for (const SheetRow* row : rows->second) numbers.append(Phrase(row->number), ", ");
+    out_.remarks.push_back(phrase("lines {0} are joined into one lot", numbers));
     const MixedLot mixed = join_mixed_lot(rows->second, out_);
     return read_line(mixed.row, mixed.contents);
   }
 
   /// What marks the row as withdrawn, with the remedy. Empty if nothing does.
-  std::string withdrawal_mark(const SheetRow& line, const std::string& number) const {
+  Phrase withdrawal_mark(const SheetRow& line, const std::string& number) const {
     for (const ImportColumn& column : out_.columns) {
       if (column.field || column.ignored || describes_object(column)) continue;
       const std::string text = text_at(line, &column);
@@ -299,13 +297,14 @@ class CatalogueReader {
           (!text.empty() && parse_yes_no(text).value_or(false) && says_withdrawn(column.header)) ||
           (is_among(bare_word(text), "cancelled canceled void deleted removed storniert") &&
            has_word(column.header, "status")))
-        return column.label() + " has " + gavel::quoted(text) + "; skip the row, or to offer the lot, " +
-               out_.how_to_choose(column);
+        return phrase("{0} has {1}; skip the row, or to offer the lot, {2}", column.label(), gavel::quoted(text),
+                      out_.how_to_choose(column));
     }
     // A note such as "Withdrawn: lot 2" names its lots, and starts no section.
     const auto list = heading_.find_first_of(kDigits, std::min(heading_.find(": lot"), heading_.find(": Lot")));
     if (list != std::string::npos && lists_only_other_lots(heading_.substr(list), number)) return {};
-    return says_withdrawn(heading_) ? "the row is below " + gavel::quoted(heading_) + "; move or skip the row" : "";
+    return says_withdrawn(heading_) ? phrase("the row is below {0}; move or skip the row", gavel::quoted(heading_))
+                                    : Phrase();
   }
 
   /// False for anything but plain numbers, because a range such as "2 to 9" may include the lot.
@@ -324,20 +323,19 @@ class CatalogueReader {
     const auto stored = present_.find(sale::lot_key(read.lot.number));
     const bool is_new = stored == present_.end();
     if (read.finding == Finding::bad || (!is_new && stored->second->view.state == sale::State::withdrawn)) return;
-    const std::string mark = withdrawal_mark(line, read.lot.number);
+    const Phrase mark = withdrawal_mark(line, read.lot.number);
     if (is_new && !mark.empty()) {
       read.finding = Finding::bad;
-      read.words = "the lot may be withdrawn, because " + mark;
+      read.words = phrase("the lot may be withdrawn, because {0}", mark);
     } else if (!mark.empty() || says_withdrawn(read.lot.title) || says_withdrawn(read.lot.description)) {
-      reading_.warnings.emplace_back(
-          "the row is marked as withdrawn, but an import withdraws no lot; withdraw it in the sale");
+      reading_.warnings.push_back(
+          phrase("the row is marked as withdrawn, but an import withdraws no lot; withdraw it in the sale"));
     }
   }
 
   void take(const SheetRow& line) {
-    const std::string where = "line " + std::to_string(line.number);
-    if (line.fault.empty() && is_no_lot(line)) {
-      out_.remarks.push_back(where + " is a heading, a total or a note, and is skipped");
+    if (!line.fault && is_no_lot(line)) {
+      out_.remarks.push_back(phrase("line {0} is a heading, a total or a note, and is skipped", line.number));
       section_ = {};
       if (const auto filled = line.cells.filled(); filled.size() == 1)
         heading_ = tidied(std::string(line.cells.text(filled.front())), ' ');
@@ -348,8 +346,7 @@ class CatalogueReader {
     check_withdrawal(line, read);
     all_.add(read.lot);
     section_.add(read.lot);
-    for (const std::string& warning : std::exchange(reading_.warnings, {}))
-      out_.remarks.push_back(where + ": " += warning);
+    for (const Phrase& warning : std::exchange(reading_.warnings, {})) out_.note_line(line.number, warning);
   }
 
   bool has_needless_decimals(const std::string& number) const {
@@ -364,26 +361,29 @@ class CatalogueReader {
       if (sale::is_lot_number(read_lot_label(shown).number))
         text = shown;
       else
-        reading_.warnings.push_back("the lot number is displayed as " + gavel::quoted(shown) + " but imported as " +
-                                    text);
+        reading_.warnings.push_back(
+            phrase("the lot number is displayed as {0} but imported as {1}", gavel::quoted(shown), text));
     }
     return with_lot_suffix(read_lot_label(text), text_at(line, out_.column_for("lot_suffix")));
   }
 
-  std::string check_number(const SheetRow& line, const std::string& number) {
-    if (number.empty()) return "the lot number is missing";
+  Phrase check_number(const SheetRow& line, const std::string& number) {
+    if (number.empty()) return phrase("the lot number is missing");
     if (lot_) {
-      if (number == lot_->header) return "this is a second header with different columns; import each part separately";
-      if (!line.cells.at(lot_->index).fault.empty()) return "lot number: " + line.cells.at(lot_->index).fault;
+      if (number == lot_->header)
+        return phrase("this is a second header with different columns; import each part separately");
+      if (const Cell cell = line.cells.at(lot_->index); cell.has_fault())
+        return phrase("lot number: {0}", cell.problem());
       if (table_.name.empty() && looks_like_date(number))
-        return "a spreadsheet turned the lot number into a date; format the column as text and retype it";
+        return phrase("a spreadsheet turned the lot number into a date; format the column as text and retype it");
       if (have_decimals_ && has_needless_decimals(number))
-        return "the lot numbers end in .0, which a program probably added; format the column as text and save again";
+        return phrase(
+            "the lot numbers end in .0, which a program probably added; format the column as text and save again");
     }
     const auto [first, is_first] = seen_.try_emplace(sale::lot_key(number), line.number);
-    return is_first ? ""
-                    : "line " + std::to_string(first->second) + " has the same lot number; for a mixed lot, " +
-                          advice_for(file_.audience, "use --join-rows", "join the rows in the import options");
+    if (is_first) return {};
+    return phrase("line {0} has the same lot number; for a mixed lot, {1}", first->second,
+                  advice_for(file_.audience, "use --join-rows", phrase("join the rows in the import options")));
   }
 
   Result<void> read_cell(const SheetRow& line, const ImportColumn& column, sale::LotTerms& lot) {
@@ -398,7 +398,7 @@ class CatalogueReader {
     auto read = read_field(*column.field, cell, lot, reading_);
     // Platforms export the names of pictures that they keep themselves, so a recognized column is no promise of files.
     if (!read && read.error().code == ErrorCode::not_found && column.match == Match::words) {
-      reading_.warnings.push_back(read.error().message + "; the picture is skipped");
+      reading_.warnings.push_back(phrase("{0}; the picture is skipped", read.error()));
       return {};
     }
     return read;
@@ -414,9 +414,9 @@ class CatalogueReader {
   Result<void> read_photos(const SheetRow& line, const ImportColumn& column, CatalogueLine& out) {
     const std::string text = tidied(line.cells.at(column.index).text, '\n');
     if (text == "-" && &column != out_.column_for("picture")) return {};
-    if (text == "-" || text.find("://") != std::string::npos || !line.cells.at(column.index).fault.empty()) {
+    if (text == "-" || text.find("://") != std::string::npos || line.cells.at(column.index).has_fault()) {
       if (!std::exchange(out.sets_picture, true)) return read_cell(line, column, out.lot);
-      reading_.warnings.push_back("a lot can have only one picture URL, so " + column.label() + " is skipped");
+      reading_.warnings.push_back(phrase("a lot can have only one picture URL, so {0} is skipped", column.label()));
       return {};
     }
     const auto stored = present_.find(sale::lot_key(out.lot.number));
@@ -425,9 +425,9 @@ class CatalogueReader {
   }
 
   /// Reads the cells into `out.lot` and their errors into `out.words`. Returns the names of the fields that changed.
-  std::string read_cells(const SheetRow& line, CatalogueLine& out) {
+  Phrase read_cells(const SheetRow& line, CatalogueLine& out) {
     const bool no_buy_now = parse_yes_no(text_at(line, out_.column_for("no_buy_now"))).value_or(false);
-    std::string changed;
+    Phrase changed;
     for (const ImportColumn& column : out_.columns) {
       if (!column.field || column.field->key.starts_with("lot") || text_at(line, &column).empty()) continue;
       if (no_buy_now && column.field->key == "buy_now") continue;
@@ -435,11 +435,10 @@ class CatalogueReader {
       const sale::LotTerms so_far = out.lot;
       const bool lists_photos = column.field->type == FieldType::picture && file_.list_pictures;
       if (auto read = lists_photos ? read_photos(line, column, out) : read_cell(line, column, out.lot); !read)
-        add_to_list(out.words, (column.header.empty() ? column.label() : column.header) + ": " + read.error().message,
-                    "; ");
+        out.words.append(phrase("{0}: {1}", column.bare_label(), read.error()));
       if (out.lot.seller != so_far.seller && is_name_of_seller(out.lot.seller, so_far.seller))
         out.lot.seller = so_far.seller;
-      if (out.lot != so_far) add_to_list(changed, column.field->key);
+      if (out.lot != so_far) changed.append(Phrase::field(column.field->key), ", ");
     }
     return changed;
   }
@@ -485,13 +484,13 @@ class CatalogueReader {
                catalogue_, [&](const sale::LotEntry& lot) { return lot.terms.description == before.description; }) == 1;
   }
 
-  std::string replacement_refusal(const sale::LotTerms& before) const {
-    return "the row would replace " + gavel::quoted(before.title) + " with a different lot; " +
-           (file_.number_from
-                ? "to add lots, " + advice_for(file_.audience, "use --number-from ", "number them from ") +
-                      std::to_string(out_.next_free_number)
-                : "check the lot number") +
-           advice_for(file_.audience, ", or use --replace", ", or allow this in the import options");
+  Phrase replacement_refusal(const sale::LotTerms& before) const {
+    const std::string next = std::to_string(out_.next_free_number);
+    return phrase("the row would replace {0} with a different lot; {1}, or {2}", gavel::quoted(before.title),
+                  file_.number_from ? advice_for(file_.audience, "to add lots, use --number-from " + next,
+                                                 phrase("to add lots, number them from {0}", next))
+                                    : phrase("check the lot number"),
+                  advice_for(file_.audience, "use --replace", phrase("allow this in the import options")));
   }
 
   /// `contents` is the description of a mixed lot.
@@ -508,21 +507,22 @@ class CatalogueReader {
     const auto known = present_.find(sale::lot_key(out.lot.number));
     const sale::LotEntry* before = known == present_.end() ? nullptr : known->second;
     if (before) out.lot = before->terms;
-    std::string changed = read_cells(line, out);
+    Phrase changed = read_cells(line, out);
     if (!contents.empty()) {
       if (auto read = read_field(*find_field("description"), {contents}, out.lot, reading_); !read)
-        add_to_list(out.words, read.error().message, "; ");
-      if (before && out.lot.description != before->terms.description) add_to_list(changed, "description");
+        out.words.append(Phrase(read.error()));
+      if (before && out.lot.description != before->terms.description)
+        changed.append(Phrase::field("description"), ", ");
     }
     if (!out.words.empty()) return before ? out : refused_new_lot(line, out);
     if (before && out.lot.billing.ownership == sale::Ownership::consigned && has_value(line, "donor") &&
         is_donated(line))
-      reading_.warnings.emplace_back(
-          "the lot stays consigned, so its donor would be paid out; to change that, add a column 'ownership' with the "
-          "value 'donated'");
+      reading_.warnings.push_back(
+          phrase("the lot stays consigned, so its donor would be paid out; to change that, add a column 'ownership' "
+                 "with the value 'donated'"));
     if (!label.marks.empty() && out.lot.marks != label.marks && text_at(line, out_.column_for("marks")).empty()) {
       out.lot.marks = label.marks;
-      add_to_list(changed, "marks");
+      changed.append(Phrase::field("marks"), ", ");
     }
     if (before) out.changes = changes_to_lot(before->terms, out.lot);
     out.replaces = before && is_another_lot(before->terms, out.lot, title_ != nullptr, catalogue_) &&
@@ -536,7 +536,7 @@ class CatalogueReader {
                         : complete(line, out.lot);
     if (sound) sound = sale::check_lot(out.lot, sale_);
     if (sound && out.replaces && !file_.replace) sound = fail(replacement_refusal(before->terms));
-    out.words = !sound ? sound.error().message : before ? changed : "";
+    out.words = !sound ? Phrase(sound.error()) : before ? changed : Phrase();
     if (sound) out.finding = !before ? Finding::added : out.lot == before->terms ? Finding::same : Finding::changed;
     return out;
   }

@@ -41,14 +41,16 @@ Result<Sheet> choose_sheet(const CatalogueFile& file, const Vocabulary& vocabula
   }
   if (file.sheet.empty() && !file.no_header) chosen = likely_sheets(*sheets, file.choices, vocabulary);
   if (chosen.size() > 1 || (chosen.empty() && !file.sheet.empty()))
-    return fail("the workbook has the sheets " + names + "; choose one " +
-                advice_for(file.audience, "with --sheet", "in the import options"));
+    return fail(
+        phrase("the workbook has the sheets {0}; {1}", names,
+               advice_for(file.audience, "choose one with --sheet", phrase("choose one in the import options"))));
   if (chosen.empty()) {
     const auto too_large = std::ranges::find_if(*sheets, [](const Sheet& one) { return !one.fault.empty(); });
     return too_large == sheets->end() ? Sheet() : std::move(*too_large);
   }
   Sheet& table = *chosen.front();
-  if (sheets->size() > 1) table.remarks.push_back("reading only sheet " + gavel::quoted(table.name) + " of " + names);
+  if (sheets->size() > 1)
+    table.remarks.push_back(phrase("reading only sheet {0} of {1}", gavel::quoted(table.name), names));
   return std::move(table);
 }
 
@@ -86,10 +88,10 @@ char separator_of(const std::string& text, const CatalogueFile& file, const Voca
 Result<Sheet> table_as_saved(const CatalogueFile& file, const Vocabulary& vocabulary) {
   if (file.bytes.starts_with("PK\x03\x04")) return choose_sheet(file, vocabulary);
   if (file.bytes.starts_with("\xd0\xcf\x11\xe0"))
-    return fail("the file is an old xls workbook or has a password; save it as xlsx or CSV without a password");
+    return fail(phrase("the file is an old xls workbook or has a password; save it as xlsx or CSV without a password"));
   if (!file.sheet.empty())
-    return fail(advice_for(file.audience, "--sheet", "a sheet name") +
-                " applies only to xlsx and ods workbooks, and this file is not one");
+    return fail(phrase("{0} applies only to xlsx and ods workbooks, and this file is not one",
+                       advice_for(file.audience, "--sheet", phrase("a sheet name"))));
   const auto text = unicode::decode_text(
       file.bytes, file.encoding,
       file.audience == Audience::command_line ? unicode::EncodingInput::option : unicode::EncodingInput::form);
@@ -97,7 +99,7 @@ Result<Sheet> table_as_saved(const CatalogueFile& file, const Vocabulary& vocabu
   Sheet table = sheet::read_csv(*text, separator_of(*text, file, vocabulary));
   if (text->find("Ã¤") != std::string::npos || text->find("Ã¼") != std::string::npos ||
       text->find("Ã©") != std::string::npos || text->find("\ufffd") != std::string::npos)
-    table.remarks.emplace_back("some letters were already garbled when the file was saved; check the titles");
+    table.remarks.push_back(phrase("some letters were already garbled when the file was saved; check the titles"));
   return table;
 }
 
@@ -125,10 +127,10 @@ Result<ColumnPlan> columns_in(const CatalogueFile& file, const Vocabulary& vocab
   } else if (header.evidence == HeaderRow::Evidence::none) {
     std::string mappings;
     for (const std::string& field : split_at(vocabulary.usual_fields, " ")) mappings += " --map N=" + field;
-    return fail("no header row was found; add a first row that names the columns, or " +
-                advice_for(file.audience,
-                           "use --no-header" + mappings + ", where each N is the position of that column",
-                           "say in the import options that the file has none"));
+    return fail(
+        phrase("no header row was found; add a first row that names the columns, or {0}",
+               advice_for(file.audience, "use --no-header" + mappings + ", where each N is the position of that column",
+                          phrase("say in the import options that the file has none"))));
   }
   auto plan =
       plan_columns(*std::move(table), header, file.choices, file.list_pictures != nullptr, vocabulary, file.audience);

@@ -58,9 +58,9 @@ bool has_picture_named(const sale::LotEntry* lot, const std::string& name) {
   return PictureFiles(std::move(stored)).has(name);
 }
 
-void refuse_line(CatalogueLine& line, const std::string& why) {
-  if (line.finding != Finding::bad) line.words.clear();
-  line.words.append(line.words.empty() ? "" : "; ").append(why);
+void refuse_line(CatalogueLine& line, const Phrase& why) {
+  if (line.finding != Finding::bad) line.words = {};
+  line.words.append(why);
   line.finding = Finding::bad;
 }
 
@@ -127,13 +127,13 @@ bool CataloguePictures::report_missing(const LotPictures& found, bool has_named_
     }
     lacks_file = true;
     if (file_.without_pictures) continue;
-    const std::string missing = "cannot find the picture " + named.path;
+    const Phrase missing = phrase("cannot find the picture {0}", named.path);
     const ImportColumn& column = *named.column;
     // Platforms export the names of pictures that they keep themselves, under headers such as "ImageFile.1".
     if (column.match == Match::words && !has_named_files)
-      plan.remarks.push_back("line " + std::to_string(line.number) + ": " + missing + "; the picture is skipped");
+      plan.note_line(line.number, phrase("{0}; the picture is skipped", missing));
     else
-      refuse_line(line, (column.header.empty() ? column.label() : column.header) + ": " + missing);
+      refuse_line(line, phrase("{0}: {1}", column.bare_label(), missing));
     plan.lacks_pictures = plan.lacks_pictures || line.finding == Finding::bad;
   }
   return lacks_file;
@@ -151,7 +151,7 @@ void CataloguePictures::assign(std::span<const sale::LotEntry> present, Comparis
     const std::vector<std::string>& paths = claims[i].paths;
     const bool has_names = !line.photos.empty();
     const bool lacks_file = has_names && report_missing(found, has_named_files, line, plan);
-    for (const std::string& why : found.ambiguous) refuse_line(line, why);
+    for (const Phrase& why : found.ambiguous) refuse_line(line, why);
     if (line.finding == Finding::bad) continue;
     line.files = found.files;
     // An exported catalogue only repeats the names of a lot's photographs, without their folders.

@@ -19,7 +19,7 @@ using sale::LotTerms;
 
 template <class T>
 Result<void> assign(T& field, Result<T> value) {
-  if (!value) return fail(value.error().message);
+  if (!value) return fail(value.error());
   field = *std::move(value);
   return {};
 }
@@ -46,7 +46,7 @@ std::string digits_of_amount(const Cell& cell, Reading& reading) {
   std::string exact = without_last_zeros(cell.text);
   std::string rounded = without_last_zeros(cell.rounded);
   if (fits(exact) || rounded.empty() || !fits(rounded)) return exact;
-  reading.warnings.push_back(exact + " is rounded to " + rounded + ", as the spreadsheet displays it");
+  reading.warnings.push_back(phrase("{0} is rounded to {1}, as the spreadsheet displays it", exact, rounded));
   return rounded;
 }
 
@@ -54,7 +54,7 @@ Result<sale::Amount> amount_in(const Cell& cell, Reading& reading) {
   if (cell.text.empty() || bare_word(cell.text) == "ol") return 0;  // ohne Limit
   std::string text = cell.is_number ? digits_of_amount(cell, reading) : cell.text;
   if (text.find("E+") != std::string::npos || text.find("e+") != std::string::npos)
-    return fail(gavel::quoted(text) + " has an exponent and may be rounded; format the column as a number");
+    return fail(phrase("{0} has an exponent and may be rounded; format the column as a number", gavel::quoted(text)));
   const auto places = static_cast<std::size_t>(reading.currency.exponent());
   const auto mark = text.find_first_of(".,", text.find_first_of("0123456789"));
   bool is_ambiguous = false;
@@ -62,7 +62,7 @@ Result<sale::Amount> amount_in(const Cell& cell, Reading& reading) {
     const auto digits = digits_after(text, mark);
     const char decimal_mark = cell.is_number ? '.' : reading.decimal_mark;
     if (text[mark] == decimal_mark && digits > places)
-      return fail(gavel::quoted(text) + " has more decimals than " + std::string(reading.currency.code()) + " allows");
+      return fail(phrase("{0} has more decimals than {1} allows", gavel::quoted(text), reading.currency.code()));
     if (text[mark] == decimal_mark) {
       text[mark] = '.';
       if (digits == 3) text.insert(mark + 1 + digits, places - digits, '0');  // 1.2340 cannot be taken for thousands
@@ -74,13 +74,12 @@ Result<sale::Amount> amount_in(const Cell& cell, Reading& reading) {
   }
   const auto money = parse_money(text + " " + cell.unit, reading.currency);
   reading.needs_decimal_mark = reading.needs_decimal_mark || (!money && is_ambiguous);
-  if (!money) return fail(money.error().message);
+  if (!money) return fail(money.error());
   if (money->currency != reading.currency)
-    return fail("the sale is in " + std::string(reading.currency.code()) + ", not in " +
-                std::string(money->currency.code()));
+    return fail(phrase("the sale is in {0}, not in {1}", reading.currency.code(), money->currency.code()));
   sale::Amount whole = 0;
   if (__builtin_mul_overflow(money->minor, reading.pieces, &whole))
-    return fail(gavel::quoted(text) + " times the quantity is too large");
+    return fail(phrase("{0} times the quantity is too large", gavel::quoted(text)));
   return whole;
 }
 
@@ -112,15 +111,15 @@ Result<void> read_estimate(const Cell& cell, LotTerms& lot, Reading& reading) {
   if (lot.estimate_high / 10 <= lot.estimate_low) return {};
   // The trade writes 800-1200 as "8-1200" or "8/1200". In "5-100" no hundreds can be missing.
   if (lot.estimate_high / 100 > lot.estimate_low || cell.text.find('/') != std::string::npos)
-    return fail(gavel::quoted(cell.text) + " looks shortened; write both amounts in full");
-  reading.warnings.push_back("the estimate " + gavel::quoted(cell.text) +
-                             " is unusually wide; check that it is not shortened");
+    return fail(phrase("{0} looks shortened; write both amounts in full", gavel::quoted(cell.text)));
+  reading.warnings.push_back(
+      phrase("the estimate {0} is unusually wide; check that it is not shortened", gavel::quoted(cell.text)));
   return {};
 }
 
 Result<void> read_no_buy_now(const Cell& cell, LotTerms& lot) {
   const auto excluded = parse_yes_no(cell.text);
-  if (!excluded) return fail(excluded.error().message);
+  if (!excluded) return fail(excluded.error());
   if (*excluded) lot.buy_now = 0;
   return {};
 }
@@ -131,14 +130,14 @@ Result<void> read_quantity(const Cell& cell, LotTerms& lot) {
   const std::string_view rest = read.ptr;
   if (read.ec == std::errc() && (rest.empty() || rest == ".0" || rest == ".00" || rest == ",0" || rest == ",00"))
     return {};
-  return fail(gavel::quoted(text) + " is not a whole number; write it like 12");
+  return fail(phrase("{0} is not a whole number; write it like 12", gavel::quoted(text)));
 }
 
 Result<void> read_live(const Cell& cell, LotTerms& lot, Reading& reading) {
   std::optional<bool> is_live = live_or_timed(cell.text);
   if (const auto answer = parse_yes_no(cell.text); answer && !is_live) is_live = *answer;
   if (!is_live)
-    reading.warnings.push_back(gavel::quoted(cell.text) + " is neither live nor silent, so it is ignored");
+    reading.warnings.push_back(phrase("{0} is neither live nor silent, so it is ignored", gavel::quoted(cell.text)));
   else if (*is_live || lot.live)
     lot.live = is_live;
   return {};
@@ -150,7 +149,7 @@ Result<void> read_kind(const Cell& cell, LotTerms& lot, Reading& reading) {
   const std::string word = cell.text.empty() ? "english" : bare_word(cell.text);
   for (std::uint8_t i = 0; is_known(sale::Kind{i}); ++i)
     if (word == sale::kKindNames[i] || word == kGerman[i]) return assign<sale::Kind>(lot.kind, sale::Kind{i});
-  return fail(gavel::quoted(cell.text) + " is not a kind of auction; use english, dutch, sealed or vickrey");
+  return fail(phrase("{0} is not a kind of auction; use english, dutch, sealed or vickrey", gavel::quoted(cell.text)));
 }
 
 Result<void> read_taxed(const Cell& cell, LotTerms& lot) {
@@ -160,7 +159,7 @@ Result<void> read_taxed(const Cell& cell, LotTerms& lot) {
   else if (word == "both" || word == "beides" || word.starts_with("regel"))
     lot.taxed = sale::Taxed::both;
   else
-    return fail(gavel::quoted(cell.text) + " is not a tax basis; use premium or both");
+    return fail(phrase("{0} is not a tax basis; use premium or both", gavel::quoted(cell.text)));
   return {};
 }
 
@@ -169,10 +168,11 @@ Result<void> read_bands(const Cell& cell, std::optional<sale::Bands>& bands, con
   bands.reset();
   if (cell.text.empty()) return {};
   auto read = parse_bands(cell.is_number ? without_last_zeros(cell.text) : cell.text, reading.currency);
-  if (!read) return fail(read.error().message);
+  if (!read) return fail(read.error());
   const sale::Rate rate = read->size() == 1 ? read->front().rate : 0;
   if (rate > 0 && rate < sale::kWhole / 100 && cell.text.find('%') == std::string::npos)
-    return fail(gavel::quoted(cell.text) + " may be a fraction or a percentage; write it as text, such as 25% or 0.5%");
+    return fail(phrase("{0} may be a fraction or a percentage; write it as text, such as 25% or 0.5%",
+                       gavel::quoted(cell.text)));
   bands = *std::move(read);
   return {};
 }
@@ -186,7 +186,7 @@ Result<void> read_ownership(const Cell& cell, LotTerms& lot) {
   else if (is_among(word, "donated donation spende gespendet"))
     lot.billing.ownership = sale::Ownership::donated;
   else
-    return fail(gavel::quoted(cell.text) + " is not a kind of ownership; use consigned, own or donated");
+    return fail(phrase("{0} is not a kind of ownership; use consigned, own or donated", gavel::quoted(cell.text)));
   return {};
 }
 
@@ -199,7 +199,8 @@ Result<void> read_resale_right(const Cell& cell, LotTerms& lot) {
   else if (word == "none" || !parse_yes_no(cell.text).value_or(true))
     lot.billing.resale_right = sale::ResaleRight::none;
   else
-    return fail(gavel::quoted(cell.text) + " does not say who pays the resale royalty; use buyer, seller or none");
+    return fail(
+        phrase("{0} does not say who pays the resale royalty; use buyer, seller or none", gavel::quoted(cell.text)));
   return {};
 }
 
@@ -209,7 +210,7 @@ Result<void> read_steps(const Cell& cell, LotTerms& lot, Reading& reading) {
         return word.find_first_of("0123456789") != std::string::npos;
       }) == 1) {
     const auto step = amount_in(cell, reading);
-    if (!step) return fail(step.error().message);
+    if (!step) return fail(step.error());
     lot.steps = *step == 0 ? sale::Steps() : sale::Steps{{0, *step}};
     return {};
   }
@@ -239,13 +240,13 @@ Result<void> read_picture(std::string path, LotTerms& lot, Reading& reading) {
   if (path.empty() || path.find("://") != std::string::npos) {
     lot.picture = first_url_in(path);
     if (lot.picture != path)
-      reading.warnings.emplace_back("a lot can have only one picture URL, so the first one is used");
+      reading.warnings.push_back(phrase("a lot can have only one picture URL, so the first one is used"));
     lot.picture_hash.clear();
     return {};
   }
   std::ranges::replace(path, '\\', '/');
   if (path.substr(path.rfind('/') + 1) == lot.picture) return {};
-  return fail(ErrorCode::not_found, "cannot find the picture " + path);
+  return fail(ErrorCode::not_found, phrase("cannot find the picture {0}", path));
 }
 
 /// "a 100:b" as prices with what counts from each on.
@@ -258,10 +259,10 @@ Result<std::vector<Entry>> parse_by_price(std::string text, Currency currency, P
   for (std::string word; words >> word;) {
     const auto colon = word.find(':');
     if (colon != word.rfind(':') || word.find(',') < (colon == std::string::npos ? 0 : colon))
-      return fail("separate the rows with spaces, such as \"5 100:10 1000:50\"");
+      return fail(phrase("separate the rows with spaces, such as \"5 100:10 1000:50\""));
     const auto from = typed_amount(colon == std::string::npos ? "" : word.substr(0, colon), currency);
     const auto value = parse(word.substr(colon + 1));
-    if (!from || !value) return fail(from ? value.error().message : from.error().message);
+    if (!from || !value) return fail(from ? value.error() : from.error());
     all.push_back({*from, *value});
   }
   return all;
@@ -270,7 +271,7 @@ Result<std::vector<Entry>> parse_by_price(std::string text, Currency currency, P
 }  // namespace
 
 Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading& reading) {
-  if (!cell.fault.empty()) return fail(cell.fault);
+  if (cell.has_fault()) return fail(cell.problem());
   cell.text = tidied(cell.text, field.type == FieldType::paragraphs ? '\n' : ' ');
   if (cell.text == "-" || cell.text == "–" || says_none(field, cell.text)) cell.text.clear();
   switch (field.type) {
@@ -281,7 +282,8 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
     case FieldType::amount:
       return assign(lot.*field.member.amount, amount_in(cell, reading));
     case FieldType::start:
-      if (cell.text.empty()) return fail("a start price cannot be removed; write 0 for the lowest, or leave it out");
+      if (cell.text.empty())
+        return fail(phrase("a start price cannot be removed; write 0 for the lowest, or leave it out"));
       return assign(lot.start_price.minor, amount_in(cell, reading));
     case FieldType::estimate:
       return read_estimate(cell, lot, reading);
@@ -298,7 +300,7 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
     case FieldType::interval:
       return assign(lot.every, cli::parse_duration(cell.text.empty() ? "0" : cell.text));
     case FieldType::currency:
-      if (const auto one = amount_in({"1", true, cell.text}, reading); !one) return fail(one.error().message);
+      if (const auto one = amount_in({"1", true, cell.text}, reading); !one) return fail(one.error());
       break;
     case FieldType::lot_suffix:
       lot.number += cell.text;
@@ -337,8 +339,8 @@ Result<void> complete_new(LotTerms& lot, bool start_given) {
     lot.title = lot.description.substr(0, lot.description.find('\n'));
     if (lot.title.size() > kTitle) lot.title = tidied(lot.title.substr(0, lot.title.rfind(' ', kTitle)), ' ');
   }
-  if (lot.title.empty()) return fail("a new lot needs a title");
-  if (!start_given && lot.estimate_low == 0) return fail("a new lot needs a start price or an estimate");
+  if (lot.title.empty()) return fail(phrase("a new lot needs a title"));
+  if (!start_given && lot.estimate_low == 0) return fail(phrase("a new lot needs a start price or an estimate"));
   if (!start_given) lot.start_price.minor = lot.estimate_low;
   return {};
 }
@@ -366,7 +368,7 @@ Result<bool> parse_yes_no(const std::string& text) {
   const std::string word = bare_word(text);
   if (is_among(word, "1 x y yes true ja wahr") || is_among(text, "✓ ✔")) return true;
   if (text.empty() || is_among(word, "0 n no false nein falsch")) return false;
-  return fail(gavel::quoted(text) + " is not yes or no");
+  return fail(phrase("{0} is not yes or no", gavel::quoted(text)));
 }
 
 Result<sale::Steps> parse_steps(const std::string& text, Currency currency) {
@@ -381,8 +383,8 @@ Result<sale::Bands> parse_bands(const std::string& text, Currency currency) {
 Result<sale::Rate> parse_rate(std::string text) {
   const std::string shown = gavel::quoted(text);
   const auto rate = parse_tax_rate(std::move(text));
-  if (!rate) return fail(rate.error().message);
-  if (rate->tenths() != 0) return fail(shown + " is not a valid rate; use at most three decimals");
+  if (!rate) return fail(rate.error());
+  if (rate->tenths() != 0) return fail(phrase("{0} is not a valid rate; use at most three decimals", shown));
   return rate->rate();
 }
 
@@ -395,7 +397,8 @@ Result<sale::TaxRate> parse_tax_rate(std::string text) {
   std::uint32_t rate = 0;
   const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), rate);
   if (!fits || read.ec != std::errc() || *read.ptr != '\0' || rate > sale::TaxRate::kScale)
-    return fail(gavel::quoted(text) + " is not a valid rate; use a percentage from 0 to 100, such as 19 or 7.7");
+    return fail(
+        phrase("{0} is not a valid rate; use a percentage from 0 to 100, such as 19 or 7.7", gavel::quoted(text)));
   return sale::TaxRate{rate};
 }
 

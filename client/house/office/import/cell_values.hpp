@@ -22,7 +22,7 @@ struct Reading {
   bool converts_html = false;       ///< Texts in files can contain HTML. Typed ones are taken literally.
   std::uint32_t pieces = 1;         ///< Multiplies amounts that are given per piece.
   bool needs_decimal_mark = false;  ///< Set when an amount is refused because `decimal_mark` is not known.
-  std::vector<std::string> warnings = {};
+  std::vector<Phrase> warnings = {};
 };
 
 /// "-" stands for none.

@@ -4,7 +4,6 @@
 #include <array>
 #include <charconv>
 
-#include "client/house/sheet/number_format.hpp"
 #include "client/house/sheet/text_file.hpp"
 #include "common/text/house/person_details.hpp"
 #include "common/text/house/tax_ids.hpp"
@@ -111,7 +110,7 @@ ValueKinds numeric_kind(std::string text) {
 }  // namespace
 
 ValueKinds kinds_of(const sheet::Cell& cell) {
-  if (cell.fault == sheet::kTurnedIntoDate) return kDates;
+  if (cell.fault == sheet::CellFault::turned_into_date) return kDates;
   if (!cell.unit.empty()) return is_evident_currency(cell.unit) ? kAmounts : kNumbers;
   if (cell.text.size() > kLongestJudged) return 0;
   std::string text = sheet::tidied(cell.shown.empty() ? cell.text : cell.shown, ' ');
@@ -140,13 +139,22 @@ ValueKinds kinds_of(const sheet::Cell& cell) {
   return kinds;
 }
 
-std::string_view name_of_kinds(ValueKinds kinds) {
-  constexpr auto kNames = std::to_array<std::string_view>(
-      {"numbers", "amounts", "percentages", "dates", "answers such as yes or no", "e-mail addresses", "phone numbers",
-       "postal addresses", "URLs", "codes", "database IDs", "words"});
-  for (std::size_t bit = kNames.size(); bit-- > 0;)
-    if (((kinds >> bit) & 1U) != 0) return kNames[bit];
-  return "text";
+Phrase name_of_kinds(ValueKinds kinds) {
+  const std::array names{phrase("numbers"),
+                         phrase("amounts"),
+                         phrase("percentages"),
+                         phrase("dates"),
+                         phrase("answers such as yes or no"),
+                         phrase("e-mail addresses"),
+                         phrase("phone numbers"),
+                         phrase("postal addresses"),
+                         phrase("URLs"),
+                         phrase("codes"),
+                         phrase("database IDs"),
+                         phrase("words")};
+  for (std::size_t bit = names.size(); bit-- > 0;)
+    if (((kinds >> bit) & 1U) != 0) return names[bit];
+  return phrase("text");
 }
 
 void ColumnValues::add(const sheet::Cell& cell) {

@@ -27,7 +27,7 @@ inline constexpr ValueKinds kWords = 1U << 11U;        ///< Text without digits 
 
 ValueKinds kinds_of(const sheet::Cell& cell);
 /// Names one of the kinds, such as "phone numbers".
-std::string_view name_of_kinds(ValueKinds kinds);
+Phrase name_of_kinds(ValueKinds kinds);
 
 /// The first values of a column, without those that mean "none".
 class ColumnValues {

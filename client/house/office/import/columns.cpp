@@ -96,15 +96,15 @@ bool rearranges_header(const SheetRow& row, const std::vector<std::string>& head
 /// If only the second header were refused, skipping bad rows would read the rows below it into the wrong fields.
 void refuse_other_tables(Sheet& table, std::size_t header_line, const Vocabulary& vocabulary) {
   const std::vector<std::string> header = texts_of_line(table.lines[header_line]);
-  std::string fault;
+  std::shared_ptr<const Phrase> fault;
   for (SheetRow& row : std::span(table.lines).subspan(header_line + 1)) {
     if (rearranges_header(row, header, vocabulary)) {
-      row.fault = "this is a second header with different columns; import each part separately";
-      fault =
-          "the header in line " + std::to_string(row.number) + " has different columns; import each part separately";
-    } else if (!fault.empty() && texts_of_line(row) == header) {
-      fault.clear();
-    } else if (row.fault.empty()) {
+      row.set_fault(phrase("this is a second header with different columns; import each part separately"));
+      fault = std::make_shared<const Phrase>(
+          phrase("the header in line {0} has different columns; import each part separately", row.number));
+    } else if (fault && texts_of_line(row) == header) {
+      fault.reset();
+    } else if (!row.fault) {
       row.fault = fault;
     }
   }
@@ -150,13 +150,13 @@ std::vector<ImportColumn> columns_below(const ColumnPlan& plan, const Vocabulary
 
 Result<void> apply_choices(ColumnPlan& plan, const std::vector<ColumnChoice>& choices) {
   auto& columns = plan.columns;
-  std::string all;
-  for (const ImportColumn& column : columns) all += (all.empty() ? "" : ", ") + column.label();
+  Phrase all;
+  for (const ImportColumn& column : columns) all.append(column.label(), ", ");
   for (const ColumnChoice& choice : choices) {
     const auto named = plan.columns_named(choice.header);
     if (named.empty())
       return fail(ErrorCode::not_found,
-                  "there is no column " + gavel::quoted(choice.header) + "; the columns are " + all);
+                  phrase("there is no column {0}; the columns are {1}", gavel::quoted(choice.header), all));
     for (const std::size_t i : named) {
       if (columns[i].field != choice.field) columns[i].group.clear();
       columns[i].field = choice.field;
@@ -197,7 +197,7 @@ void settle_rivals(ColumnPlan& plan, const LotField& field) {
     if (strength(column) == strength(*best) && !column.samples.empty() && matters) {
       plan.questions.push_back(
           {OpenQuestion::Kind::rival_column,
-           best->label() + " and " + column.label() + " both match the field " + std::string(field.key),
+           phrase("{0} and {1} both match the field {2}", best->label(), column.label(), Phrase::field(field.key)),
            "leave out the wrong one with " + option_for_column(plan.columns, best->index) + " or " +
                option_for_column(plan.columns, column.index),
            column.index});
@@ -228,24 +228,24 @@ void reject_contradicted(ImportColumn& column, const Vocabulary& vocabulary) {
 /// missing lot number, title or name has a question of its own.
 void report_contradiction(ColumnPlan& plan, const ImportColumn& column) {
   const std::string field(column.named->key);
-  const std::string problem = "is not read as " + field + ", because it contains " +
-                              std::string(name_of_kinds(column.contradiction)) + ", for example " +
-                              gavel::quoted(column.samples.front());
+  const Phrase problem = phrase("{0} is not read as {1}, because it contains {2}, for example {3}", column.label(),
+                                Phrase::field(field), name_of_kinds(column.contradiction), column.example());
   const ImportColumn* other = plan.column_for(field);
   if ((other != nullptr && !other->samples.empty()) || is_among(field, "lot title name display_name") ||
       (column.contradiction == kAnswers && !column.is_money_term))
-    plan.remarks.push_back(column.label() + " " + problem + "; to read it anyway, " +
-                           plan.how_to_choose(column, field));
+    plan.remarks.push_back(phrase("{0}; to read it anyway, {1}", problem, plan.how_to_choose(column, field)));
   else
     plan.ask_about(column, OpenQuestion::Kind::contradicted_column, problem);
 }
 
 void note_header_choice(ColumnPlan& plan, const HeaderRow& header) {
-  const std::string line = "line " + std::to_string(plan.table->lines[header.line].number);
-  if (header.line > 0) plan.remarks.push_back(line + " is the header, and the lines above it are skipped");
+  const std::size_t line = plan.table->lines[header.line].number;
+  if (header.line > 0)
+    plan.remarks.push_back(phrase("line {0} is the header, and the lines above it are skipped", line));
   if (header.evidence == Evidence::only_text && header.fields == 0)
-    plan.remarks.push_back(line + " is read as the header; if it is data, " +
-                           advice_for(plan.audience, "use --no-header", "say so in the import options"));
+    plan.remarks.push_back(
+        phrase("line {0} is read as the header; if it is data, {1}", line,
+               advice_for(plan.audience, "use --no-header", phrase("say so in the import options"))));
 }
 
 }  // namespace
@@ -253,8 +253,8 @@ void note_header_choice(ColumnPlan& plan, const HeaderRow& header) {
 Result<ColumnChoice> parse_column_choice(const std::string& text, const Vocabulary& vocabulary) {
   const auto equals = text.rfind('=');
   if (equals == std::string::npos || equals == 0)
-    return fail("invalid mapping " + gavel::quoted(text) + ": expected HEADER=FIELD, such as " +
-                "\"Column A=" + std::string(vocabulary.main_field) + '"');
+    return fail(phrase("invalid mapping {0}: expected HEADER=FIELD, such as \"Column A={1}\"", gavel::quoted(text),
+                       vocabulary.main_field));
   const std::string name = tidied(text.substr(equals + 1), ' ');
   ColumnChoice choice{text.substr(0, equals)};
   if (is_among(bare_word(name), "none ignore")) return choice;
@@ -265,7 +265,7 @@ Result<ColumnChoice> parse_column_choice(const std::string& text, const Vocabula
   }
   if (const ColumnName known = vocabulary.recognize(name); !choice.field && known.match >= Match::words)
     choice.field = known.field;
-  if (!choice.field) return fail("unknown field " + gavel::quoted(name) + "; use one of " + keys + "none");
+  if (!choice.field) return fail(phrase("unknown field {0}; use one of {1}", gavel::quoted(name), keys + "none"));
   return choice;
 }
 
@@ -283,49 +283,47 @@ HeaderRow find_header(const Sheet& table, const std::vector<ColumnChoice>& choic
   return best;
 }
 
-std::string ImportColumn::label() const {
-  return header.empty() ? "column " + std::to_string(index + 1) : gavel::quoted(header);
+Phrase ImportColumn::label() const {
+  return header.empty() ? phrase("column {0}", index + 1) : Phrase(gavel::quoted(header));
 }
+
+std::string ImportColumn::example() const { return gavel::quoted(samples.front()); }
 
 void ImportColumn::unmap() {
   field = nullptr;
   match = Match::none;
 }
 
-std::string ColumnPlan::fault_of(const SheetRow& row) const {
+Phrase ColumnPlan::fault_of(const SheetRow& row) const {
   const SheetRow& header = table->lines[header_line];
   const std::size_t cells = row.cells.size();
-  if (!row.fault.empty() || !table->name.empty() || cells == header.cells.size() ||
-      (cells <= width && !row.has_stray_quote))
-    return row.fault;
-  return "the line has " + std::to_string(cells) + " cells, but " +
-         (header.number == 0 ? "most lines have " : "the header has ") + std::to_string(header.cells.size()) +
-         "; put quotes around any cell that contains the separator";
+  if (row.fault) return *row.fault;
+  if (!table->name.empty() || cells == header.cells.size() || (cells <= width && !row.has_stray_quote)) return {};
+  return phrase("the line has {0} cells, but {1} {2}; put quotes around any cell that contains the separator", cells,
+                header.number == 0 ? phrase("most lines have") : phrase("the header has"), header.cells.size());
 }
 
 void ColumnPlan::note_missing_cells(const SheetRow& row) {
   const std::size_t wanted = table->lines[header_line].cells.size();
   if (table->name.empty() && row.cells.size() < wanted && fault_of(row).empty())
-    remarks.push_back("line " + std::to_string(row.number) + " has " + std::to_string(row.cells.size()) +
-                      " cells, but the header has " + std::to_string(wanted));
+    remarks.push_back(phrase("line {0} has {1} cells, but the header has {2}", row.number, row.cells.size(), wanted));
 }
 
 void ColumnPlan::note_unused_columns() {
-  std::string unused;
+  Phrase unused;
   for (const ImportColumn& column : columns)
-    if (!column.field && !column.ignored && !column.samples.empty())
-      unused.append(unused.empty() ? "" : ", ").append(column.label());
-  if (!unused.empty()) remarks.push_back("columns that are not imported: " + unused);
+    if (!column.field && !column.ignored && !column.samples.empty()) unused.append(column.label(), ", ");
+  if (!unused.empty()) remarks.push_back(phrase("columns that are not imported: {0}", unused));
 }
 
 void ColumnPlan::note_struck_rows() {
   for (const SheetRow& row : body())
     if (row.is_struck)
-      remarks.push_back("line " + std::to_string(row.number) +
-                        " has struck-through text that is still imported; delete it to leave it out");
+      remarks.push_back(
+          phrase("line {0} has struck-through text that is still imported; delete it to leave it out", row.number));
 }
 
-void ColumnPlan::ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const std::string& problem,
+void ColumnPlan::ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const Phrase& problem,
                            std::string_view fields) {
   // One question about a column is enough.
   if (std::ranges::count(questions, column.index, &OpenQuestion::column) > 0) return;
@@ -334,10 +332,10 @@ void ColumnPlan::ask_about(const ImportColumn& column, OpenQuestion::Kind kind, 
     remedy += option_for_column(columns, column.index, field) + " or ";
   remedy += option_for_column(columns, column.index);
   if (fields == "FIELD") remedy += " (--help lists the fields)";
-  questions.push_back({kind, column.label() + " " + problem, remedy, column.index});
+  questions.push_back({kind, problem, remedy, column.index});
 }
 
-void ColumnPlan::ask_for_column(OpenQuestion::Kind kind, const std::string& problem, const std::string& field,
+void ColumnPlan::ask_for_column(OpenQuestion::Kind kind, const Phrase& problem, const std::string& field,
                                 ValueKinds kinds) {
   constexpr std::size_t kMostOffered = 4;
   std::string remedy = "name it with --map \"HEADER=" + field + '"';
@@ -350,9 +348,10 @@ void ColumnPlan::ask_for_column(OpenQuestion::Kind kind, const std::string& prob
   questions.push_back({kind, problem, remedy, 0, field});
 }
 
-std::string ColumnPlan::how_to_choose(const ImportColumn& column, std::string_view field) const {
-  return advice_for(audience, "use " + option_for_column(columns, column.index, field),
-                    (field.empty() ? "leave out " : "choose a field for ") + column.label());
+Phrase ColumnPlan::how_to_choose(const ImportColumn& column, std::string_view field) const {
+  return advice_for(
+      audience, "use " + option_for_column(columns, column.index, field),
+      field.empty() ? phrase("leave out {0}", column.label()) : phrase("choose a field for {0}", column.label()));
 }
 
 bool ColumnPlan::needs_answers() const {

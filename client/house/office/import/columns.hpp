@@ -68,7 +68,11 @@ struct ImportColumn : ColumnName {
   bool is_open() const { return field == nullptr && named == nullptr && !ignored && !samples.empty(); }
   void unmap();
   /// "'Reserve'", or "column 7" if the header is empty.
-  std::string label() const;
+  Phrase label() const;
+  /// The same without quotes, to begin a message about one of its cells.
+  Phrase bare_label() const { return header.empty() ? label() : Phrase(header); }
+  /// Its first value, in quotes.
+  std::string example() const;
 };
 
 /// Something that the file leaves unclear and the user can settle.
@@ -88,7 +92,7 @@ struct OpenQuestion {
   };
 
   Kind kind = Kind::guessed_column;
-  std::string problem;
+  Phrase problem;
   std::string remedy;      ///< The options that settle it.
   std::size_t column = 0;  ///< For the kinds up to rival_column.
   std::string field = {};  ///< The field that no column has.
@@ -97,7 +101,7 @@ struct OpenQuestion {
 struct ColumnPlan {
   std::vector<ImportColumn> columns;  ///< One for each column up to the last that has a header or a value.
   std::vector<OpenQuestion> questions;
-  std::vector<std::string> remarks;
+  std::vector<Phrase> remarks;
   std::shared_ptr<const Sheet> table;
   std::vector<SheetRow> skipped = {};  ///< The rows that the user has left out. `table` lacks them.
   std::size_t header_line = 0;         ///< The index in Sheet::lines.
@@ -106,20 +110,24 @@ struct ColumnPlan {
 
   std::span<const SheetRow> body() const { return std::span(table->lines).subspan(header_line + 1); }
   /// Why the row cannot be read, or why its cells may not be under their headers. Empty if it is sound.
-  std::string fault_of(const SheetRow& row) const;
+  Phrase fault_of(const SheetRow& row) const;
+  /// Adds a remark about one line.
+  void note_line(std::size_t number, const Phrase& remark) {
+    remarks.push_back(phrase("line {0}: {1}", number, remark));
+  }
   /// Adds a remark if a sound row has fewer cells than the header.
   void note_missing_cells(const SheetRow& row);
   /// Adds a remark that lists the columns which have values and no field.
   void note_unused_columns();
   /// Adds a remark for each row that is struck through.
   void note_struck_rows();
-  /// `problem` follows the column's label. `fields` are the choices to offer, separated by spaces.
-  void ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const std::string& problem,
+  /// `fields` are the choices to offer, separated by spaces.
+  void ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const Phrase& problem,
                  std::string_view fields = "FIELD");
   /// Asks which column has the field, and offers the unused ones whose values are of these kinds.
-  void ask_for_column(OpenQuestion::Kind kind, const std::string& problem, const std::string& field, ValueKinds kinds);
+  void ask_for_column(OpenQuestion::Kind kind, const Phrase& problem, const std::string& field, ValueKinds kinds);
   /// Says how to leave the column out. With a field, says how to map it.
-  std::string how_to_choose(const ImportColumn& column, std::string_view field = {}) const;
+  Phrase how_to_choose(const ImportColumn& column, std::string_view field = {}) const;
   bool needs_answers() const;
   const ImportColumn* column_for(std::string_view field) const;
   /// Whether a column with values has the field.

@@ -30,12 +30,16 @@ bool describes_hallmarks(const ImportColumn& column) {
                              [](const std::string& text) { return bare_word(text).size() > kLongestSymbol; });
 }
 
+void ask_about_guess(ColumnPlan& plan, const ImportColumn& column) {
+  plan.ask_about(column, OpenQuestion::Kind::guessed_column,
+                 phrase("{0} is read as the public {1}, for example {2}", column.label(),
+                        Phrase::field(column.field->key), column.example()));
+}
+
 void guess_field(ColumnPlan& plan, ImportColumn& column, const char* field) {
   column.field = find_field(field);
   column.match = Match::words;
-  plan.ask_about(
-      column, OpenQuestion::Kind::guessed_column,
-      "is read as the public " + std::string(field) + ", for example " + gavel::quoted(column.samples.front()));
+  ask_about_guess(plan, column);
 }
 
 /// "Wine Name" names the goods, but "Client Name" is private. An unknown word counts only if nothing else has titles.
@@ -100,7 +104,7 @@ void question_id_beside_count(ColumnPlan& plan) {
   };
   if (const auto found = std::ranges::find_if(plan.columns, counts_rows); found != plan.columns.end())
     plan.ask_about(*found, OpenQuestion::Kind::contradicted_column,
-                   "looks more like the lot numbers than " + id->label(), "lot");
+                   phrase("{0} looks more like the lot numbers than {1}", found->label(), id->label()), "lot");
 }
 
 /// A database exports "has a reserve" as 1 or 0.
@@ -118,8 +122,8 @@ void separate_donors(ColumnPlan& plan, ImportColumn& column) {
   if (column.match != Match::mapped)
     column.field = find_field("donor");
   else
-    plan.remarks.push_back(column.label() + " is read as the seller, who is paid out; for donated lots, " +
-                           plan.how_to_choose(column, "donor"));
+    plan.remarks.push_back(phrase("{0} is read as the seller, who is paid out; for donated lots, {1}", column.label(),
+                                  plan.how_to_choose(column, "donor")));
 }
 
 void refine_lot_columns(ColumnPlan& plan) {
@@ -179,17 +183,18 @@ std::string fitting_money_fields(const ImportColumn& column, const ColumnPlan& p
 
 void question_lot_column(ColumnPlan& plan, const ImportColumn& column) {
   using enum OpenQuestion::Kind;
-  const std::string example = ", for example " + gavel::quoted(column.samples.front());
   if (column.field != nullptr) {
     if (column.field->key == "lot") question_id_beside_count(plan);
-    if (is_doubtful_guess(column, plan))
-      plan.ask_about(column, guessed_column, "is read as the public " + std::string(column.field->key) + example);
+    if (is_doubtful_guess(column, plan)) ask_about_guess(plan, column);
   } else if ((column.is_money_term || has_fee_rates(column)) && column.contradiction == 0) {
     if (may_set_terms(column))
-      plan.ask_about(column, money_column, "looks like a money term but is not mapped to a field",
+      plan.ask_about(column, money_column,
+                     phrase("{0} looks like a money term but is not mapped to a field", column.label()),
                      fitting_money_fields(column, plan));
   } else if (looks_like_prices(column, plan)) {
-    plan.ask_about(column, money_column, "is not mapped to a field but looks like prices" + example,
+    plan.ask_about(column, money_column,
+                   phrase("{0} is not mapped to a field but looks like {1}, for example {2}", column.label(),
+                          phrase("prices"), column.example()),
                    fitting_money_fields(column, plan));
   }
 }

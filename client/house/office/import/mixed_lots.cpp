@@ -23,7 +23,7 @@ void join_column(std::span<const SheetRow* const> rows, const ImportColumn& colu
   for (const SheetRow* row : rows) {
     const Cell cell = row->cells.at(column.index);
     const std::string text = tidied(cell.text, '\n');
-    if (!cell.fault.empty()) joined_row.fault = column.label() + ": " + cell.fault;
+    if (cell.has_fault()) joined_row.set_fault(phrase("{0}: {1}", column.label(), cell.problem()));
     if (text.empty() || std::ranges::count(texts, text) > 0) continue;
     if (texts.empty()) joined_row.cells.set(column.index, cell);
     texts.push_back(text);
@@ -35,8 +35,10 @@ void join_column(std::span<const SheetRow* const> rows, const ImportColumn& colu
   else if (is_among(key, "condition picture"))
     joined_row.cells.set(column.index, {list_within(texts, key == "picture" ? "|" : "\n", sheet::kMostCellBytes)});
   else
-    joined_row.fault = "the rows of this lot differ in " + column.label() + ": " + gavel::quoted(texts[0]) + " and " +
-                       gavel::quoted(texts[1]) + "; write the value for the whole lot in one row, or the same in all";
+    joined_row.set_fault(
+        phrase("the rows of this lot differ in {0}: {1} and {2}; write the value for the whole lot in one row, or the "
+               "same in all",
+               column.label(), gavel::quoted(texts[0]), gavel::quoted(texts[1])));
 }
 
 }  // namespace
@@ -55,8 +57,8 @@ MixedLot join_mixed_lot(std::span<const SheetRow* const> rows, const ColumnPlan&
     sale::LotTerms part;
     Reading reading{};
     const auto counted = read_field(*find_field("quantity"), {text_of("quantity")}, part, reading);
-    if (const std::string fault = counted ? plan.fault_of(*row) : counted.error().message; !fault.empty())
-      lot.row.fault = "line " + std::to_string(row->number) + ": " + fault;
+    if (const Phrase fault = counted ? plan.fault_of(*row) : Phrase(counted.error()); !fault.empty())
+      lot.row.set_fault(phrase("line {0}: {1}", row->number, fault));
     pieces += part.quantity;
     const std::string title = text_of("title");
     const std::string description = text_of("description");

@@ -26,8 +26,8 @@ bool has_same_folders(const FoldedPath& one, const FoldedPath& other) {
   return std::equal(one.begin(), one.end() - 1, other.begin(), other.end() - 1);
 }
 
-std::string several_files_fit(const std::string& path) {
-  return "several files fit the picture " + path + "; keep only one of them, or name its folder";
+Phrase several_files_fit(const std::string& path) {
+  return phrase("several files fit the picture {0}; keep only one of them, or name its folder", path);
 }
 
 std::string picture_key(const std::string& path) {
@@ -119,8 +119,10 @@ PictureFiles::TextByFile PictureFiles::contested_files(const std::vector<Picture
       return use.claim != best.claim && use.folders == best.folders && (use.photo.empty() || use.photo != best.photo);
     });
     if (rival != all.end())
-      errors[file] = "the picture " + files_[file].path + " could belong to lot " + best.claim->lot + " or lot " +
-                     rival->claim->lot + "; leave it out, or import its spreadsheet again together with its pictures";
+      errors[file] = phrase(
+          "the picture {0} could belong to lot {1} or lot {2}; leave it out, or import its spreadsheet again together "
+          "with its pictures",
+          files_[file].path, best.claim->lot, rival->claim->lot);
   }
   return errors;
 }
@@ -139,8 +141,8 @@ void PictureFiles::add_named(const std::string& path, const FitsByPath& fits,
     if (other.rank() == fit.rank()) rival = at->second;
   }
   if (!rival.empty())
-    return lot.ambiguous.push_back("cannot tell " + path + " from " + rival +
-                                   "; choose the folder that contains both of their folders");
+    return lot.ambiguous.push_back(
+        phrase("cannot tell {0} from {1}; choose the folder that contains both of their folders", path, rival));
   if (own.size() > 1) return lot.ambiguous.push_back(several_files_fit(path));
   if (std::ranges::count(lot.files, fit.file) == 0) lot.files.push_back(fit.file);
 }
@@ -168,7 +170,7 @@ void PictureFiles::add_by_name(const std::vector<PictureClaim>& claims, const Fi
     if (!found || !claims[i].receives) continue;
     for (const std::string& name : found.mapped()) {
       if (free[name].size() > 1)
-        match.lots[i].ambiguous.push_back("several files are named " + name + "; keep only one of them");
+        match.lots[i].ambiguous.push_back(phrase("several files are named {0}; keep only one of them", name));
       else
         match.lots[i].files.push_back(free[name].front());
     }

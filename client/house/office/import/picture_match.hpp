@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "common/base/phrase.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::office {
@@ -36,7 +37,7 @@ struct LotPictures {
   std::vector<std::size_t> files = {};  ///< Positions among the files, in order. Those that the claim names come first.
   std::size_t named = 0;                ///< How many of `files` the claim names.
   std::vector<std::string> missing = {};
-  std::vector<std::string> ambiguous = {};  ///< One error message for each path or file that is unclear.
+  std::vector<Phrase> ambiguous = {};  ///< One error message for each path or file that is unclear.
 };
 
 struct PictureMatch {
@@ -70,7 +71,7 @@ class PictureFiles {
     auto rank() const { return std::tuple(is_literal, folders, has_accents); }
   };
   using FitsByPath = std::map<std::string, std::vector<Fit>>;
-  using TextByFile = std::map<std::size_t, std::string>;
+  using TextByFile = std::map<std::size_t, Phrase>;
 
   std::vector<Fit> best_fits(const std::string& path) const;
   /// An error for each file that could belong to several lots, either by their remembered claims or by their rows.

@@ -25,7 +25,7 @@ struct PlannedLine {
   std::size_t number = 0;
   const sheet::SheetRow* row = nullptr;  ///< Points into the table of the plan.
   Finding finding = Finding::bad;
-  std::string words = {};  ///< What changes, what is wrong, or whom a new person resembles.
+  Phrase words = {};  ///< What changes, what is wrong, or whom a new person resembles.
   std::vector<FieldChange> changes = {};
   bool replaces = false;  ///< The row would turn a stored lot or person into another one.
 

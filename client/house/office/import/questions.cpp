@@ -31,7 +31,7 @@ Result<std::string> choose_column(const char* field, const std::string& answer, 
 
 std::string prompt_for_column(const OpenQuestion& question, const ColumnPlan& plan) {
   if (!question.field.empty()) return "Type the header or position of the " + question.field + " column:";
-  return "Type the field for " + plan.columns.at(question.column).label() + ", or 'ignore':";
+  return "Type the field for " + plan.columns.at(question.column).label().text() + ", or 'ignore':";
 }
 
 Result<std::string> apply_column_answer(const OpenQuestion& question, const std::string& answer, const ColumnPlan& plan,

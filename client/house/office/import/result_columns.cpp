@@ -143,14 +143,17 @@ bool may_be_hammer_price(const ImportColumn& column, const ImportColumn* price, 
 
 void question_result_column(ColumnPlan& plan, const ImportColumn& column) {
   if (column.field != nullptr) return;
-  const std::string example = ", for example " + gavel::quoted(column.samples.front());
   if (const ImportColumn* price = plan.column_for("price"); may_be_hammer_price(column, price, plan))
     plan.ask_about(column, OpenQuestion::Kind::money_column,
-                   "may have the hammer prices instead of " + price->label() + example, "price");
+                   phrase("{0} may have the hammer prices instead of {1}, for example {2}", column.label(),
+                          price->label(), column.example()),
+                   "price");
   if (!plan.supplies("email") && column.values.are(kEmails, 50) &&
       !has_word(column.header, "seller consignor vendor donor einlieferer"))
-    plan.ask_about(column, OpenQuestion::Kind::contact_column, "may have the buyers' e-mail addresses" + example,
-                   "email");
+    plan.ask_about(
+        column, OpenQuestion::Kind::contact_column,
+        phrase("{0} may have the buyers' e-mail addresses, for example {1}", column.label(), column.example()),
+        "email");
 }
 
 }  // namespace
@@ -165,19 +168,20 @@ const Vocabulary& result_vocabulary() {
 void ask_for_missing_result_columns(ColumnPlan& plan) {
   constexpr auto kMissing = OpenQuestion::Kind::no_column;
   if (plan.column_for("lot") == nullptr)
-    plan.ask_for_column(kMissing, "no column has the lot numbers", "lot", kNumbers | kCodes);
+    plan.ask_for_column(kMissing, phrase("no column has the lot numbers"), "lot", kNumbers | kCodes);
   if (plan.column_for("price") == nullptr) {
-    plan.ask_for_column(kMissing, "no column has the price at the hammer, without premium and tax", "price",
+    plan.ask_for_column(kMissing, phrase("no column has the price at the hammer, without premium and tax"), "price",
                         kNumbers | kAmounts);
     if (std::ranges::any_of(plan.columns,
                             [](const ImportColumn& one) { return has_word(one.header, "realized realised paid"); }))
-      plan.questions.back().problem += " (a realized or paid price usually includes the premium)";
+      plan.questions.back().problem.append(phrase("(a realized or paid price usually includes the premium)"), " ");
   }
   const bool has_buyers = plan.supplies("price") && std::ranges::any_of(plan.columns, &ImportColumn::is_open)
                               ? plan.supplies("paddle") || plan.supplies("email")
                               : plan.column_for("paddle") != nullptr || plan.column_for("email") != nullptr;
   if (!has_buyers)
-    plan.ask_for_column(kMissing, "no column has the paddle or the e-mail address of the buyer", "paddle", kNumbers);
+    plan.ask_for_column(kMissing, phrase("no column has the paddle or the e-mail address of the buyer"), "paddle",
+                        kNumbers);
 }
 
 std::string status_in_note(const std::string& note) {

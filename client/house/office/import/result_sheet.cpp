@@ -37,8 +37,8 @@ void note_unused_answers(ColumnPlan& plan) {
                                  [answer](const std::string& text) { return parse_yes_no(text) == answer; });
     };
     if (column.samples.size() == 2 && has(true) && has(false))
-      plan.remarks.push_back(column.label() + " has yes and no, and is not used; if it marks the sold lots, " +
-                             plan.how_to_choose(column, "status"));
+      plan.remarks.push_back(phrase("{0} has yes and no, and is not used; if it marks the sold lots, {1}",
+                                    column.label(), plan.how_to_choose(column, "status")));
   }
 }
 
@@ -57,19 +57,21 @@ class ResultRowReader {
     const bool has_buyer = row_.paddle != 0 || !row_.email.empty();
     if (row_.price == 0 && !has_buyer && row_.problem.empty()) return {};
     if (is_heading_or_total(has_buyer)) {
-      remark(" is a heading or a total, and is skipped");
+      plan_.remarks.push_back(phrase("line {0} is a heading or a total, and is skipped", line_.number));
       return {};
     }
     for (const ImportColumn& column : plan_.columns) {
       if (!marks_not_sold(column)) continue;
-      remark(" has " + gavel::quoted(text_in(column)) + " under " + column.label() + ", and is left out as not sold");
+      plan_.remarks.push_back(phrase("line {0} has {1} under {2}, and is left out as not sold", line_.number,
+                                     gavel::quoted(text_in(column)), column.label()));
       contradict_earlier_sale();
       return {};
     }
     for (const ImportColumn& column : plan_.columns) check_status(column);
-    if (line_.is_struck) refuse("the row has struck-through text; delete the row, or remove the strikethrough");
-    if (const Cell lot = cell("lot"); !lot.fault.empty()) refuse("lot number: " + lot.fault);
-    if (row_.price == 0 || !has_buyer) refuse("a sold lot needs both a price and a buyer; fill in both, or neither");
+    if (line_.is_struck) refuse(phrase("the row has struck-through text; delete the row, or remove the strikethrough"));
+    if (const Cell lot = cell("lot"); lot.has_fault()) refuse(phrase("lot number: {0}", lot.problem()));
+    if (row_.price == 0 || !has_buyer)
+      refuse(phrase("a sold lot needs both a price and a buyer; fill in both, or neither"));
     check_currency(cell("currency").text);
     check_currency(plan_.column_for("price")->unit);
     plan_.note_missing_cells(line_);
@@ -90,8 +92,7 @@ class ResultRowReader {
   }
 
   static bool is_blank(const std::string& text) { return people::means_none(text) || means_not_sold(text); }
-  void remark(const std::string& text) { plan_.remarks.push_back("line " + std::to_string(line_.number) + text); }
-  void refuse(const std::string& problem) {
+  void refuse(const Phrase& problem) {
     if (row_.problem.empty()) row_.problem = problem;
   }
 
@@ -106,26 +107,26 @@ class ResultRowReader {
 
   void read_price() {
     const Cell price = cell("price");
-    if (price.fault.empty() && !price.text.starts_with('#') && is_blank(price.text)) return;
+    if (!price.has_fault() && !price.text.starts_with('#') && is_blank(price.text)) return;
     sale::LotTerms terms;
     if (plan_.column_for("price")->per_piece) {
       row_.per_piece = cell("quantity").text.empty();
       if (const auto counted = read_field(*find_field("quantity"), cell("quantity"), terms, reading_); !counted)
-        refuse("invalid quantity: " + counted.error().message);
+        refuse(phrase("invalid quantity: {0}", counted.error()));
     }
     reading_.pieces = terms.quantity;
     if (const auto priced = read_field(*find_field("reserve"), price, terms, reading_); !priced)
-      refuse("invalid price: " + priced.error().message);
+      refuse(phrase("invalid price: {0}", priced.error()));
     row_.price = terms.reserve;
-    for (const std::string& warning : std::exchange(reading_.warnings, {})) remark(": " + warning);
+    for (const Phrase& warning : std::exchange(reading_.warnings, {})) plan_.note_line(line_.number, warning);
   }
 
   void check_currency(const std::string& unit) {
     if (unit.empty() || unit == "-") return;
     const auto one = parse_money("1 " + (bare_word(unit) == "euro" ? "EUR" : unit), reading_.currency);
     if (!one || one->currency != reading_.currency)
-      refuse("the sale is in " + std::string(reading_.currency.code()) + ", but the price is in " +
-             gavel::quoted(unit) + "; check that the file is for this sale");
+      refuse(phrase("the sale is in {0}, but the price is in {1}; check that the file is for this sale",
+                    reading_.currency.code(), gavel::quoted(unit)));
   }
 
   void read_buyer() {
@@ -145,7 +146,7 @@ class ResultRowReader {
     if (error == std::errc() && (*end == '\0' || std::string_view(end) == ".0"))
       row_.paddle = paddle;
     else if (row_.email.empty())
-      refuse("invalid buyer " + gavel::quoted(buyer) + ": expected a paddle number or an e-mail address");
+      refuse(phrase("invalid buyer {0}: expected a paddle number or an e-mail address", gavel::quoted(buyer)));
   }
 
   bool is_heading_or_total(bool has_buyer) const {
@@ -176,7 +177,7 @@ class ResultRowReader {
   void contradict_earlier_sale() {
     for (ResultRow& sold : earlier_)
       if (sold.paddle == row_.paddle && sold.price == row_.price && sold.lot == row_.lot && sold.email == row_.email)
-        sold.problem = "line " + std::to_string(line_.number) + " marks this result as not sold; keep one of the rows";
+        sold.problem = phrase("line {0} marks this result as not sold; keep one of the rows", line_.number);
   }
 
   /// No list has every word for "not sold", so an unknown status needs a decision. So does "void" in any other column.
@@ -201,16 +202,18 @@ class ResultRowReader {
     }
     if (!is_doubtful) return;
     unclear_.insert(column.index);
-    const std::string problem = column.label() + (text.empty() ? " is not ticked" : " has " + gavel::quoted(text)) +
-                                ", so the lot may not be sold; ";
+    const Phrase problem = text.empty()
+                               ? phrase("{0} is not ticked, so the lot may not be sold", column.label())
+                               : phrase("{0} has {1}, so the lot may not be sold", column.label(), gavel::quoted(text));
     // Leaving out a column of statuses would also sell the lots that it marks as passed.
     if (column.field != nullptr && column.samples.size() > 1)
-      refuse(problem + "write yes or no in that cell, or skip the row");
+      refuse(phrase("{0}; write yes or no in that cell, or skip the row", problem));
     else if (column.field == nullptr && asks_whether_sold(column))
-      refuse(problem + "to leave out such rows, " + plan_.how_to_choose(column, "status") + ", or if they are sold, " +
-             plan_.how_to_choose(column));
+      refuse(phrase("{0}; to leave out such rows, {1}, or if they are sold, {2}", problem,
+                    plan_.how_to_choose(column, "status"), plan_.how_to_choose(column)));
     else
-      refuse(problem + "correct or skip the row, or if all rows with a price are sold, " + plan_.how_to_choose(column));
+      refuse(phrase("{0}; correct or skip the row, or if all rows with a price are sold, {1}", problem,
+                    plan_.how_to_choose(column)));
   }
 
   ColumnPlan& plan_;
@@ -256,7 +259,7 @@ Result<ResultSheet> read_results(const CatalogueFile& file, Currency currency) {
   plan.note_unused_columns();
   note_unused_answers(plan);
   for (const OpenQuestion& question : plan.questions) {
-    results.problem += (results.problem.empty() ? "" : "; ") + question.problem;
+    results.problem.append(question.problem);
     if (question.field.empty()) results.unclear.insert(question.column);
   }
   if (!results.problem.empty()) return results;
@@ -268,17 +271,17 @@ Result<ResultSheet> read_results(const CatalogueFile& file, Currency currency) {
       unsold_heading = heads_unsold_lots(heading) ? heading : "";
     if (auto row = ResultRowReader(results, line, reading).read()) {
       if (row->problem.empty() && !unsold_heading.empty())
-        row->problem =
-            "the row is below " + gavel::quoted(unsold_heading) + ", so the lot may not be sold; move or skip the row";
+        row->problem = phrase("the row is below {0}, so the lot may not be sold; move or skip the row",
+                              gavel::quoted(unsold_heading));
       results.rows.push_back(*std::move(row));
     }
     if (results.rows.size() > sale::kMaxLots)
-      return fail("the file has more results than a sale has lots; check that it is for this sale only");
+      return fail(phrase("the file has more results than a sale has lots; check that it is for this sale only"));
   }
   if (reading.needs_decimal_mark)
-    plan.remarks.push_back(
-        "the file does not show whether its decimal mark is a point or a comma; " +
-        advice_for(file.audience, "use --decimal point or --decimal comma", "set it in the import options"));
+    plan.remarks.push_back(phrase(
+        "the file does not show whether its decimal mark is a point or a comma; {0}",
+        advice_for(file.audience, "use --decimal point or --decimal comma", phrase("set it in the import options"))));
   return results;
 }
 

@@ -20,13 +20,13 @@ struct ResultRow {
   std::vector<std::string> names = {};  ///< Only for checking the buyer.
   std::string title = {};               ///< Only for checking the lot.
   bool per_piece = false;               ///< The price has yet to be multiplied by the quantity of the sale's lot.
-  std::string problem = {};
+  Phrase problem = {};
 };
 
 struct ResultSheet {
   ColumnPlan plan = {};
   std::vector<ResultRow> rows = {};    ///< Without headings, totals and lots that were not sold.
-  std::string problem = {};            ///< The open questions about the columns. There are no rows then.
+  Phrase problem = {};                 ///< The open questions about the columns. There are no rows then.
   std::set<std::size_t> unclear = {};  ///< The columns that stop the import or a row until the user decides.
 };
 

@@ -85,7 +85,7 @@ void add_consignor_lookalikes(const SalePeople& sale, const sale::Roster& roster
         if (seller->key == bidder.key || (person != nullptr && person == consignor) || !seen.insert(seller).second)
           continue;
         findings.push_back({"like_consignor", bidder.paddle, bidder.name, seller->name,
-                            "has the " + one.reason + " as the consignor " + seller->name});
+                            "has the " + one.reason.text() + " as the consignor " + seller->name});
       }
     }
   }

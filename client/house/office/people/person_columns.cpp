@@ -225,7 +225,8 @@ void question_unclear_exemptions(ColumnPlan& plan, ImportColumn& column) {
   if (word.empty()) return;
   column.unmap();
   plan.ask_about(column, OpenQuestion::Kind::contradicted_column,
-                 "has " + gavel::quoted(word) + ", which would exempt a person from tax (if it means no, write no)",
+                 phrase("{0} has {1}, which would exempt a person from tax (if it means no, write no)", column.label(),
+                        gavel::quoted(word)),
                  "tax_exemption");
 }
 
@@ -260,9 +261,10 @@ void settle_donor_ids(ColumnPlan& plan, ImportColumn& column) {
     const std::string id = PlannedLine{.row = &row}.text(column.index);
     if (id.empty() || id == "-" || ((kDonorPrefix + id).size() <= people::kMaxReference && seen.insert(id).second))
       continue;
-    plan.remarks.push_back(column.label() + " is not used as the customer number, because line " +
-                           std::to_string(row.number) + (seen.contains(id) ? " repeats " : " has the long value ") +
-                           gavel::quoted(id));
+    plan.remarks.push_back(phrase("{0} is not used as the customer number, because line {1} {2}", column.label(),
+                                  row.number,
+                                  seen.contains(id) ? phrase("repeats {0}", gavel::quoted(id))
+                                                    : phrase("has the long value {0}", gavel::quoted(id))));
     return;
   }
   column.field = person_field("reference");
@@ -274,8 +276,8 @@ void refine_person_columns(ColumnPlan& plan) {
   const auto guess = [&plan](ImportColumn& column, const char* field) {
     column.field = person_field(field);
     column.match = Match::words;
-    plan.remarks.push_back(column.label() + " is read as " + std::string(column.field->key) + ", for example " +
-                           gavel::quoted(column.samples.front()) + "; if that is wrong, " + plan.how_to_choose(column));
+    plan.remarks.push_back(phrase("{0} is read as {1}, for example {2}; if that is wrong, {3}", column.label(),
+                                  Phrase::field(column.field->key), column.example(), plan.how_to_choose(column)));
   };
   for (ImportColumn& column : plan.columns) {
     const std::string word = bare_word(column.header);
@@ -295,14 +297,14 @@ void refine_person_columns(ColumnPlan& plan) {
 
 void question_person_column(ColumnPlan& plan, const ImportColumn& column) {
   if (column.field != nullptr) return;
-  const auto ask = [&](std::string_view contents, const char* field) {
+  const auto ask = [&](const Phrase& contents, const char* field) {
     plan.ask_about(column, OpenQuestion::Kind::contact_column,
-                   "is not mapped to a field but looks like " + std::string(contents) + ", for example " +
-                       gavel::quoted(column.samples.front()),
+                   phrase("{0} is not mapped to a field but looks like {1}, for example {2}", column.label(), contents,
+                          column.example()),
                    field);
   };
-  if (!plan.supplies("bank_account") && looks_like_ibans(column)) ask("bank accounts", "bank_account");
-  if (looks_like_vat_numbers(column, plan)) ask("VAT numbers", "vat_number");
+  if (!plan.supplies("bank_account") && looks_like_ibans(column)) ask(phrase("bank accounts"), "bank_account");
+  if (looks_like_vat_numbers(column, plan)) ask(phrase("VAT numbers"), "vat_number");
   for (const auto& [kind, field] : {std::pair(kEmails, "email"), {kPhones, "phone"}, {kAddresses, "billing_street"}}) {
     if (!plan.supplies(field) && looks_like_contacts(column, kind)) ask(name_of_kinds(kind), field);
   }

@@ -44,7 +44,7 @@ void record_changes(const people::Person& person, PersonLine& line) {
   const auto compare = [&line](std::string_view key, const std::string& before, const std::string& after) {
     if (before == after) return;
     line.changes.push_back(field_change(key, before, after));
-    line.words.append(line.words.empty() ? "" : ", ").append(key);
+    line.words.append(Phrase::field(key), ", ");
   };
   for (const people::DetailField& field : people::kDetailFields)
     compare(field.key, field.of(person.details), field.of(line.put.details));
@@ -92,8 +92,7 @@ Result<sale::Paddle> paddle_in(const Values& values) {
   sale::Paddle paddle = 0;
   const auto read = std::from_chars(text.data(), text.data() + text.size(), paddle);
   if (read.ec == std::errc() && *read.ptr == '\0' && paddle >= 1 && paddle <= sale::kMaxPaddle) return paddle;
-  return fail("invalid paddle " + gavel::quoted(text) + ": expected a number from 1 to " +
-              std::to_string(sale::kMaxPaddle));
+  return fail(phrase("invalid paddle {0}: expected a number from 1 to {1}", gavel::quoted(text), sale::kMaxPaddle));
 }
 
 /// Address books and mailing lists have entries without a name.
@@ -141,8 +140,9 @@ class PeoplePlanner {
     line.paddle = *paddle;
     if (const std::string& reference = line.put.staff.reference; !reference.empty()) {
       if (const auto [first, is_new] = references_.emplace(reference, line.number); !is_new)
-        return fail("line " + std::to_string(first->second) + " has the same reference");
-      if (by_reference_.count(reference) > 1) return fail("several people have this reference; merge them first");
+        return fail(phrase("line {0} has the same reference", first->second));
+      if (by_reference_.count(reference) > 1)
+        return fail(phrase("several people have this reference; merge them first"));
     }
     const people::Details given = line.put.details;
     const bool is_nameless = given.name.empty() && given.company.empty();
@@ -152,38 +152,38 @@ class PeoplePlanner {
     line.found_by_number = *identified != nullptr || by_reference_.contains(line.put.staff.reference);
     if (person == nullptr && !present_.empty()) person = match_other_form(row, line, similar, is_nameless);
     if (person != nullptr) {
-      if (!matched_.insert(person->id).second) return fail("an earlier line is person " + std::to_string(person->id));
+      if (!matched_.insert(person->id).second) return fail(phrase("an earlier line is person {0}", person->id));
       line.put = {person->id, person->revision, person->details, person->staff};
       apply_row(row, line.put);
       record_changes(*person, line);
       line.replaces = !line.changes.empty() && columns_.column_for("reference") != nullptr &&
                       is_another_person(person->details, given);
       if (line.replaces && !may_replace_)
-        return fail("the row would turn person " + std::to_string(person->id) +
-                    " into another person with the same reference; to add a new person, change the reference or " +
-                    columns_.how_to_choose(*columns_.column_for("reference")) + ", or to overwrite the record, " +
-                    advice_for(columns_.audience, "use --replace", "allow this in the import options"));
+        return fail(
+            phrase("the row would turn person {0} into another person with the same reference; to add a new person, "
+                   "change the reference or {1}, or to overwrite the record, {2}",
+                   person->id, columns_.how_to_choose(*columns_.column_for("reference")),
+                   advice_for(columns_.audience, "use --replace", phrase("allow this in the import options"))));
     } else if (line.put.details.name.empty() && line.put.details.company.empty()) {
-      return fail("a new person needs a name or a company");
+      return fail(phrase("a new person needs a name or a company"));
     } else if (has_number_as_name(given)) {
-      return fail("the name is only a number; correct it, or to keep it, " +
-                  columns_.how_to_choose(*columns_.column_for("name"), "name"));
+      return fail(phrase("the name is only a number; correct it, or to keep it, {0}",
+                         columns_.how_to_choose(*columns_.column_for("name"), "name")));
     }
     for (const auto& [key, address] :
          {std::pair("billing_country", &given.billing), {"delivery_country", &given.delivery}})
       if (address->country.size() > 2)
-        return fail("invalid " + std::string(key) + ": " + gavel::quoted(address->country) +
-                    " is not a known country; use its English name or its two-letter ISO 3166 code, such as DE");
-    if (const auto refused = people::check(line.put.details)) return fail(refused->message);
-    if (const auto refused = people::check(line.put.staff)) return fail(refused->message);
-    const std::string old_access = person == nullptr ? advice_on_old_address(given) : "";
-    if (const auto free = claim_paddle(line, person); !free)
-      return fail(free.error().message + (old_access.empty() ? "" : "; ") + old_access);
+        return fail(phrase(
+            "invalid {0}: {1} is not a known country; use its English name or its two-letter ISO 3166 code, such as DE",
+            Phrase::field(key), gavel::quoted(address->country)));
+    if (const auto invalid = people::find_invalid_field(line.put.details)) return fail(invalid->why);
+    if (const auto invalid = people::find_invalid_field(line.put.staff)) return fail(invalid->why);
+    const Phrase old_access = person == nullptr ? advice_on_old_address(given) : Phrase();
+    if (const auto free = claim_paddle(line, person); !free) return fail(Phrase(free.error()).append(old_access));
     line.finding = person == nullptr ? Finding::added : line.words.empty() ? Finding::same : Finding::changed;
     if (person == nullptr) note_new(line, similar);
-    if (!old_access.empty()) line.words.append(line.words.empty() ? "" : "; ").append(old_access);
-    if (person == nullptr && is_nameless)
-      line.words.append(line.words.empty() ? "" : "; ").append("has no name, so the contact is used as one");
+    line.words.append(old_access);
+    if (person == nullptr && is_nameless) line.words.append(phrase("has no name, so the contact is used as one"));
     return {};
   }
 
@@ -218,20 +218,20 @@ class PeoplePlanner {
   Result<const people::Person*> person_with_id(const PersonRow& row) const {
     const std::string id = filled_value(row, "person");
     if (id.empty()) return nullptr;
-    const std::string remedy = "; correct the row, or if the IDs are not this house's, " +
-                               columns_.how_to_choose(*columns_.column_for("person"));
+    const Phrase remedy = phrase("correct the row, or if the IDs are not this house's, {0}",
+                                 columns_.how_to_choose(*columns_.column_for("person")));
     const auto found = by_id_.find(id);
-    if (found == by_id_.end()) return fail("no person has the ID " + gavel::quoted(id) + remedy);
+    if (found == by_id_.end()) return fail(phrase("no person has the ID {0}; {1}", gavel::quoted(id), remedy));
     const people::Person& person = *found->second;
     const std::string name = filled_value(row, row.values.contains("name") ? "name" : "company");
-    if (name.empty()) return fail("a row with a person ID also needs the name or the company" + remedy);
+    if (name.empty()) return fail(phrase("a row with a person ID also needs the name or the company; {0}", remedy));
     if (name != person.account && people::id_in(name) == 0 && !may_be_same_person(name, person.details.name) &&
         !may_be_same_person(name, person.details.company))
-      return fail("person " + id + " is " + gavel::quoted(display_name(person)) + ", not " + gavel::quoted(name) +
-                  remedy);
+      return fail(phrase("person {0} is {1}, not {2}; {3}", id, gavel::quoted(display_name(person)),
+                         gavel::quoted(name), remedy));
     if (const auto other = by_reference_.find(filled_value(row, "reference"));
         other != by_reference_.end() && other->second != &person)
-      return fail("the reference belongs to person " + std::to_string(other->second->id) + remedy);
+      return fail(phrase("the reference belongs to person {0}; {1}", other->second->id, remedy));
     return &person;
   }
 
@@ -305,36 +305,35 @@ class PeoplePlanner {
     if (bidders_ == nullptr) return {};
     const sale::BidderEntry* entry = registration(person);
     const bool keeps_paddle = entry != nullptr && (line.paddle == 0 || line.paddle == entry->paddle);
-    if (person != nullptr && !keeps_paddle) line.words.append(line.words.empty() ? "" : ", ").append("paddle");
+    if (person != nullptr && !keeps_paddle) line.words.append(Phrase::field("paddle"), ", ");
     if (line.paddle == 0) return {};
     if (const auto [first, is_new] = paddles_.emplace(line.paddle, line.number); !is_new)
-      return fail("line " + std::to_string(first->second) + " has the same paddle");
+      return fail(phrase("line {0} has the same paddle", first->second));
     if (keeps_paddle || line.paddle > bidders_->size() || (*bidders_)[line.paddle - 1].name.empty()) return {};
-    return fail("paddle " + std::to_string(line.paddle) + " belongs to " + (*bidders_)[line.paddle - 1].name);
+    return fail(phrase("paddle {0} belongs to {1}", line.paddle, (*bidders_)[line.paddle - 1].name));
   }
 
   /// A name alone never changes the address of an account. A merge would keep the old address, because it is verified.
-  std::string advice_on_old_address(const people::Details& given) const {
+  Phrase advice_on_old_address(const people::Details& given) const {
     const std::string name = name_key(given);
     const auto guest = guests_with_logins_.find(name);
     if (name.empty() || given.email.empty() || guest == guests_with_logins_.end()) return {};
     const people::Person& person = *guest->second;
     if (people::email_key(person.details.email) == people::email_key(given.email)) return {};
     const std::string id = std::to_string(person.id);
-    return "the address " + person.details.email + " has access to person " + id +
-           ", so if the row corrects it, first " +
-           (columns_.audience == Audience::command_line
-                ? "run: gavel person set " + id + " --email ADDRESS --unlink-changed"
-                : "edit the address in that record");
+    return phrase("the address {0} has access to person {1}, so if the row corrects it, first {2}",
+                  person.details.email, id,
+                  advice_for(columns_.audience, "run: gavel person set " + id + " --email ADDRESS --unlink-changed",
+                             phrase("edit the address in that record")));
   }
 
   void note_new(PersonLine& line, const std::vector<Resemblance>& similar) {
     if (!similar.empty()) {
       const std::size_t index = similar.front().index;
-      line.words = "may duplicate " +
-                   (index < present_.size() ? "person " + std::to_string(present_[index].id)
-                                            : "line " + std::to_string(new_lines_[index - present_.size()])) +
-                   ": " + similar.front().reason;
+      line.words =
+          index < present_.size()
+              ? phrase("may duplicate person {0}: {1}", present_[index].id, similar.front().reason)
+              : phrase("may duplicate line {0}: {1}", new_lines_[index - present_.size()], similar.front().reason);
     }
     index_.add(line.put.details);
     new_lines_.push_back(line.number);
@@ -421,9 +420,10 @@ void note_tax_words(PeoplePlan& plan) {
       if (list.size() <= kMostWords) list.push_back(list.size() == kMostWords ? "…" : gavel::quoted(text));
     }
     if (!dropped.empty())
-      plan.remarks.push_back("these values of " + column.label() + " are read as none: " + cli::joined(dropped));
+      plan.remarks.push_back(phrase("these values of {0} are read as none: {1}", column.label(), cli::joined(dropped)));
     if (!kept.empty())
-      plan.remarks.push_back("these values of " + column.label() + " exempt a person from tax: " + cli::joined(kept));
+      plan.remarks.push_back(
+          phrase("these values of {0} exempt a person from tax: {1}", column.label(), cli::joined(kept)));
   }
 }
 
@@ -445,10 +445,11 @@ void note_absent_people(PeoplePlan& plan, const RepeatedPeople& repeated) {
   for (const PersonLine& line : plan.lines) {
     if (line.finding == Finding::bad || attending.contains(line.number)) continue;
     const people::Details& details = line.put.details;
-    plan.remarks.push_back("line " + std::to_string(line.number) + ": " +
-                           (details.name.empty() ? details.company : details.name) +
-                           " is marked 'Not Attending', but is still imported and can be invited; to leave them out, " +
-                           advice_for(plan.audience, "delete the row", "skip the row"));
+    plan.note_line(
+        line.number,
+        phrase("{0} is marked 'Not Attending', but is still imported and can be invited; to leave them out, {1}",
+               details.name.empty() ? details.company : details.name,
+               advice_for(plan.audience, "delete the row", phrase("skip the row"))));
   }
 }
 
@@ -493,15 +494,15 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
   plan.note_struck_rows();
   // The back office lists these values on its page of people.
   if (file.audience == Audience::command_line)
-    for (std::string& warning : tax_warnings(present)) plan.remarks.push_back(std::move(warning));
+    for (const std::string& warning : tax_warnings(present)) plan.remarks.emplace_back(warning);
   if (!is_mailchimp_export(plan) && (plan.column_for("reference") == nullptr || has_donor_ids(plan)) &&
       std::ranges::none_of(std::array{"name", "last_name", "display_name", "company"},
                            [&plan](const char* key) { return plan.column_for(key) != nullptr; }))
-    plan.ask_for_column(OpenQuestion::Kind::no_name, "no column has the names", "name", kWords);
+    plan.ask_for_column(OpenQuestion::Kind::no_name, phrase("no column has the names"), "name", kWords);
   if (bidders == nullptr && plan.column_for("paddle") != nullptr)
-    plan.remarks.emplace_back(
-        "the paddles are not used; to register the people for a sale, " +
-        advice_for(file.audience, "add --sale SALE", "import them on that sale's page of bidders"));
+    plan.remarks.push_back(
+        phrase("the paddles are not used; to register the people for a sale, {0}",
+               advice_for(file.audience, "add --sale SALE", phrase("import them on that sale's page of bidders"))));
 
   PeoplePlanner planner(present, bidders, plan, file.replace);
   const PersonRowReader reader(plan);
@@ -521,24 +522,23 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
     line.row = &row;
     if (repeats_header(line, plan)) continue;
     if (const auto first = repeated.first_lines.find(row.number); first != repeated.first_lines.end()) {
-      plan.remarks.push_back("line " + std::to_string(row.number) + " is the same person as line " +
-                             std::to_string(first->second));
+      plan.remarks.push_back(phrase("line {0} is the same person as line {1}", row.number, first->second));
       continue;
     }
     const auto joined = repeated.joined.find(row.number);
     const auto values = joined == repeated.joined.end() ? reader.read(row) : Result<PersonRow>(joined->second);
     if (values && is_rule_or_total(line, &row == &plan.body().back())) {
-      plan.remarks.push_back("line " + std::to_string(row.number) + " is a total or a separator, and is skipped");
+      plan.remarks.push_back(phrase("line {0} is a total or a separator, and is skipped", row.number));
       continue;
     }
     if (values && names_no_person(*values) && (is_address_book(plan) || lists_lots)) {
-      plan.remarks.push_back("line " + std::to_string(row.number) + " has no name or contact, and is skipped");
+      plan.remarks.push_back(phrase("line {0} has no name or contact, and is skipped", row.number));
       continue;
     }
     const auto filled = row.cells.filled();
     const bool may_be_heading = values && has_details && filled.size() == 1;
     if (may_be_heading && names_group_of_people(line.text(filled.front()))) {
-      plan.remarks.push_back("line " + std::to_string(row.number) + " is a heading, and is skipped");
+      plan.remarks.push_back(phrase("line {0} is a heading, and is skipped", row.number));
       continue;
     }
     const auto planned = values ? planner.plan(*values, line) : tl::unexpected(values.error());
@@ -547,24 +547,26 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
         line.put.details.phone.empty())
       bare_lines.push_back(row.number);
     plan.note_missing_cells(row);
-    if (!planned) line.words = planned.error().message;
+    if (!planned) line.words = Phrase(planned.error());
     plan.lines.push_back(std::move(line));
   }
-  if (plan.lines.empty()) return fail("there are no rows below the header");
+  if (plan.lines.empty()) return fail(phrase("there are no rows below the header"));
   if (bidders != nullptr && plan.lines.size() > sale::kMaxPaddle)
-    return fail(ErrorCode::too_large, "a sale can have at most " + std::to_string(sale::kMaxPaddle) +
-                                          " bidders; import the people " +
-                                          advice_for(file.audience, "without --sale", "under People instead"));
+    return fail(ErrorCode::too_large,
+                phrase("a sale can have at most {0} bidders; import the people {1}", sale::kMaxPaddle,
+                       advice_for(file.audience, "without --sale", phrase("under People instead"))));
   std::erase(bare_lines, plan.lines.back().number);  // A heading has a person below it.
   if (!bare_lines.empty())
-    plan.remarks.push_back("found " + cli::plural(bare_lines.size(), "new name") +
-                           " without other details, starting with line " + std::to_string(bare_lines.front()) +
-                           "; check that none is a heading");
+    plan.remarks.push_back(
+        phrase("found {0} without other details, starting with line {1}; check that none is a heading",
+               bare_lines.size() == 1 ? phrase("1 new name") : phrase("{0} new names", bare_lines.size()),
+               bare_lines.front()));
   note_tax_words(plan);
   note_absent_people(plan, repeated);
   if (with_further > 0)
-    plan.remarks.push_back("further phone numbers, e-mail addresses and other details go into the staff notes of " +
-                           std::to_string(with_further) + (with_further == 1 ? " person" : " people"));
+    plan.remarks.push_back(
+        phrase("further phone numbers, e-mail addresses and other details go into the staff notes of {0}",
+               with_further == 1 ? phrase("1 person") : phrase("{0} people", with_further)));
   return plan;
 }
 

@@ -28,13 +28,14 @@ Result<void> restore_digits(std::string& text) {
   if (text.starts_with('\'')) text.erase(0, 1);
   if (text.empty() || text.find_first_not_of("0123456789.,Ee+") != std::string::npos) return {};
   if (text.find("E+") != std::string::npos || text.find("e+") != std::string::npos)
-    return fail(gavel::quoted(text) + " may have lost digits; format the column as text, and export the file again");
+    return fail(
+        phrase("{0} may have lost digits; format the column as text, and export the file again", gavel::quoted(text)));
   if (text.ends_with(".0") && text.find_first_not_of("0123456789") == text.size() - 2) text.resize(text.size() - 2);
   return {};
 }
 
 Result<std::string> text_for_field(const Cell& cell, const std::string& key) {
-  if (!cell.fault.empty()) return fail(cell.fault);
+  if (cell.has_fault()) return fail(cell.problem());
   auto plain = sheet::html_to_text(cell.shown.empty() ? cell.text : cell.shown);
   if (!plain) return tl::unexpected(plain.error());
   if (!unicode::is_ascii(*plain)) {
@@ -284,16 +285,15 @@ PersonRowReader::PersonRowReader(const ColumnPlan& plan) : plan_(plan) {
 }
 
 Result<PersonRow> PersonRowReader::read(const SheetRow& line) const {
-  if (std::string fault = plan_.fault_of(line); !fault.empty()) return fail(std::move(fault));
+  if (Phrase fault = plan_.fault_of(line); !fault.empty()) return fail(std::move(fault));
   PersonAssembler person;
   for (const ImportColumn* column : columns_) {
     if (line.cells.text(column->index).empty()) continue;
     const std::string key(column->field->key);
     const auto text = text_for_field(line.cells.at(column->index), key);
-    if (!text) return fail(column->label() + ": " + text.error().message);
+    if (!text) return fail(phrase("{0}: {1}", column->label(), text.error()));
     if (key != "notes" && text->size() > people::kMaxNotes)
-      return fail(column->label() + ": the cell has more than " + std::to_string(people::kMaxNotes) +
-                  " bytes; shorten it");
+      return fail(phrase("{0}: the cell has more than {1} bytes; shorten it", column->label(), people::kMaxNotes));
     if (!text->empty()) person.add(*column, key, *text);
   }
   return person.finish(plan_);

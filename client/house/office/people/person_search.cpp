@@ -12,7 +12,6 @@
 namespace gavel::office {
 namespace {
 
-constexpr std::array<const char*, 5> kEvidence{"name", "e-mail address", "phone number", "address", "VAT number"};
 /// Limits the work for a placeholder that many records share, such as "none@example.org".
 constexpr std::size_t kMostPerKey = 50;
 
@@ -30,7 +29,13 @@ std::string compact(const std::string& text) {
   return key;
 }
 
-/// In the order of kEvidence. A key is empty if the record lacks the field.
+Phrase name_of_evidence(std::size_t key) {
+  static const std::array kNames{Phrase::field("name"), phrase("e-mail address"), phrase("phone number"),
+                                 phrase("address"), phrase("VAT number")};
+  return kNames.at(key);
+}
+
+/// In the order of name_of_evidence(). A key is empty if the record lacks the field.
 std::vector<std::string> keys_of(const people::Details& details) {
   const people::Address& address = details.billing;
   std::vector<std::string> keys{
@@ -100,7 +105,8 @@ std::vector<Resemblance> DuplicateIndex::similar_to(const people::Details& detai
       if (keys[i].empty() || other.empty()) continue;
       contradicts = contradicts || keys[i] != other;
       if (keys[i] != other) continue;
-      one.reason.append(one.reason.empty() ? "same " : " and ").append(kEvidence.at(i));
+      one.reason = one.reason.empty() ? phrase("same {0}", name_of_evidence(i))
+                                      : phrase("{0} and {1}", one.reason, name_of_evidence(i));
       (i == 0 ? one.same_name : one.same_contact) = true;
     }
     if (one.same_contact || !contradicts) found.push_back(std::move(one));
@@ -114,8 +120,8 @@ std::vector<DuplicatePair> likely_duplicates(const std::vector<people::Person>& 
   std::vector<DuplicatePair> pairs;
   DuplicateIndex index;
   for (const people::Person& person : everyone) {
-    for (Resemblance& one : index.similar_to(person.details))
-      pairs.push_back({&everyone[one.index], &person, std::move(one.reason)});
+    for (const Resemblance& one : index.similar_to(person.details))
+      pairs.push_back({&everyone[one.index], &person, one.reason.text()});
     index.add(person.details);
   }
   return pairs;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/phrase.hpp"
 #include "common/unicode/search.hpp"
 #include "common/wire/people/person.hpp"
 #include "common/wire/sale/records.hpp"
@@ -30,7 +31,7 @@ std::string name_key(const people::Details& details);
 /// Why two records are probably the same person.
 struct Resemblance {
   std::size_t index = 0;  ///< Of the other record, in the order in which the records were added.
-  std::string reason;     ///< Such as "same name and e-mail address".
+  Phrase reason;          ///< Such as "same name and e-mail address".
   bool same_name = false;
   bool same_contact = false;  ///< The e-mail address, the phone number, the postal address or the VAT number.
 };

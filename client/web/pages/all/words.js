@@ -246,6 +246,9 @@ export function countdown(ms) {
   return minutes ? t('{0} min {1} s', number(minutes), number(seconds % 60)) : t('{0} s', number(seconds));
 }
 
+/** Adds a capital and a full stop. @param {string} text */
+export const asSentence = text => text.replace(/^./, first => first.toUpperCase()).replace(/[^.!?。]$/u, '$&.');
+
 /** Says what went wrong, in the visitor's language if possible. @param {any} error */
 export function wordsFor(error) {
   /** @type {Record<string, string>} */
@@ -302,10 +305,9 @@ export function wordsFor(error) {
     (error.code === 'sale_archived' ? t('This sale is archived.') : known[error.verdict]) ??
     known[error.code] ??
     serverWords?.explainRefusal(error, t, location.pathname.slice(config.base.length)) ??
-    String(error.message)
-      // Advice that names a command or an option is for the CLI.
-      .replace(/([.;] |, or )((?![.;] |, or ).)*( --[a-z]|\bgavel [a-z])((?![.;] ).)*/g, '')
-      .replace(/^./, first => first.toUpperCase())
-      .replace(/[^.!?。]$/u, '$&.')
+    // Advice that names a command or an option is for the CLI.
+    asSentence(
+      String(error.message).replace(/([.;] |, or )((?![.;] |, or ).)*( --[a-z]|\bgavel [a-z])((?![.;] ).)*/g, ''),
+    )
   );
 }

@@ -2495,215 +2495,200 @@ export default {
   'Issue the invoice before you take the payment.': 'Stellen Sie die Rechnung aus, bevor Sie kassieren.',
   'This buyer has no e-mail address, so print the receipt.':
     'Dieser Käufer hat keine E-Mail-Adresse. Drucken Sie die Quittung.',
-  // The remarks and errors of an import.
-  'the file is corrupt or is not an xlsx or ods workbook':
-    'die Datei ist beschädigt oder keine xlsx- oder ods-Arbeitsmappe',
-  'save it again as xlsx or CSV': 'speichern Sie sie erneut als xlsx oder CSV',
-  'the file is an old xls workbook or has a password': 'die Datei ist eine alte xls-Arbeitsmappe oder hat ein Passwort',
-  'save it as xlsx or CSV without a password': 'speichern Sie sie ohne Passwort als xlsx oder CSV',
-  'the OpenDocument file is not a spreadsheet or has a password':
-    'die OpenDocument-Datei ist keine Tabelle oder hat ein Passwort',
-  'save it as ods or CSV without a password': 'speichern Sie sie ohne Passwort als ods oder CSV',
-  'line {0} is not UTF-8, so the file probably has a Windows code page. Save it as UTF-8, or choose its character encoding in the import options':
-    'Zeile {0} ist nicht UTF-8, die Datei hat also wohl eine Windows-Codepage. Speichern Sie sie als UTF-8, oder wählen Sie ihre Zeichenkodierung in den Importoptionen',
-  'the workbook has the sheets {0}': 'die Arbeitsmappe hat die Blätter {0}',
-  'choose one in the import options': 'wählen Sie eines in den Importoptionen',
-  'reading only sheet {0} of {1}': 'nur das Blatt {0} von {1} wird gelesen',
-  'some letters were already garbled when the file was saved':
-    'manche Buchstaben waren schon beim Speichern der Datei verstümmelt',
-  'check the titles': 'prüfen Sie die Titel',
-  'pictures embedded in the workbook are not imported':
-    'in die Arbeitsmappe eingebettete Bilder werden nicht importiert',
-  'list their file names in a column': 'nennen Sie ihre Dateinamen in einer Spalte',
-  'no header row was found': 'es wurde keine Kopfzeile gefunden',
-  'add a first row that names the columns, or say in the import options that the file has none':
-    'ergänzen Sie eine erste Zeile mit den Spaltennamen, oder geben Sie in den Importoptionen an, dass die Datei keine hat',
-  'line {0} is the header, and the lines above it are skipped':
-    'Zeile {0} ist die Kopfzeile, und die Zeilen darüber werden übersprungen',
-  'line {0} is read as the header': 'Zeile {0} wird als Kopfzeile gelesen',
-  'if it is data, say so in the import options': 'falls sie Daten enthält, geben Sie das in den Importoptionen an',
-  'there are no lots below the header row': 'unter der Kopfzeile stehen keine Lose',
-  'there are no rows below the header': 'unter der Kopfzeile stehen keine Zeilen',
-  'columns that are not imported: {0}': 'Spalten, die nicht importiert werden: {0}',
-  'no column has the titles': 'keine Spalte enthält die Titel',
-  'no column has the lot numbers': 'keine Spalte enthält die Losnummern',
-  'no column has the names': 'keine Spalte enthält die Namen',
-  '{0} and {1} both match the field {2}': '{0} und {1} passen beide zum Feld {2}',
-  '{0} is read as the public {1}, for example {2}': '{0} wird als öffentliches Feld {1} gelesen, zum Beispiel {2}',
-  '{0} is read as the seller, who is paid out': '{0} wird als Einlieferer gelesen, der eine Auszahlung erhält',
-  'for donated lots, choose a field for {0}': 'wählen Sie bei gespendeten Losen ein Feld für {0}',
-  '{0} is read as {1}, for example {2}': '{0} wird als {1} gelesen, zum Beispiel {2}',
-  'if that is wrong, leave out {0}': 'falls das falsch ist, lassen Sie {0} aus',
-  '{0} is not read as {1}, because it contains {2}, for example {3}':
-    '{0} wird nicht als {1} gelesen, weil die Spalte {2} enthält, zum Beispiel {3}',
-  'to read it anyway, choose a field for {0}': 'um sie trotzdem zu lesen, wählen Sie ein Feld für {0}',
-  '{0} looks like a money term but is not mapped to a field':
-    '{0} sieht nach einem Betrag oder Satz aus, ist aber keinem Feld zugeordnet',
-  '{0} is not mapped to a field but looks like {1}, for example {2}':
-    '{0} ist keinem Feld zugeordnet, enthält aber wohl {1}, zum Beispiel {2}',
-  '{0} looks more like the lot numbers than {1}': '{0} sieht eher nach den Losnummern aus als {1}',
-  'the sale is in {0}, but {1} is in another currency': 'die Auktion läuft in {0}, aber {1} hat eine andere Währung',
-  'convert the amounts, or leave out {0}': 'rechnen Sie die Beträge um, oder lassen Sie {0} aus',
-  'the file does not show whether its decimal mark is a point or a comma':
-    'die Datei zeigt nicht, ob ihr Dezimalzeichen ein Punkt oder ein Komma ist',
-  '{0} lot has no start price and no estimate': '{0} Los hat weder Startpreis noch Schätzpreis',
-  '{0} lots have no start price and no estimate': '{0} Lose haben weder Startpreis noch Schätzpreis',
-  '{0} makes {1} new lot donated, so the house keeps the proceeds':
-    '{0} macht {1} neues Los zur Spende, der Erlös bleibt also beim Haus',
-  '{0} makes {1} new lots donated, so the house keeps the proceeds':
-    '{0} macht {1} neue Lose zu Spenden, der Erlös bleibt also beim Haus',
-  'skipped {0} line without lot data': '{0} Zeile ohne Losdaten übersprungen',
-  'skipped {0} lines without lot data': '{0} Zeilen ohne Losdaten übersprungen',
-  'line {0} is a heading, a total or a note, and is skipped':
-    'Zeile {0} ist eine Überschrift, Summe oder Notiz und wird übersprungen',
-  'line {0} is a total or a separator, and is skipped':
-    'Zeile {0} ist eine Summe oder Trennzeile und wird übersprungen',
-  'line {0} is a heading, and is skipped': 'Zeile {0} ist eine Überschrift und wird übersprungen',
-  'line {0} is hidden but is still imported': 'Zeile {0} ist ausgeblendet, wird aber importiert',
-  'line {0} has struck-through text that is still imported':
-    'Zeile {0} enthält durchgestrichenen Text, der trotzdem importiert wird',
-  'delete it to leave it out': 'löschen Sie sie, um sie auszulassen',
-  'line {0} has {1} cells, but the header has {2}': 'Zeile {0} hat {1} Zellen, die Kopfzeile aber {2}',
-  'the line has {0} cells, but the header has {1}': 'die Zeile hat {0} Zellen, die Kopfzeile aber {1}',
-  'put quotes around any cell that contains the separator':
-    'setzen Sie Zellen, die das Trennzeichen enthalten, in Anführungszeichen',
-  'a quote is not closed, so the row runs to line {0}':
-    'ein Anführungszeichen ist nicht geschlossen, daher reicht die Zeile bis Zeile {0}',
-  'a quote is not closed, so the row runs to the end of the file':
-    'ein Anführungszeichen ist nicht geschlossen, daher reicht die Zeile bis zum Dateiende',
-  'inside a quoted cell, write a quote as {0}': 'schreiben Sie ein Anführungszeichen innerhalb einer Zelle als {0}',
-  'this is a second header with different columns': 'dies ist eine zweite Kopfzeile mit anderen Spalten',
-  'the header in line {0} has different columns': 'die Kopfzeile in Zeile {0} hat andere Spalten',
-  'import each part separately': 'importieren Sie jeden Teil einzeln',
-  'the lot number is missing': 'die Losnummer fehlt',
-  'invalid lot number': 'ungültige Losnummer',
-  'use 1 to {0} letters and digits with single {1} between them, such as 12A or 7.1':
-    'verwenden Sie 1 bis {0} Buchstaben und Ziffern, getrennt nur durch {1}, etwa 12A oder 7.1',
-  'line {0} has the same lot number': 'Zeile {0} hat dieselbe Losnummer',
-  'for a mixed lot, join the rows in the import options':
-    'für ein Konvolut verbinden Sie die Zeilen in den Importoptionen',
-  'lines {0} are joined into one lot': 'die Zeilen {0} werden zu einem Los verbunden',
-  'the rows of this lot differ in {0}: {1} and {2}': 'die Zeilen dieses Loses unterscheiden sich in {0}: {1} und {2}',
-  'write the value for the whole lot in one row, or the same in all':
-    'schreiben Sie den Wert für das ganze Los in eine Zeile, oder denselben in alle',
-  'a spreadsheet turned the lot number into a date':
-    'die Tabellenkalkulation hat die Losnummer in ein Datum verwandelt',
-  'format the column as text and retype it': 'formatieren Sie die Spalte als Text, und geben Sie sie neu ein',
-  'the lot numbers end in .0, which a program probably added':
-    'die Losnummern enden auf .0, was wohl ein Programm angehängt hat',
-  'format the column as text and save again': 'formatieren Sie die Spalte als Text, und speichern Sie erneut',
-  'the lot number is displayed as {0} but imported as {1}':
-    'die Losnummer wird als {0} angezeigt, aber als {1} importiert',
-  'a new lot needs a title': 'ein neues Los braucht einen Titel',
-  'a new lot needs a start price or an estimate': 'ein neues Los braucht einen Startpreis oder einen Schätzpreis',
-  'the lot may be withdrawn, because the row is below {0}':
-    'das Los ist vielleicht zurückgezogen, denn die Zeile steht unter {0}',
-  'move or skip the row': 'verschieben oder überspringen Sie die Zeile',
-  'the lot may be withdrawn, because {0} has {1}': 'das Los ist vielleicht zurückgezogen, denn {0} enthält {1}',
-  'skip the row, or to offer the lot, leave out {0}':
-    'überspringen Sie die Zeile, oder lassen Sie {0} aus, um das Los anzubieten',
-  'the row is marked as withdrawn, but an import withdraws no lot':
-    'die Zeile ist als zurückgezogen markiert, aber ein Import zieht kein Los zurück',
-  'withdraw it in the sale': 'ziehen Sie es in der Auktion zurück',
-  'lot {0} has bids, so an import can change only descriptive fields such as its title, estimates and picture':
-    'Los {0} hat Gebote, daher kann ein Import nur Beschreibendes wie Titel, Schätzpreise und Bild ändern',
-  'correct the lot to change its terms': 'korrigieren Sie das Los, um seine Konditionen zu ändern',
-  'the high estimate is below the low one': 'der obere Schätzpreis liegt unter dem unteren',
-  'the buy-now price must be at least the start price and the reserve':
-    'der Sofortkaufpreis darf nicht unter dem Startpreis und dem Limit liegen',
-  'the lot stays consigned, so its donor would be paid out':
-    'das Los bleibt eingeliefert, sein Spender würde also ausgezahlt',
-  'to change that, add a column {0} with the value {1}':
-    'um das zu ändern, ergänzen Sie eine Spalte {0} mit dem Wert {1}',
-  'the import moves these unsold lots out of their earlier sales: {0}':
-    'der Import holt diese unverkauften Lose aus ihren früheren Auktionen: {0}',
-  'these lots could sell twice, because another lot has the same seller, title and description: {0}. If it is the same object, omit its row or withdraw one of the two lots':
-    'diese Lose könnten doppelt verkauft werden, weil ein anderes Los denselben Einlieferer, Titel und Text hat: {0}. Ist es dasselbe Objekt, lassen Sie die Zeile aus oder ziehen Sie eines der Lose zurück',
-  '{0}: not an amount': '{0} ist kein Betrag',
-  '{0}: an amount cannot be negative': '{0}: ein Betrag darf nicht negativ sein',
-  'write it like {0}': 'schreiben Sie etwa {0}',
-  '{0} has more decimals than {1} allows': '{0} hat mehr Nachkommastellen, als {1} erlaubt',
-  '{0} is rounded to {1}, as the spreadsheet displays it': '{0} wird auf {1} gerundet, wie es die Tabelle anzeigt',
-  '{0} has an exponent and may be rounded': '{0} hat einen Exponenten und ist vielleicht gerundet',
-  'format the column as a number': 'formatieren Sie die Spalte als Zahl',
-  'the sale is in {0}, not in {1}': 'die Auktion läuft in {0}, nicht in {1}',
-  '{0} looks shortened': '{0} sieht abgekürzt aus',
-  'write both amounts in full': 'schreiben Sie beide Beträge aus',
-  'the estimate {0} is unusually wide': 'die Schätzung {0} ist ungewöhnlich weit',
-  'check that it is not shortened': 'prüfen Sie, ob sie abgekürzt ist',
-  'a start price cannot be removed': 'ein Startpreis lässt sich nicht entfernen',
-  'write 0 for the lowest, or leave it out': 'schreiben Sie 0 für den niedrigsten, oder lassen Sie die Zelle leer',
-  '{0} is not a whole number': '{0} ist keine ganze Zahl',
-  '{0} is not yes or no': '{0} ist weder ja noch nein',
-  '{0} is neither live nor silent, so it is ignored': '{0} ist weder Saal noch online und wird ignoriert',
-  '{0} is not a kind of auction': '{0} ist keine Auktionsart',
-  'use english, dutch, sealed or vickrey': 'schreiben Sie englisch, holländisch, verdeckt oder Zweitpreis',
-  '{0} is not a tax basis': '{0} ist keine Steuerbasis',
-  'use premium or both': 'schreiben Sie Aufgeld oder beides',
-  '{0} is not a kind of ownership': '{0} ist keine Eigentumsart',
-  'use consigned, own or donated': 'schreiben Sie Kommission, Eigenware oder Spende',
-  '{0} does not say who pays the resale royalty': '{0} sagt nicht, wer das Folgerecht zahlt',
-  'use buyer, seller or none': 'schreiben Sie Käufer, Einlieferer oder nein',
-  '{0} may be a fraction or a percentage': '{0} kann ein Bruchteil oder ein Prozentsatz sein',
-  'write it as text, such as 25% or 0.5%': 'schreiben Sie es als Text, etwa 25% oder 0,5%',
-  '{0} is not a valid rate': '{0} ist kein gültiger Satz',
-  'use a percentage from 0 to 100, such as 19 or 7.7':
-    'schreiben Sie einen Prozentsatz von 0 bis 100, etwa 19 oder 7,7',
-  'cannot find the picture {0}': 'das Bild {0} fehlt',
-  'the picture is skipped': 'das Bild wird übersprungen',
-  'several files fit the picture {0}': 'mehrere Dateien passen zum Bild {0}',
-  'keep only one of them, or name its folder': 'behalten Sie nur eine davon, oder nennen Sie ihren Ordner',
-  'several files are named {0}': 'mehrere Dateien heißen {0}',
-  'keep only one of them': 'behalten Sie nur eine davon',
-  'cannot tell {0} from {1}': '{0} lässt sich nicht von {1} unterscheiden',
-  'choose the folder that contains both of their folders': 'wählen Sie den Ordner, der beide Ordner enthält',
-  'the picture {0} could belong to lot {1} or lot {2}': 'das Bild {0} könnte zu Los {1} oder zu Los {2} gehören',
-  'leave it out, or import its spreadsheet again together with its pictures':
-    'lassen Sie es weg, oder importieren Sie seine Tabelle noch einmal zusammen mit ihren Bildern',
-  'a lot can have only one picture URL, so the first one is used':
-    'ein Los kann nur eine Bildadresse haben, daher gilt die erste',
-  'a lot can have only one picture URL, so {0} is skipped':
-    'ein Los kann nur eine Bildadresse haben, daher wird {0} übersprungen',
-  'a new person needs a name or a company': 'eine neue Person braucht einen Namen oder eine Firma',
-  'has no name, so the contact is used as one': 'hat keinen Namen, daher dient der Kontakt als Name',
-  'the name is only a number': 'der Name ist nur eine Zahl',
-  'correct it, or to keep it, choose a field for {0}':
-    'korrigieren Sie ihn, oder wählen Sie ein Feld für {0}, um ihn zu behalten',
-  'may duplicate person {0}: same {1}': 'vielleicht eine Dublette von Person {0}, übereinstimmend: {1}',
-  'may duplicate line {0}: same {1}': 'vielleicht eine Dublette von Zeile {0}, übereinstimmend: {1}',
-  'line {0} is the same person as line {1}': 'Zeile {0} ist dieselbe Person wie Zeile {1}',
-  'an earlier line is person {0}': 'eine frühere Zeile ist Person {0}',
-  'line {0} has no name or contact, and is skipped': 'Zeile {0} hat weder Namen noch Kontakt und wird übersprungen',
-  'line {0} has the same reference': 'Zeile {0} hat dieselbe Kundennummer',
-  'several people have this reference': 'mehrere Personen haben diese Kundennummer',
-  'merge them first': 'führen Sie sie zuerst zusammen',
-  'no person has the ID {0}': 'keine Person hat die ID {0}',
-  'line {0} has the same paddle': 'Zeile {0} hat dieselbe Bieternummer',
-  'paddle {0} belongs to {1}': 'die Bieternummer {0} gehört {1}',
-  'invalid paddle {0}: expected a number from 1 to {1}': 'die Bieternummer {0} ist keine Zahl von 1 bis {1}',
-  'the paddles are not used': 'die Bieternummern werden nicht verwendet',
-  "to register the people for a sale, import them on that sale's page of bidders":
-    'um die Personen für eine Auktion zu registrieren, importieren Sie sie auf deren Bieterseite',
-  'invalid email: expected one address, such as {0}': 'ungültige E-Mail-Adresse: erwartet wird eine Adresse wie {0}',
-  'invalid {0}: {1} is not a known country': '{0}: {1} ist kein bekanntes Land',
-  'use its English name or its two-letter ISO 3166 code, such as DE':
-    'verwenden Sie den englischen Namen oder den Ländercode, etwa DE',
-  '{0} may have lost digits': '{0} hat vielleicht Ziffern verloren',
-  'format the column as text, and export the file again':
-    'formatieren Sie die Spalte als Text, und exportieren Sie die Datei erneut',
-  'the address {0} has access to person {1}, so if the row corrects it, first edit the address in that record':
-    'die Adresse {0} hat Zugriff auf Person {1}. Falls die Zeile sie korrigiert, ändern Sie die Adresse zuerst in diesem Eintrag',
-  'these values of {0} are read as none: {1}': 'diese Werte von {0} gelten als leer: {1}',
-  'these values of {0} exempt a person from tax: {1}': 'diese Werte von {0} befreien eine Person von der Steuer: {1}',
-  '{0} is not imported, because that needs an admin account':
-    '{0} wird nicht importiert, weil dafür ein Admin-Konto nötig ist',
-  'the bank account is left out, because the person has another one':
-    'das Bankkonto wird ausgelassen, weil die Person ein anderes hat',
-  'if it has changed, change it in their record': 'falls es sich geändert hat, ändern Sie es im Eintrag der Person',
+  // The remarks and errors of an import. The keys are the codes of the server’s phrases (common/base/phrase.hpp).
+  '{0}: not a known currency; use an ISO 4217 code in capitals, such as EUR or USD':
+    '{0} ist keine bekannte Währung; verwenden Sie einen ISO-4217-Code in Großbuchstaben, etwa EUR oder USD',
+  '{0}: not an amount; write it like {1}': '{0} ist kein Betrag; schreiben Sie etwa {1}',
+  "'{0}' is used by several currencies; write the code, such as {1}":
+    "'{0}' steht für mehrere Währungen; schreiben Sie den Code, etwa {1}",
+  'no decimals': 'keine Nachkommastellen',
+  'at most {0} decimals': 'höchstens {0} Nachkommastellen',
+  '{0}: {1} for {2}, e.g. {3}': '{0}: {1} bei {2}, etwa {3}',
+  'the amount is empty; write it like {0}': 'der Betrag ist leer; schreiben Sie etwa {0}',
+  '{0}: an amount cannot be negative; write it like {1}':
+    '{0}: ein Betrag darf nicht negativ sein; schreiben Sie etwa {1}',
+  '{0} is ambiguous; write {1} or {2}.{3}': '{0} ist mehrdeutig; schreiben Sie {1} oder {2},{3}',
+  '{0}: too large, at most {1}': '{0} ist zu groß, erlaubt sind höchstens {1}',
+  'the amount names two currencies, {0} and {1}': 'der Betrag nennt zwei Währungen, {0} und {1}',
+  '{0} must be plain text of at most {1} bytes, without control characters':
+    '{0} muss reiner Text von höchstens {1} Bytes ohne Steuerzeichen sein',
+  '{0}a title': '{0}der Titel',
+  "{0}a seller's name": '{0}der Name des Einlieferers',
+  '{0}a description': '{0}die Beschreibung',
+  '{0}a maker': '{0}der Hersteller',
+  '{0}a category': '{0}die Kategorie',
+  '{0}a condition report': '{0}der Zustandsbericht',
+  '{0}a mark': '{0}das Zeichen neben der Losnummer',
+  "{0}a picture's address": '{0}die Bildadresse',
+  '{0}the list of picture files': '{0}die Liste der Bilddateien',
+  '{0}the picture must be a file or a URL that begins with https://':
+    '{0}das Bild muss eine Datei sein oder eine Adresse, die mit https:// beginnt',
+  '{0}the quantity must be at least 1': '{0}die Menge muss mindestens 1 sein',
+  '{0}the high estimate is below the low one': '{0}der obere Schätzpreis liegt unter dem unteren',
+  '{0}invalid tax treatment: expected a name from the tax table, such as standard or margin-art':
+    '{0}ungültige Besteuerung: erwartet wird ein Name aus der Steuertabelle, etwa standard oder margin-art',
+  '{0}premium and commission must be 0 to 100 %, and each band must start at a higher price than the previous one':
+    '{0}Aufgeld und Provision müssen zwischen 0 und 100 % liegen, und jede Stufe muss bei einem höheren Preis beginnen als die vorige',
+  "invalid lot number; use 1 to {0} letters and digits with single '.', '-' or '_' between them, such as 12A or 7.1":
+    "ungültige Losnummer; verwenden Sie 1 bis {0} Buchstaben und Ziffern, getrennt nur durch '.', '-' oder '_', etwa 12A oder 7.1",
+  'lot {0}: ': 'Los {0}: ',
+  '{0}the sale is in {1}, not in {2}': '{0}die Auktion läuft in {1}, nicht in {2}',
+  '{0}amounts must be between 0 and {1}': '{0}Beträge müssen zwischen 0 und {1} liegen',
+  '{0}only an English auction can have bid increments or a buy-now price; remove them or change the kind':
+    '{0}nur eine englische Auktion kann Gebotsschritte oder einen Sofortkaufpreis haben; entfernen Sie sie, oder ändern Sie die Auktionsart',
+  '{0}only an English auction can be sold live; change its kind':
+    '{0}nur eine englische Auktion kann im Saal laufen; ändern Sie die Auktionsart',
+  '{0}the buy-now price must be at least the start price and the reserve':
+    '{0}der Sofortkaufpreis darf nicht unter dem Startpreis und dem Limit liegen',
+  "{0}a Dutch lot cannot have a reserve; set a 'floor' instead":
+    '{0}eine holländische Auktion kann kein Limit haben; geben Sie stattdessen den niedrigsten Preis an',
+  "{0}a Dutch lot needs 'fall' (by how much), 'every' (how often), and a 'floor' below its start price":
+    '{0}eine holländische Auktion braucht einen Preisschritt, eine Zeit zwischen den Schritten und einen niedrigsten Preis unter dem Startpreis',
+  "{0}only a Dutch lot can have 'floor', 'fall' or 'every'; remove them or change the kind":
+    '{0}nur eine holländische Auktion kann einen niedrigsten Preis, einen Preisschritt oder eine Zeit zwischen den Schritten haben; entfernen Sie sie, oder ändern Sie die Auktionsart',
+  'lot {0} has bids, so an import can change only descriptive fields such as its title, estimates and picture; correct the lot to change its terms':
+    'Los {0} hat Gebote, daher kann ein Import nur Beschreibendes wie Titel, Schätzpreise und Bild ändern; korrigieren Sie das Los, um seine Konditionen zu ändern',
+  'cannot change the kind of lot {0}: it has already opened; withdraw it and add a new lot':
+    'die Auktionsart von Los {0} lässt sich nicht ändern, weil es schon eröffnet ist; ziehen Sie es zurück, und legen Sie ein neues Los an',
+  'lot {0} has ended, so you can change only its descriptive fields, its seller and its tax':
+    'Los {0} ist beendet, daher lassen sich nur Beschreibendes, der Einlieferer und die Steuer ändern',
+  'lot {0} has bids: ': 'Los {0} hat Gebote: ',
+  '{0}you cannot change its kind, start price, currency or bid increments; withdraw it and add a new lot':
+    '{0}Auktionsart, Startpreis, Währung und Gebotsschritte lassen sich nicht ändern; ziehen Sie es zurück, und legen Sie ein neues Los an',
+  '{0}you cannot change its quantity; withdraw it and add a new lot':
+    '{0}die Menge lässt sich nicht ändern; ziehen Sie es zurück, und legen Sie ein neues Los an',
+  '{0}you can lower its reserve, but not raise it': '{0}Sie können das Limit senken, aber nicht erhöhen',
+  '{0}you can raise or remove its buy-now price, but not add or lower one':
+    '{0}Sie können den Sofortkaufpreis erhöhen oder entfernen, aber nicht hinzufügen oder senken',
+  'enter the account holder as one line of at most 140 bytes':
+    'geben Sie den Kontoinhaber in einer Zeile von höchstens 140 Bytes an',
+  'enter the account number as one line of at most 64 bytes':
+    'geben Sie die Kontonummer in einer Zeile von höchstens 64 Bytes an',
+  'the IBAN is too short or too long for its country. Look for a typing error':
+    'die IBAN ist für ihr Land zu kurz oder zu lang. Suchen Sie nach einem Tippfehler',
   'the IBAN does not match its check digits. Look for a typing error':
     'die IBAN passt nicht zu ihren Prüfziffern. Suchen Sie nach einem Tippfehler',
-  'a changed commission also applies to lots that are sold but not yet settled':
-    'eine geänderte Provision gilt auch für verkaufte, noch nicht abgerechnete Lose',
+  'enter the bank code as one line of at most 64 bytes':
+    'geben Sie die Bankleitzahl in einer Zeile von höchstens 64 Bytes an',
+  'invalid {0}: expected {1}': '{0} ist ungültig: erwartet wird {1}',
+  '{0} of at most {1} bytes, without control characters or a space at either end':
+    '{0} von höchstens {1} Bytes, ohne Steuerzeichen und ohne Leerzeichen am Anfang oder Ende',
+  'text': 'Text',
+  'one line': 'eine Zeile',
+  'a two-letter ISO 3166 code, such as DE, GB or US': 'ein Ländercode aus zwei Buchstaben, etwa DE, GB oder US',
+  'one address, such as ann@example.org': 'eine Adresse wie ann@example.org',
+  'a language tag, such as de or en-GB': 'ein Sprachcode wie de oder en-GB',
+  '{0}. Save it as UTF-8, or choose its character encoding in the import options':
+    '{0}. Speichern Sie sie als UTF-8, oder wählen Sie ihre Zeichenkodierung in den Importoptionen',
+  '{0}. Save it as UTF-8': '{0}. Speichern Sie sie als UTF-8',
+  'the file is not a text file': 'die Datei ist keine Textdatei',
+  '{0}, although the file is marked so': '{0}, obwohl die Datei so gekennzeichnet ist',
+  'the file is not a text file, or is UTF-16 without a byte order mark':
+    'die Datei ist keine Textdatei, oder sie ist UTF-16 ohne Byte-Order-Mark',
+  '{0}, so the file probably has a Windows code page': '{0}, die Datei hat also wohl eine Windows-Codepage',
+  '{0}, so the file probably has another code page': '{0}, die Datei hat also wohl eine andere Codepage',
+  'unknown encoding {0}. Run iconv --list to see the valid names':
+    'die Zeichenkodierung {0} ist unbekannt. iconv --list zeigt die gültigen Namen',
+  'line {0} is not {1}': 'Zeile {0} ist nicht {1}',
+  'a sale can have at most {0} lots; split the file':
+    'eine Auktion kann höchstens {0} Lose haben; teilen Sie die Datei auf',
+  'a mixed lot is found by its number, so {0}': 'ein Konvolut wird an seiner Nummer erkannt, daher {0}',
+  'you cannot both join rows and number the lots':
+    'können Sie nicht zugleich Zeilen verbinden und die Lose nummerieren',
+  'there are no lots below the header row': 'unter der Kopfzeile stehen keine Lose',
+  'skipped 1 line without lot data': '1 Zeile ohne Losdaten übersprungen',
+  'skipped {0} lines without lot data': '{0} Zeilen ohne Losdaten übersprungen',
+  '{0} makes {1} donated, so the house keeps the proceeds': '{0} macht {1} zur Spende, der Erlös bleibt also beim Haus',
+  '1 new lot': '1 neues Los',
+  '{0} new lots': '{0} neue Lose',
+  'the sale is in {0}, but {1} is in another currency; convert the amounts, or {2}':
+    'die Auktion läuft in {0}, aber {1} hat eine andere Währung; rechnen Sie die Beträge um, oder {2}',
+  'no column has the titles': 'keine Spalte enthält die Titel',
+  'no column has the lot numbers': 'keine Spalte enthält die Losnummern',
+  'the file does not show whether its decimal mark is a point or a comma':
+    'die Datei zeigt nicht, ob ihr Dezimalzeichen ein Punkt oder ein Komma ist',
+  '1 lot has no start price and no estimate': '1 Los hat weder Startpreis noch Schätzpreis',
+  '{0} lots have no start price and no estimate': '{0} Lose haben weder Startpreis noch Schätzpreis',
+  'lines {0} are joined into one lot': 'die Zeilen {0} werden zu einem Los verbunden',
+  '{0} has {1}; skip the row, or to offer the lot, {2}':
+    '{0} enthält {1}; überspringen Sie die Zeile, oder {2}, um das Los anzubieten',
+  'the row is below {0}; move or skip the row':
+    'die Zeile steht unter {0}; verschieben oder überspringen Sie die Zeile',
+  'the lot may be withdrawn, because {0}': 'das Los ist vielleicht zurückgezogen, denn {0}',
+  'the row is marked as withdrawn, but an import withdraws no lot; withdraw it in the sale':
+    'die Zeile ist als zurückgezogen markiert, aber ein Import zieht kein Los zurück; ziehen Sie es in der Auktion zurück',
+  'line {0} is a heading, a total or a note, and is skipped':
+    'Zeile {0} ist eine Überschrift, Summe oder Notiz und wird übersprungen',
+  'the lot number is displayed as {0} but imported as {1}':
+    'die Losnummer wird als {0} angezeigt, aber als {1} importiert',
+  'the lot number is missing': 'die Losnummer fehlt',
+  'this is a second header with different columns; import each part separately':
+    'dies ist eine zweite Kopfzeile mit anderen Spalten; importieren Sie jeden Teil einzeln',
+  'lot number: {0}': 'Losnummer: {0}',
+  'a spreadsheet turned the lot number into a date; format the column as text and retype it':
+    'die Tabellenkalkulation hat die Losnummer in ein Datum verwandelt; formatieren Sie die Spalte als Text, und geben Sie sie neu ein',
+  'the lot numbers end in .0, which a program probably added; format the column as text and save again':
+    'die Losnummern enden auf .0, was wohl ein Programm angehängt hat; formatieren Sie die Spalte als Text, und speichern Sie erneut',
+  'line {0} has the same lot number; for a mixed lot, {1}': 'Zeile {0} hat dieselbe Losnummer; für ein Konvolut {1}',
+  'join the rows in the import options': 'verbinden Sie die Zeilen in den Importoptionen',
+  '{0}; the picture is skipped': '{0}; das Bild wird übersprungen',
+  'a lot can have only one picture URL, so {0} is skipped':
+    'ein Los kann nur eine Bildadresse haben, daher wird {0} übersprungen',
+  '{0}: {1}': '{0}: {1}',
+  'the row would replace {0} with a different lot; {1}, or {2}':
+    'die Zeile würde {0} durch ein anderes Los ersetzen; {1}, oder {2}',
+  'to add lots, number them from {0}': 'um Lose hinzuzufügen, nummerieren Sie sie ab {0}',
+  'check the lot number': 'prüfen Sie die Losnummer',
+  'allow this in the import options': 'erlauben Sie das in den Importoptionen',
+  "the lot stays consigned, so its donor would be paid out; to change that, add a column 'ownership' with the value 'donated'":
+    "das Los bleibt eingeliefert, sein Spender würde also ausgezahlt; um das zu ändern, ergänzen Sie eine Spalte 'ownership' mit dem Wert 'donated'",
+  'the workbook has the sheets {0}; {1}': 'die Arbeitsmappe hat die Blätter {0}; {1}',
+  'choose one in the import options': 'wählen Sie eines in den Importoptionen',
+  'reading only sheet {0} of {1}': 'nur das Blatt {0} von {1} wird gelesen',
+  'the file is an old xls workbook or has a password; save it as xlsx or CSV without a password':
+    'die Datei ist eine alte xls-Arbeitsmappe oder hat ein Passwort; speichern Sie sie ohne Passwort als xlsx oder CSV',
+  '{0} applies only to xlsx and ods workbooks, and this file is not one':
+    '{0} gilt nur für xlsx- und ods-Arbeitsmappen, und diese Datei ist keine',
+  'a sheet name': 'ein Blattname',
+  'some letters were already garbled when the file was saved; check the titles':
+    'manche Buchstaben waren schon beim Speichern der Datei verstümmelt; prüfen Sie die Titel',
+  'no header row was found; add a first row that names the columns, or {0}':
+    'es wurde keine Kopfzeile gefunden; ergänzen Sie eine erste Zeile mit den Spaltennamen, oder {0}',
+  'say in the import options that the file has none': 'geben Sie in den Importoptionen an, dass die Datei keine hat',
+  'cannot find the picture {0}': 'das Bild {0} fehlt',
+  '{0} is rounded to {1}, as the spreadsheet displays it': '{0} wird auf {1} gerundet, wie es die Tabelle anzeigt',
+  '{0} has an exponent and may be rounded; format the column as a number':
+    '{0} hat einen Exponenten und ist vielleicht gerundet; formatieren Sie die Spalte als Zahl',
+  '{0} has more decimals than {1} allows': '{0} hat mehr Nachkommastellen, als {1} erlaubt',
+  'the sale is in {0}, not in {1}': 'die Auktion läuft in {0}, nicht in {1}',
+  '{0} times the quantity is too large': '{0} mal die Menge ist zu groß',
+  '{0} looks shortened; write both amounts in full': '{0} sieht abgekürzt aus; schreiben Sie beide Beträge aus',
+  'the estimate {0} is unusually wide; check that it is not shortened':
+    'die Schätzung {0} ist ungewöhnlich weit; prüfen Sie, ob sie abgekürzt ist',
+  '{0} is not a whole number; write it like 12': '{0} ist keine ganze Zahl; schreiben Sie etwa 12',
+  '{0} is neither live nor silent, so it is ignored': '{0} ist weder Saal noch online und wird ignoriert',
+  '{0} is not a kind of auction; use english, dutch, sealed or vickrey':
+    '{0} ist keine Auktionsart; schreiben Sie englisch, holländisch, verdeckt oder Zweitpreis',
+  '{0} is not a tax basis; use premium or both': '{0} ist keine Steuerbasis; schreiben Sie Aufgeld oder beides',
+  '{0} may be a fraction or a percentage; write it as text, such as 25% or 0.5%':
+    '{0} kann ein Bruchteil oder ein Prozentsatz sein; schreiben Sie es als Text, etwa 25% oder 0,5%',
+  '{0} is not a kind of ownership; use consigned, own or donated':
+    '{0} ist keine Eigentumsart; schreiben Sie Kommission, Eigenware oder Spende',
+  '{0} does not say who pays the resale royalty; use buyer, seller or none':
+    '{0} sagt nicht, wer das Folgerecht zahlt; schreiben Sie Käufer, Einlieferer oder nein',
+  'a lot can have only one picture URL, so the first one is used':
+    'ein Los kann nur eine Bildadresse haben, daher gilt die erste',
+  'separate the rows with spaces, such as "5 100:10 1000:50"':
+    'trennen Sie die Stufen mit Leerzeichen, etwa "5 100:10 1000:50"',
+  'a start price cannot be removed; write 0 for the lowest, or leave it out':
+    'ein Startpreis lässt sich nicht entfernen; schreiben Sie 0 für den niedrigsten, oder lassen Sie die Zelle leer',
+  'a new lot needs a title': 'ein neues Los braucht einen Titel',
+  'a new lot needs a start price or an estimate': 'ein neues Los braucht einen Startpreis oder einen Schätzpreis',
+  '{0} is not yes or no': '{0} ist weder ja noch nein',
+  '{0} is not a valid rate; use at most three decimals':
+    '{0} ist kein gültiger Satz; schreiben Sie höchstens drei Nachkommastellen',
+  '{0} is not a valid rate; use a percentage from 0 to 100, such as 19 or 7.7':
+    '{0} ist kein gültiger Satz; schreiben Sie einen Prozentsatz von 0 bis 100, etwa 19 oder 7,7',
   'numbers': 'Zahlen',
   'amounts': 'Beträge',
   'percentages': 'Prozentsätze',
@@ -2712,13 +2697,257 @@ export default {
   'e-mail addresses': 'E-Mail-Adressen',
   'phone numbers': 'Telefonnummern',
   'postal addresses': 'Postanschriften',
+  'URLs': 'Webadressen',
   'codes': 'Codes',
   'database IDs': 'Datenbank-IDs',
   'words': 'Wörter',
+  'the header in line {0} has different columns; import each part separately':
+    'die Kopfzeile in Zeile {0} hat andere Spalten; importieren Sie jeden Teil einzeln',
+  'there is no column {0}; the columns are {1}': 'es gibt keine Spalte {0}; die Spalten sind {1}',
+  '{0} and {1} both match the field {2}': '{0} und {1} passen beide zum Feld {2}',
+  '{0} is not read as {1}, because it contains {2}, for example {3}':
+    '{0} wird nicht als {1} gelesen, weil die Spalte {2} enthält, zum Beispiel {3}',
+  '{0}; to read it anyway, {1}': '{0}; um sie trotzdem zu lesen, {1}',
+  'line {0} is the header, and the lines above it are skipped':
+    'Zeile {0} ist die Kopfzeile, und die Zeilen darüber werden übersprungen',
+  'line {0} is read as the header; if it is data, {1}':
+    'Zeile {0} wird als Kopfzeile gelesen; falls sie Daten enthält, {1}',
+  'say so in the import options': 'geben Sie das in den Importoptionen an',
+  'invalid mapping {0}: expected HEADER=FIELD, such as "Column A={1}"':
+    'ungültige Zuordnung {0}: erwartet wird SPALTE=FELD, etwa "Spalte A={1}"',
+  'unknown field {0}; use one of {1}': 'das Feld {0} ist unbekannt; verwenden Sie eines von diesen: {1}',
+  'column {0}': 'Spalte {0}',
+  'the line has {0} cells, but {1} {2}; put quotes around any cell that contains the separator':
+    'die Zeile hat {0} Zellen, {1} aber {2}; setzen Sie Zellen, die das Trennzeichen enthalten, in Anführungszeichen',
+  'most lines have': 'die meisten Zeilen',
+  'the header has': 'die Kopfzeile',
+  'line {0} has {1} cells, but the header has {2}': 'Zeile {0} hat {1} Zellen, die Kopfzeile aber {2}',
+  'columns that are not imported: {0}': 'Spalten, die nicht importiert werden: {0}',
+  'line {0} has struck-through text that is still imported; delete it to leave it out':
+    'Zeile {0} enthält durchgestrichenen Text, der trotzdem importiert wird; löschen Sie sie, um sie auszulassen',
+  'leave out {0}': 'lassen Sie {0} aus',
+  'choose a field for {0}': 'wählen Sie ein Feld für {0}',
+  'line {0}: {1}': 'Zeile {0}: {1}',
+  '{0} is read as the public {1}, for example {2}': '{0} wird als öffentliches Feld {1} gelesen, zum Beispiel {2}',
+  '{0} looks more like the lot numbers than {1}': '{0} sieht eher nach den Losnummern aus als {1}',
+  '{0} is read as the seller, who is paid out; for donated lots, {1}':
+    '{0} wird als Einlieferer gelesen, der eine Auszahlung erhält; bei gespendeten Losen {1}',
+  '{0} looks like a money term but is not mapped to a field':
+    '{0} sieht nach einem Betrag oder Satz aus, ist aber keinem Feld zugeordnet',
+  '{0} is not mapped to a field but looks like {1}, for example {2}':
+    '{0} ist keinem Feld zugeordnet, enthält aber wohl {1}, zum Beispiel {2}',
   'prices': 'Preise',
+  'the rows of this lot differ in {0}: {1} and {2}; write the value for the whole lot in one row, or the same in all':
+    'die Zeilen dieses Loses unterscheiden sich in {0}: {1} und {2}; schreiben Sie den Wert für das ganze Los in eine Zeile, oder denselben in alle',
+  'several files fit the picture {0}; keep only one of them, or name its folder':
+    'mehrere Dateien passen zum Bild {0}; behalten Sie nur eine davon, oder nennen Sie ihren Ordner',
+  'the picture {0} could belong to lot {1} or lot {2}; leave it out, or import its spreadsheet again together with its pictures':
+    'das Bild {0} könnte zu Los {1} oder zu Los {2} gehören; lassen Sie es weg, oder importieren Sie seine Tabelle noch einmal zusammen mit ihren Bildern',
+  'cannot tell {0} from {1}; choose the folder that contains both of their folders':
+    '{0} lässt sich nicht von {1} unterscheiden; wählen Sie den Ordner, der beide Ordner enthält',
+  'several files are named {0}; keep only one of them': 'mehrere Dateien heißen {0}; behalten Sie nur eine davon',
+  '{0} may have the hammer prices instead of {1}, for example {2}':
+    '{0} enthält vielleicht anstelle von {1} die Zuschlagspreise, zum Beispiel {2}',
+  "{0} may have the buyers' e-mail addresses, for example {1}":
+    '{0} enthält vielleicht die E-Mail-Adressen der Käufer, zum Beispiel {1}',
+  'no column has the price at the hammer, without premium and tax':
+    'keine Spalte enthält den Zuschlagspreis ohne Aufgeld und Steuer',
+  '(a realized or paid price usually includes the premium)':
+    '(ein erzielter oder bezahlter Preis enthält meist das Aufgeld)',
+  'no column has the paddle or the e-mail address of the buyer':
+    'keine Spalte enthält die Bieternummer oder die E-Mail-Adresse des Käufers',
+  '{0} has yes and no, and is not used; if it marks the sold lots, {1}':
+    '{0} enthält ja und nein und wird nicht verwendet; falls die Spalte die verkauften Lose markiert, {1}',
+  'line {0} is a heading or a total, and is skipped': 'Zeile {0} ist eine Überschrift oder Summe und wird übersprungen',
+  'line {0} has {1} under {2}, and is left out as not sold':
+    'Zeile {0} enthält {1} unter {2} und wird als nicht verkauft ausgelassen',
+  'the row has struck-through text; delete the row, or remove the strikethrough':
+    'die Zeile enthält durchgestrichenen Text; löschen Sie die Zeile, oder entfernen Sie die Durchstreichung',
+  'a sold lot needs both a price and a buyer; fill in both, or neither':
+    'ein verkauftes Los braucht einen Preis und einen Käufer; tragen Sie beides ein oder keines von beiden',
+  'invalid quantity: {0}': 'ungültige Menge: {0}',
+  'invalid price: {0}': 'ungültiger Preis: {0}',
+  'the sale is in {0}, but the price is in {1}; check that the file is for this sale':
+    'die Auktion läuft in {0}, aber der Preis ist in {1}; prüfen Sie, ob die Datei zu dieser Auktion gehört',
+  'invalid buyer {0}: expected a paddle number or an e-mail address':
+    'ungültiger Käufer {0}: erwartet wird eine Bieternummer oder eine E-Mail-Adresse',
+  'line {0} marks this result as not sold; keep one of the rows':
+    'Zeile {0} markiert dieses Ergebnis als nicht verkauft; behalten Sie eine der Zeilen',
+  '{0} is not ticked, so the lot may not be sold':
+    '{0} ist nicht angekreuzt, das Los ist also vielleicht nicht verkauft',
+  '{0} has {1}, so the lot may not be sold': '{0} enthält {1}, das Los ist also vielleicht nicht verkauft',
+  '{0}; write yes or no in that cell, or skip the row':
+    '{0}; schreiben Sie ja oder nein in diese Zelle, oder überspringen Sie die Zeile',
+  '{0}; to leave out such rows, {1}, or if they are sold, {2}':
+    '{0}; um solche Zeilen auszulassen, {1}, oder falls sie verkauft sind, {2}',
+  '{0}; correct or skip the row, or if all rows with a price are sold, {1}':
+    '{0}; korrigieren oder überspringen Sie die Zeile, oder falls alle Zeilen mit einem Preis verkauft sind, {1}',
+  'the row is below {0}, so the lot may not be sold; move or skip the row':
+    'die Zeile steht unter {0}, das Los ist also vielleicht nicht verkauft; verschieben oder überspringen Sie die Zeile',
+  'the file has more results than a sale has lots; check that it is for this sale only':
+    'die Datei hat mehr Ergebnisse, als eine Auktion Lose hat; prüfen Sie, ob sie nur zu dieser Auktion gehört',
+  'the file does not show whether its decimal mark is a point or a comma; {0}':
+    'die Datei zeigt nicht, ob ihr Dezimalzeichen ein Punkt oder ein Komma ist; {0}',
+  'set it in the import options': 'legen Sie es in den Importoptionen fest',
+  '{0} has {1}, which would exempt a person from tax (if it means no, write no)':
+    '{0} enthält {1}, was eine Person von der Steuer befreien würde (falls es nein bedeutet, schreiben Sie nein)',
+  '{0} is not used as the customer number, because line {1} {2}':
+    '{0} wird nicht als Kundennummer verwendet, denn Zeile {1} {2}',
+  'repeats {0}': 'wiederholt {0}',
+  'has the long value {0}': 'enthält den langen Wert {0}',
+  '{0} is read as {1}, for example {2}; if that is wrong, {3}':
+    '{0} wird als {1} gelesen, zum Beispiel {2}; falls das falsch ist, {3}',
   'bank accounts': 'Bankkonten',
   'VAT numbers': 'USt-IdNrn.',
+  'invalid paddle {0}: expected a number from 1 to {1}': 'die Bieternummer {0} ist keine Zahl von 1 bis {1}',
+  'line {0} has the same reference': 'Zeile {0} hat dieselbe Kundennummer',
+  'several people have this reference; merge them first':
+    'mehrere Personen haben diese Kundennummer; führen Sie sie zuerst zusammen',
+  'an earlier line is person {0}': 'eine frühere Zeile ist Person {0}',
+  'the row would turn person {0} into another person with the same reference; to add a new person, change the reference or {1}, or to overwrite the record, {2}':
+    'die Zeile würde Person {0} zu einer anderen Person mit derselben Kundennummer machen; um eine neue Person anzulegen, ändern Sie die Kundennummer oder {1}, oder um den Eintrag zu überschreiben, {2}',
+  'a new person needs a name or a company': 'eine neue Person braucht einen Namen oder eine Firma',
+  'the name is only a number; correct it, or to keep it, {0}':
+    'der Name ist nur eine Zahl; korrigieren Sie ihn, oder {0}, um ihn zu behalten',
+  'invalid {0}: {1} is not a known country; use its English name or its two-letter ISO 3166 code, such as DE':
+    '{0}: {1} ist kein bekanntes Land; verwenden Sie den englischen Namen oder den Ländercode, etwa DE',
+  'has no name, so the contact is used as one': 'hat keinen Namen, daher dient der Kontakt als Name',
+  "correct the row, or if the IDs are not this house's, {0}":
+    'korrigieren Sie die Zeile, oder falls die IDs nicht von diesem Haus stammen, {0}',
+  'no person has the ID {0}; {1}': 'keine Person hat die ID {0}; {1}',
+  'a row with a person ID also needs the name or the company; {0}':
+    'eine Zeile mit einer Personen-ID braucht auch den Namen oder die Firma; {0}',
+  'person {0} is {1}, not {2}; {3}': 'Person {0} ist {1}, nicht {2}; {3}',
+  'the reference belongs to person {0}; {1}': 'die Kundennummer gehört Person {0}; {1}',
+  'line {0} has the same paddle': 'Zeile {0} hat dieselbe Bieternummer',
+  'paddle {0} belongs to {1}': 'die Bieternummer {0} gehört {1}',
+  'the address {0} has access to person {1}, so if the row corrects it, first {2}':
+    'die Adresse {0} hat Zugriff auf Person {1}. Falls die Zeile sie korrigiert, {2}',
+  'edit the address in that record': 'ändern Sie die Adresse zuerst in diesem Eintrag',
+  'may duplicate person {0}: {1}': 'vielleicht eine Dublette von Person {0}, {1}',
+  'may duplicate line {0}: {1}': 'vielleicht eine Dublette von Zeile {0}, {1}',
+  'these values of {0} are read as none: {1}': 'diese Werte von {0} gelten als leer: {1}',
+  'these values of {0} exempt a person from tax: {1}': 'diese Werte von {0} befreien eine Person von der Steuer: {1}',
+  "{0} is marked 'Not Attending', but is still imported and can be invited; to leave them out, {1}":
+    "{0} ist als 'Not Attending' markiert, wird aber importiert und kann eingeladen werden; um die Person auszulassen, {1}",
+  'skip the row': 'überspringen Sie die Zeile',
+  'no column has the names': 'keine Spalte enthält die Namen',
+  'the paddles are not used; to register the people for a sale, {0}':
+    'die Bieternummern werden nicht verwendet; um die Personen für eine Auktion zu registrieren, {0}',
+  "import them on that sale's page of bidders": 'importieren Sie sie auf deren Bieterseite',
+  'line {0} is the same person as line {1}': 'Zeile {0} ist dieselbe Person wie Zeile {1}',
+  'line {0} is a total or a separator, and is skipped':
+    'Zeile {0} ist eine Summe oder Trennzeile und wird übersprungen',
+  'line {0} has no name or contact, and is skipped': 'Zeile {0} hat weder Namen noch Kontakt und wird übersprungen',
+  'line {0} is a heading, and is skipped': 'Zeile {0} ist eine Überschrift und wird übersprungen',
+  'there are no rows below the header': 'unter der Kopfzeile stehen keine Zeilen',
+  'a sale can have at most {0} bidders; import the people {1}':
+    'eine Auktion kann höchstens {0} Bieter haben; importieren Sie die Personen {1}',
+  'under People instead': 'stattdessen unter Personen',
+  'found {0} without other details, starting with line {1}; check that none is a heading':
+    'ab Zeile {1} gefunden: {0} ohne weitere Angaben; prüfen Sie, ob eine Überschrift darunter ist',
+  '1 new name': '1 neuer Name',
+  '{0} new names': '{0} neue Namen',
+  'further phone numbers, e-mail addresses and other details go into the staff notes of {0}':
+    'weitere Telefonnummern, E-Mail-Adressen und andere Angaben kommen in die internen Notizen von {0}',
+  '1 person': '1 Person',
+  '{0} people': '{0} Personen',
+  '{0} may have lost digits; format the column as text, and export the file again':
+    '{0} hat vielleicht Ziffern verloren; formatieren Sie die Spalte als Text, und exportieren Sie die Datei erneut',
+  '{0}: the cell has more than {1} bytes; shorten it': '{0}: die Zelle hat mehr als {1} Bytes; kürzen Sie sie',
   'e-mail address': 'E-Mail-Adresse',
   'phone number': 'Telefonnummer',
   'address': 'Anschrift',
+  'same {0}': 'übereinstimmend: {0}',
+  '{0} and {1}': '{0} und {1}',
+  'a quote is not closed, so the row runs to {0}; inside a quoted cell, write a quote as ""':
+    'ein Anführungszeichen ist nicht geschlossen, daher reicht die Zeile bis {0}; schreiben Sie ein Anführungszeichen innerhalb einer Zelle als ""',
+  'line {0}': 'Zeile {0}',
+  'the end of the file': 'zum Dateiende',
+  'the text has more than {0} HTML tags; paste it as plain text':
+    'der Text hat mehr als {0} HTML-Tags; fügen Sie ihn als reinen Text ein',
+  'the OpenDocument file is not a spreadsheet or has a password; save it as ods or CSV without a password':
+    'die OpenDocument-Datei ist keine Tabelle oder hat ein Passwort; speichern Sie sie ohne Passwort als ods oder CSV',
+  'the cell shows {0}': 'die Zelle zeigt {0}',
+  'the formula has no stored result; open the file in a spreadsheet and save it':
+    'die Formel hat kein gespeichertes Ergebnis; öffnen Sie die Datei in einer Tabellenkalkulation, und speichern Sie sie',
+  'the spreadsheet turned the value into a date; format the column as text and retype it':
+    'die Tabellenkalkulation hat den Wert in ein Datum verwandelt; formatieren Sie die Spalte als Text, und geben Sie sie neu ein',
+  'line {0} has more than {1} MiB of text; shorten it': 'Zeile {0} hat mehr als {1} MiB Text; kürzen Sie sie',
+  'line {0} is hidden but is still imported; delete it to leave it out':
+    'Zeile {0} ist ausgeblendet, wird aber importiert; löschen Sie sie, um sie auszulassen',
+  'line {0} exceeds the limit of {1} columns; delete the columns that you do not need':
+    'Zeile {0} hat mehr als die erlaubten {1} Spalten; löschen Sie die Spalten, die Sie nicht brauchen',
+  'the file exceeds the limit of {0} rows; split it':
+    'die Datei hat mehr als die erlaubten {0} Zeilen; teilen Sie sie auf',
+  'pictures embedded in the workbook are not imported; list their file names in a column':
+    'in die Arbeitsmappe eingebettete Bilder werden nicht importiert; nennen Sie ihre Dateinamen in einer Spalte',
+  'the file is too large: its cells exceed the limit of {0} MiB; split it, or delete the columns that you do not need':
+    'die Datei ist zu groß: ihre Zellen belegen mehr als die erlaubten {0} MiB; teilen Sie sie auf, oder löschen Sie die Spalten, die Sie nicht brauchen',
+  'the ZIP file is corrupt or has a password; download it again, or unpack it':
+    'die ZIP-Datei ist beschädigt oder hat ein Passwort; laden Sie sie erneut herunter, oder entpacken Sie sie',
+  'the ZIP file is too large: the limit is {0} MiB after unpacking. Import its files one at a time':
+    'die ZIP-Datei ist zu groß: entpackt sind höchstens {0} MiB erlaubt. Importieren Sie ihre Dateien einzeln',
+  'invalid XML in line {0}: {1}': 'ungültiges XML in Zeile {0}: {1}',
+  'the file is corrupt or is not an xlsx or ods workbook; save it again as xlsx or CSV':
+    'die Datei ist beschädigt oder keine xlsx- oder ods-Arbeitsmappe; speichern Sie sie erneut als xlsx oder CSV',
+  'the workbook is too large: the limit is {0} MiB of cells in {1} GiB of XML; copy the rows to a new workbook, or save them as CSV':
+    'die Arbeitsmappe ist zu groß: erlaubt sind {0} MiB Zellen in {1} GiB XML; kopieren Sie die Zeilen in eine neue Arbeitsmappe, oder speichern Sie sie als CSV',
+  'the old address {0} keeps its access to person {1} ({2})':
+    'die alte Adresse {0} behält ihren Zugriff auf Person {1} ({2})',
+  'because staff stay linked': 'weil Mitarbeiter verknüpft bleiben',
+  'because consignors stay linked': 'weil Einlieferer verknüpft bleiben',
+  'while person {0} stays linked, {1} logs in or gets a login link. They must log in with the user name {2} and their password':
+    'solange Person {0} verknüpft bleibt, kann sich {1} anmelden oder einen Anmeldelink erhalten. Die Person muss sich mit dem Benutzernamen {2} und ihrem Passwort anmelden',
+  'neither address': 'keine der beiden Adressen',
+  'no address': 'keine Adresse',
+  'and then verify the new address': 'und dann die neue Adresse bestätigen',
+  'If they have no password, unlink the account': 'Hat sie kein Passwort, lösen Sie die Verknüpfung des Kontos',
+  'is {0}': 'hat den Status {0}',
+  'has moved to the shop': 'ist in den Shop verschoben',
+  'has moved to sale {0}': 'ist in die Auktion {0} verschoben',
+  '{0} and {1} more': '{0} und {1} weitere',
+  'cannot search the other sales for these lots: {0}':
+    'die anderen Auktionen lassen sich nicht nach diesen Losen durchsuchen: {0}',
+  'cannot search sale {0} for these lots. Check that it offers none of them':
+    'die Auktion {0} lässt sich nicht nach diesen Losen durchsuchen. Prüfen Sie, dass sie keines davon anbietet',
+  '{0} (from {1}/{2})': '{0} (aus {1}/{2})',
+  '{0} ({1}/{2} {3})': '{0} ({1}/{2} {3})',
+  'the import moves these unsold lots out of their earlier sales: {0}':
+    'der Import holt diese unverkauften Lose aus ihren früheren Auktionen: {0}',
+  'these lots could sell twice, because another lot has the same seller, title and description: {0}. If it is the same object, omit its row or withdraw one of the two lots':
+    'diese Lose könnten doppelt verkauft werden, weil ein anderes Los denselben Einlieferer, Titel und Text hat: {0}. Ist es dasselbe Objekt, lassen Sie die Zeile aus oder ziehen Sie eines der Lose zurück',
+  '{0} is not imported, because that needs an admin account':
+    '{0} wird nicht importiert, weil dafür ein Admin-Konto nötig ist',
+  "the row has no customer number that is stored for person {0}; add that, or a column 'person' with the ID {0}":
+    "die Zeile hat keine Kundennummer, die für Person {0} gespeichert ist; ergänzen Sie diese oder eine Spalte 'person' mit der ID {0}",
+  'the person has another one; if it has changed, change it in their record':
+    'die Person hat ein anderes; falls es sich geändert hat, ändern Sie es im Eintrag der Person',
+  'a sort code has 6 digits, and its account number has 8; format both columns as text':
+    'ein Sort Code hat 6 Ziffern, und seine Kontonummer hat 8; formatieren Sie beide Spalten als Text',
+  'the bank account is left out, because {0}': 'das Bankkonto wird ausgelassen, denn {0}',
+  "the company is used as the account holder. If the account is the contact's own, add a column 'account holder'":
+    "die Firma gilt als Kontoinhaber. Gehört das Konto der Kontaktperson selbst, ergänzen Sie eine Spalte 'account holder'",
+  "write one rate, and set a sliding scale in the person's record":
+    'schreiben Sie einen einzigen Satz, und legen Sie eine Staffel im Eintrag der Person fest',
+  'invalid commission: {0}': 'ungültige Provision: {0}',
+  'the commission is left out, because {0}': 'die Provision wird ausgelassen, denn {0}',
+  'a changed commission also applies to lots that are sold but not yet settled':
+    'eine geänderte Provision gilt auch für verkaufte, noch nicht abgerechnete Lose',
+  'paddle {0}': 'die Bieternummer {0}',
+  '{0} is not registered; check the number or register the bidder':
+    '{0} ist nicht registriert; prüfen Sie die Nummer, oder registrieren Sie den Bieter',
+  '{0} belongs to {1}, not to {2}; correct the row, or leave out the column of names':
+    '{0} gehört {1}, nicht {2}; korrigieren Sie die Zeile, oder lassen Sie die Spalte mit den Namen aus',
+  'invalid e-mail address {0}': 'ungültige E-Mail-Adresse {0}',
+  '{0}; register the buyer, or give the paddle instead':
+    '{0}; registrieren Sie den Käufer, oder geben Sie stattdessen die Bieternummer an',
+  'no bidder of this sale has the confirmed address {0}': 'kein Bieter dieser Auktion hat die bestätigte Adresse {0}',
+  'several bidders have the address {0}': 'mehrere Bieter haben die Adresse {0}',
+  'the row is for {0}, which is not this lot; check the lot number and the sale, or leave out the column of titles':
+    'die Zeile gilt für {0}, was nicht dieses Los ist; prüfen Sie die Losnummer und die Auktion, oder lassen Sie die Spalte mit den Titeln aus',
+  'the price times the quantity is too large; check the price':
+    'der Preis mal die Menge ist zu groß; prüfen Sie den Preis',
+  'the sale has no such lot; check its number': 'die Auktion hat kein solches Los; prüfen Sie seine Nummer',
+  'the lot is listed twice; keep one result': 'das Los steht zweimal in der Liste; behalten Sie ein Ergebnis',
 };

@@ -1,6 +1,6 @@
 // Imports a bank statement. The server matches the lines again after each change to a column or an assignment.
 import { notice } from '../all/site.js';
-import { day, money, t, wordsFor } from '../all/words.js';
+import { asSentence, day, money, t } from '../all/words.js';
 import { dismissUnmatched, markAdvance, reopen } from './bank_debits.js';
 import { DATE_ORDERS, decimalMarks, fieldNames, savedInBrowser, storedLayout } from './bank_layout.js';
 import { choice, edit, editMoney, required, text } from './forms.js';
@@ -651,7 +651,7 @@ class BankImport {
           this.layoutProblem && h('p.wrong', { role: 'alert' }, this.layoutProblem),
           preview.holder_problem && h('p.wrong', { role: 'alert' }, preview.holder_problem),
           balanceCheck(preview),
-          preview.remarks.map(message => h('p.cap', null, wordsFor({ message }))),
+          preview.remarks.map(remark => h('p.cap', null, asSentence(remark))),
           storedLayout(preview, () => this.update(noOptions(), [])),
           (preview.problem || preview.columns.length > 0) &&
             h(

@@ -9,7 +9,7 @@ import { encodingChoice } from './encodings.js';
 import { choice, edit, required, text, tick } from './forms.js';
 import { base64Of } from './import.js';
 import { pickFiles } from './chosen_files.js';
-import { importWords } from './import_words.js';
+import { importError, importWords } from './import_words.js';
 import { ListState, action, h, rowAction, runTask, screen, section, status, table } from './view.js';
 
 /** @import { Body, SalePath } from '../all/api.js' */
@@ -207,8 +207,10 @@ class ImportedResults {
       columns: [],
       rows: [],
       remarks: [],
+      remark_phrases: [],
       unclear: [],
-      problem: explain(error),
+      problem: error.message,
+      problem_phrase: { code: '', values: [importError(error)] },
     }));
     if (request === this.request) this.plan = plan;
     screen.draw();
@@ -282,7 +284,7 @@ class ImportedResults {
             one.problem
               ? [
                   status('out', this.request.skip_bad_rows ? t('Skipped') : t('Error')),
-                  h('span.cap', null, importWords(one.problem)),
+                  h('span.cap', null, importWords(one.problem_phrase)),
                 ]
               : one.unchanged
                 ? status('done', t('Unchanged'))
@@ -319,9 +321,9 @@ class ImportedResults {
       h(
         'div',
         null,
-        [mapping.join(' · '), ...plan.remarks.map(importWords)].map(line => h('p.cap', null, line)),
+        [mapping.join(' · '), ...plan.remark_phrases.map(importWords)].map(line => h('p.cap', null, line)),
       ),
-      plan.problem ? h('p.wrong', { role: 'alert' }, importWords(plan.problem)) : this.rows(plan.rows),
+      plan.problem ? h('p.wrong', { role: 'alert' }, importWords(plan.problem_phrase)) : this.rows(plan.rows),
       h(
         'div.commit.spread',
         { 'data-unsaved': !this.isDone && request.map.length + request.skipped.length > 0 },

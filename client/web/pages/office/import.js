@@ -107,7 +107,7 @@ class Import {
     screen.draw();
     const outcome = await runTask(this.path, this.fields).then(
       plan => ({ plan, problem: '' }),
-      error => ({ plan: undefined, problem: importError(error, explain(error)) }),
+      error => ({ plan: undefined, problem: importError(error) }),
     );
     if (own === this.#plans) Object.assign(this, { ...outcome, isBusy: false });
     screen.draw();
@@ -176,7 +176,7 @@ class Import {
               .map(column => ({ row: row.row, column, text: values[column] })),
           ],
         }),
-      { about: el('p.wrong', importWords(row.remark)) },
+      { about: el('p.wrong', importWords(row.remark_phrase)) },
     );
     return false;
   }
@@ -263,7 +263,7 @@ class Import {
               : field
                 ? status('lead', t('Mapped'))
                 : status('done', t('Left out')),
-            h('span.cap', null, importWords(questionOn(index)?.problem ?? '')),
+            h('span.cap', null, importWords(questionOn(index)?.problem_phrase ?? '')),
           ],
         ],
       ],
@@ -298,7 +298,7 @@ class Import {
                   ? t(
                       'This row would replace a different lot or person. Fix its number, skip it, or allow this in the import options.',
                     )
-                  : importWords(row.remark),
+                  : importWords(row.remark_phrase),
               ),
               pictures.has(row.lot) &&
                 row.finding !== 'bad' &&
@@ -400,10 +400,16 @@ class Import {
             plan.questions
               .filter(question => question.column === null)
               .map(question =>
-                h('p.wrong', null, importWords(question.problem), '. ', t('Map a column, or use the import options.')),
+                h(
+                  'p.wrong',
+                  null,
+                  importWords(question.problem_phrase),
+                  '. ',
+                  t('Map a column, or use the import options.'),
+                ),
               ),
             this.columns(plan),
-            plan.remarks.map(remark => h('p.cap', null, importWords(remark))),
+            plan.remark_phrases.map(remark => h('p.cap', null, importWords(remark))),
           ],
         ),
       plan &&

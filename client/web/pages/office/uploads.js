@@ -142,8 +142,12 @@ export const filesByLot = (matched, files) => matched.map(one => [one.lot, one.f
 
 /** The server decides which lot gets each file. @param {Sale} sale @param {File[]} files */
 export async function uploadByName(sale, files) {
-  const { lots, unmatched, ambiguous } = await runTask(`${sale.api}/photo-names`, { names: files.map(pathOf) });
-  if (ambiguous.length) return inform(t('No files were added'), [listOf([...new Set(ambiguous)].map(importWords))]);
+  const {
+    lots,
+    unmatched,
+    ambiguous_phrases: ambiguous,
+  } = await runTask(`${sale.api}/photo-names`, { names: files.map(pathOf) });
+  if (ambiguous.length) return inform(t('No files were added'), [listOf([...new Set(ambiguous.map(importWords))])]);
   const { summary } = await upload(sale, filesByLot(lots, files), { replaces: true });
   if (!unmatched.length) return;
   notice('out', t('Incomplete'), summary);

@@ -28,11 +28,17 @@ office::Comparison plan_of(const office::CatalogueFile& file, const Lots& presen
   return office::compare_catalogue(file, {}, present).value();
 }
 
+Names remarks_of(const office::Comparison& plan) {
+  Names texts;
+  for (const Phrase& remark : plan.remarks) texts.push_back(remark.text());
+  return texts;
+}
+
 /// For each line, its files or its error.
 Names outcome_of(const office::Comparison& plan) {
   Names lines;
   for (const office::CatalogueLine& line : plan.lines) {
-    std::string& text = lines.emplace_back(line.finding == office::Finding::bad ? line.words : "");
+    std::string& text = lines.emplace_back(line.finding == office::Finding::bad ? line.words.text() : "");
     for (const std::size_t file : line.files) text += (text.empty() ? "" : " ") + plan.picture_files[file].path;
   }
   return lines;
@@ -104,14 +110,14 @@ TEST_CASE("every picture column is read in order, and a cell can name several fi
               "Picture: cannot find the picture missing.jpg; Image 2: cannot find the picture lost.jpg"});
   CHECK(plan.lines[0].lot.picture.empty());
   CHECK(plan.lines[1].lot.picture == "https://example.org/a.jpg");
-  CHECK(plan.remarks == Names{"columns that are not imported: 'Picture credit'",
-                              "line 3: a lot can have only one picture URL, so 'ExtraImages' is skipped"});
+  CHECK(remarks_of(plan) == Names{"columns that are not imported: 'Picture credit'",
+                                  "line 3: a lot can have only one picture URL, so 'ExtraImages' is skipped"});
 }
 
 TEST_CASE("a platform's export imports without the pictures that the platform keeps") {
   const auto plan = plan_of(sheet_with("Lot,Title,Start,ImageFile.2\n1,Lamp,10,kept.jpg\n", {"notes.txt"}));
   CHECK(plan.can_be_imported());
-  CHECK(plan.remarks == Names{"line 2: cannot find the picture kept.jpg; the picture is skipped"});
+  CHECK(remarks_of(plan) == Names{"line 2: cannot find the picture kept.jpg; the picture is skipped"});
 }
 
 TEST_CASE("an exported catalogue imports without the files that the sale already has") {
@@ -173,7 +179,7 @@ TEST_CASE("a lot remembers the files of its row, and importing the sheet again s
 Names dropped_on(const Lots& lots, const std::string& path) {
   Names outcome;
   for (const office::LotPictures& lot : office::PictureFiles({{path}}).match(lots).lots)
-    outcome.push_back(!lot.ambiguous.empty() ? lot.ambiguous.front() : lot.files.empty() ? "" : path);
+    outcome.push_back(!lot.ambiguous.empty() ? lot.ambiguous.front().text() : lot.files.empty() ? "" : path);
   return outcome;
 }
 

@@ -83,7 +83,7 @@ Texts imported(const CatalogueFile& file, const char* currency = "GBP") {
 
 std::string remarks_on(const CatalogueFile& file) {
   std::string all;
-  for (const std::string& remark : plan(file).remarks) all.append(remark).append("\n");
+  for (const Phrase& remark : plan(file).remarks) all.append(remark.text()).append("\n");
   return all;
 }
 
@@ -340,7 +340,8 @@ TEST_CASE("a column in another currency is refused") {
     CHECK_THAT(try_plan({Bytes("Lot,Title,") + header + "\n1,a,5"}).error().message, Contains("another currency"));
   for (const char* format :
        {"#,##0 \"SEK\"", "#,##0\\ \"PLN\"", "\"HK$\"#,##0", "[$HK$-C04]#,##0", "0\\ \\I\\N\\R", "[$NZD] 0", "\"₹\"0"})
-    CHECK_THAT(plan(formatted("0", 5000, format), "USD").lines.at(0).words, Contains("the sale is in USD, not in"));
+    CHECK_THAT(plan(formatted("0", 5000, format), "USD").lines.at(0).words.text(),
+               Contains("the sale is in USD, not in"));
   CHECK(imported(formatted("0", 5000, "#,##0 \"SEK\""), "SEK") == Texts{"12 Vase start=500000"});
   CHECK(imported(formatted("0", 1.234, "0.0000"), "CLF") == Texts{"12 Vase start=12340"});
 }
@@ -371,7 +372,7 @@ TEST_CASE("numbering in order skips totals and stops before it overwrites anothe
   sale::LotEntry present;
   present.terms = plan(file).lines[0].lot;
   present.terms.title = "Clock";
-  CHECK_THAT(plan(file, "GBP", {present}).lines.at(0).words,
+  CHECK_THAT(plan(file, "GBP", {present}).lines.at(0).words.text(),
              Contains("would replace 'Clock'") && Contains("--number-from 2"));
 }
 
@@ -440,7 +441,7 @@ TEST_CASE("a row that is marked as withdrawn does not become a lot") {
   CatalogueFile file{"Lot,Title,Start,Status\n1,Jug,5,Withdrawn"};
   sale::LotEntry stored;
   stored.terms = plan(file).lines.at(0).lot;
-  CHECK_THAT(plan(file, "GBP", {stored}).remarks.back(), Contains("withdraws no lot"));
+  CHECK_THAT(plan(file, "GBP", {stored}).remarks.back().text(), Contains("withdraws no lot"));
   file.choices.push_back({"Status"});
   CHECK(plan(file).can_be_imported());
 }

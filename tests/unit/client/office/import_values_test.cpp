@@ -30,7 +30,7 @@ Comparison compared(const CatalogueFile& file, const std::string& stored = {}) {
 
 sale::LotTerms first_lot(const CatalogueFile& file) {
   const Comparison plan = compared(file);
-  INFO(plan.lines.at(0).words << (plan.questions.empty() ? "" : plan.questions[0].problem));
+  INFO(plan.lines.at(0).words.text() << (plan.questions.empty() ? "" : plan.questions[0].problem.text()));
   CHECK(plan.can_be_imported());
   return plan.lines.at(0).lot;
 }
@@ -113,14 +113,14 @@ TEST_CASE("a column of donors makes new lots donated, unless the row says otherw
     CHECK((lot.billing.ownership == sale::Ownership::donated) == (lot.number == "1"));
   const Comparison again = compared({csv}, "Lot,Title,Start,Einlieferer-Nr.\n1,Jug,5,Ann");
   CHECK(again.lines.at(0).finding == Finding::same);
-  CHECK_THAT(again.remarks.at(0), Contains("stays consigned"));
+  CHECK_THAT(again.remarks.at(0).text(), Contains("stays consigned"));
 }
 
 TEST_CASE("a struck-through result is not recorded") {
   const std::string rows = ods_row(ods_cell("Lot") + ods_cell("Hammer") + ods_cell("Paddle")) +
                            ods_row(ods_cell("1") + ods_cell("60", "t:style-name='void'") + ods_cell("7"));
   const auto results = office::read_results({ods_with("<t:table t:name='Results'>" + rows + "</t:table>")}, {});
-  CHECK_THAT(results.value().rows.at(0).problem, Contains("struck-through"));
+  CHECK_THAT(results.value().rows.at(0).problem.text(), Contains("struck-through"));
 }
 
 TEST_CASE("years, weights, stock numbers and past results stop nothing") {
@@ -192,8 +192,8 @@ TEST_CASE("the back office is never told to use a command-line option") {
     const auto plan = office::compare_catalogue({.bytes = text, .audience = audience}, {}, {});
     if (!plan) return plan.error().message;
     std::string all;
-    for (const std::string& remark : plan->remarks) all += remark;
-    for (const auto& line : plan->lines) all += line.words;
+    for (const Phrase& remark : plan->remarks) all += remark.text();
+    for (const auto& line : plan->lines) all += line.words.text();
     return all;
   };
   CAPTURE(text);
@@ -309,7 +309,7 @@ TEST_CASE("skipping bad rows leaves out only those, and never an unmapped price"
 
 TEST_CASE("the rows of a mixed lot are joined on request, unless their prices differ") {
   CatalogueFile file{"Lot,Title,Qty,Low Est\n3,Clos,1,800\n3,Mont,2,800\n,Port,3,\n4,Hock,6,90\n"};
-  CHECK_THAT(compared(file).lines.at(1).words, Contains("--join-rows"));
+  CHECK_THAT(compared(file).lines.at(1).words.text(), Contains("--join-rows"));
   file.join_rows = true;
   const sale::LotTerms lot = first_lot(file);
   CHECK(lot.title == "Clos; Mont; Port");
@@ -317,7 +317,7 @@ TEST_CASE("the rows of a mixed lot are joined on request, unless their prices di
   CHECK((lot.quantity == 6 && lot.estimate_low == 80'000));
   CHECK(compared(file).lines.size() == 2);
   file.bytes += "4,Sack,1,70\n";
-  CHECK_THAT(compared(file).lines.at(1).words, Contains("differ in 'Low Est'"));
+  CHECK_THAT(compared(file).lines.at(1).words.text(), Contains("differ in 'Low Est'"));
 }
 
 TEST_CASE("a file without a header keeps its first row") {
@@ -382,7 +382,7 @@ TEST_CASE("an ods file is read as displayed, without its comments and hidden she
   CHECK((lot.start_price.minor == 120'000 && lot.reserve == 120'000));
   CHECK(lot.billing.commission.value().at(0).rate == sale::kWhole * 15 / 100);
   CHECK(compared(file("EUR")).lines[0].number == 5);
-  CHECK_THAT(compared(file("USD")).lines[0].words, Contains("not in USD"));
+  CHECK_THAT(compared(file("USD")).lines[0].words.text(), Contains("not in USD"));
 }
 
 TEST_CASE("a file is read whole or refused with the limit that it exceeds") {

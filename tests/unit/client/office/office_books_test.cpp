@@ -106,7 +106,7 @@ TEST_CASE("an exported catalogue starts with its released columns") {
 TEST_CASE("an import reads only the picture files that its caller provides") {
   CatalogueFile file{"lot,title,start,picture\n1,Jug,5," __FILE__};
   const auto plan = [&] { return compare_catalogue(file, small_sale().view.terms, {}).value(); };
-  CHECK_THAT(plan().lines.at(0).words, Contains("cannot find the picture"));
+  CHECK_THAT(plan().lines.at(0).words.text(), Contains("cannot find the picture"));
   file.list_pictures = [](const std::vector<std::string>& /*named*/) { return std::vector<PictureFile>{{__FILE__}}; };
   CHECK(plan().lines.at(0).photos == std::vector<std::string>{__FILE__});
   CHECK(plan().lots_to_send().at(0).picture_hash.empty());

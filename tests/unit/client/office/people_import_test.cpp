@@ -45,7 +45,7 @@ TEST_CASE("two rows with one name are two people, and importing them again chang
   const std::string csv = "Name,Phone\nJohn Smith,\nJohn Smith,\nJohn Smith,020 7946 0001\n";
   const auto first = plan_for(csv);
   CHECK(first.count(Finding::added) == 3);
-  CHECK(first.lines.at(1).words == "may duplicate line 2: same name");
+  CHECK(first.lines.at(1).words.text() == "may duplicate line 2: same name");
   CHECK(plan_for(csv, stored_from(first)).count(Finding::same) == 3);
 }
 
@@ -54,10 +54,10 @@ TEST_CASE("a row changes only the fields that it fills, and a shared address doe
   const auto plan =
       plan_for("Name,Email,Phone,City\n\"LEE, Ann\",lee@example.org,,-\nBob Lee,lee@example.org,,\n", stored);
   CHECK(plan.lines.at(0).put.id == 1);
-  CHECK(plan.lines.at(0).words == "name, billing_city");
+  CHECK(plan.lines.at(0).words.text() == "name, billing_city");
   CHECK(plan.lines.at(0).put.details.phone == "1234567");
   CHECK(plan.lines.at(1).finding == Finding::added);
-  CHECK(plan.lines.at(1).words == "may duplicate person 1: same e-mail address");
+  CHECK(plan.lines.at(1).words.text() == "may duplicate person 1: same e-mail address");
 }
 
 TEST_CASE("a name in plain capitals is a duplicate, but does not choose a consignor") {
@@ -74,20 +74,20 @@ TEST_CASE("a name in plain capitals is a duplicate, but does not choose a consig
 TEST_CASE("a heading does not become a person, and a name that may be one gets a remark") {
   const auto plan = plan_for("Name,Phone\nTable 1,\nAnn Guest,\nGold Sponsors,\nTable 2,020 7946 0001\n");
   CHECK(plan.count(Finding::added) == 2);
-  CHECK_THAT(plan.remarks.back(), Catch::Contains("1 new name without other details, starting with line 3"));
+  CHECK_THAT(plan.remarks.back().text(), Catch::Contains("1 new name without other details, starting with line 3"));
 }
 
 TEST_CASE("a total or a separator does not become a person, but a company named Total does") {
   const auto plan = plan_for("Name,Paddle\n李明,\n```,\nTotal,101\n");
   CHECK(plan.lines.size() == 1);
-  CHECK(plan.remarks.back() == "line 4 is a total or a separator, and is skipped");
+  CHECK(plan.remarks.back().text() == "line 4 is a total or a separator, and is skipped");
   CHECK(plan_for("Company,City\nTotal,\nTotal,Paris\n").count(Finding::added) == 2);
 }
 
 TEST_CASE("decomposed accents and floating-point numbers change no person, and lost digits are refused") {
   const People stored = stored_from(plan_for("Name,Ref,Zip\nZoé,1001,75001\n"));
   CHECK(plan_for("Name,Ref,Zip\nZoe\u0301,1001.0,75001.0\n", stored).count(Finding::same) == 1);
-  CHECK_THAT(plan_for("Name,Phone\nAnn,4.94511E+10\n").lines.at(0).words, Catch::Contains("lost digits"));
+  CHECK_THAT(plan_for("Name,Phone\nAnn,4.94511E+10\n").lines.at(0).words.text(), Catch::Contains("lost digits"));
 }
 
 TEST_CASE("each invalid row of people says what is wrong") {
@@ -101,7 +101,7 @@ TEST_CASE("each invalid row of people says what is wrong") {
                                                                         {",bob@example.org,,,", "needs a name"}}));
   const auto plan = plan_for("Name,Email,Country,Paddle,Ref\nAnn,,,5,K1\n" + row + "\n", {}, &bidders);
   CHECK_FALSE(plan.can_be_imported());
-  CHECK_THAT(plan.lines.at(1).words, Catch::Contains(problem));
+  CHECK_THAT(plan.lines.at(1).words.text(), Catch::Contains(problem));
 }
 
 TEST_CASE("unknown and rival columns of people raise a question that a mapping settles") {
@@ -117,10 +117,10 @@ TEST_CASE("unknown and rival columns of people raise a question that a mapping s
 std::string people_in(const std::string& csv) {
   CAPTURE(csv);
   const PeoplePlan plan = plan_for(csv);
-  if (plan.needs_answers()) return plan.questions.front().problem + "; " + plan.questions.front().remedy;
+  if (plan.needs_answers()) return plan.questions.front().problem.text() + "; " + plan.questions.front().remedy;
   std::string all;
   for (const PersonLine& line : plan.lines) {
-    if (line.finding == Finding::bad) return line.words;
+    if (line.finding == Finding::bad) return line.words.text();
     all += all.empty() ? "" : " // ";
     for (const people::DetailField& field : people::kDetailFields)
       if (!field.of(line.put.details).empty()) all += field.of(line.put.details) + '|';
@@ -335,7 +335,7 @@ TEST_CASE("a row with a stored reference corrects the person, but does not turn 
   for (const char* row : {"1,Hugo Marsh,,", "1,Hugo Thiel,,m@example.org", "1,Mario Thiel,,x@example.org",
                           "1,,Marsh Ltd,h@example.org"}) {
     CAPTURE(row);
-    CHECK_THAT(plan_for(header + row, stored).lines.at(0).words, Catch::Contains("--ignore \"Customer No\""));
+    CHECK_THAT(plan_for(header + row, stored).lines.at(0).words.text(), Catch::Contains("--ignore \"Customer No\""));
     CHECK(compare_people({.bytes = header + row, .replace = true}, stored, nullptr).value().can_be_imported());
   }
 }
@@ -357,7 +357,7 @@ TEST_CASE("donor IDs become customer numbers only if no two rows share one") {
   const auto couple = plan_for(list + "17,Marco Diaz,m@example.org");
   CHECK(couple.count(Finding::added) == 4);
   CHECK(couple.lines.at(0).put.staff.reference.empty());
-  CHECK_THAT(couple.remarks.at(0), Catch::Contains("line 5 repeats '17'"));
+  CHECK_THAT(couple.remarks.at(0).text(), Catch::Contains("line 5 repeats '17'"));
   CHECK(plan_for("Donor ID,Name,Email\n1,Bo Berg,b@example.org\n2,Bo Berg,b@example.org").lines.size() == 1);
 }
 
@@ -388,10 +388,10 @@ TEST_CASE("the preview names a guest whose every ticket is marked Not Attending"
   const auto plan = plan_for(
       "First Name,Last Name,Email,Attendee Status\nAnn,Ash,a@example.org,Not Attending\nBo,Berg,b@example.org,Not "
       "Attending\nAnn,Ash,a@example.org,Attending\nCy,Cole,c@example.org,Checked In");
-  std::vector<std::string> named = plan.remarks;
-  std::erase_if(named, [](const std::string& remark) { return remark.find("Not Attending") == std::string::npos; });
+  std::vector<Phrase> named = plan.remarks;
+  std::erase_if(named, [](const Phrase& remark) { return !remark.text().contains("Not Attending"); });
   REQUIRE(named.size() == 1);
-  CHECK_THAT(named.front(), Catch::StartsWith("line 3: Bo Berg is marked"));
+  CHECK_THAT(named.front().text(), Catch::StartsWith("line 3: Bo Berg is marked"));
 }
 
 TEST_CASE("an address without a country has the order of the house's country") {

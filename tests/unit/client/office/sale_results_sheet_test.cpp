@@ -16,7 +16,7 @@ std::string results_read_from(const std::string& csv) {
   for (const ResultRow& row : results.rows)
     all += row.problem.empty()
                ? row.lot + ' ' + std::to_string(row.price / 100) + ' ' + std::to_string(row.paddle) + ';'
-               : row.problem;
+               : row.problem.text();
   return all;
 }
 
@@ -49,7 +49,7 @@ TEST_CASE("sale day: a lot's provenance and the way it was sold do not put its r
 }
 
 TEST_CASE("sale day: an unknown column of yes and no gets a remark") {
-  CHECK_THAT(read_results({"Lot,Hammer,Paddle,Gone\n1,40,7,Y\n2,50,8,N"}, {})->plan.remarks.back(),
+  CHECK_THAT(read_results({"Lot,Hammer,Paddle,Gone\n1,40,7,Y\n2,50,8,N"}, {})->plan.remarks.back().text(),
              Catch::Contains("Gone=status"));
 }
 

@@ -21,12 +21,12 @@ std::string read_as(const Bytes& file, char decimal_mark = 0) {
   std::ostringstream out;
   for (const auto& line : read->lines) {
     if (line.finding == Finding::bad)
-      out << line.number << ": " << line.words << '\n';
+      out << line.number << ": " << line.words.text() << '\n';
     else
       out << line.lot.number << '|' << line.lot.title << '|' << line.lot.start_price.minor << '\n';
   }
   if (!read->can_be_imported())
-    for (const auto& question : read->questions) out << question.problem << '\n';
+    for (const auto& question : read->questions) out << question.problem.text() << '\n';
   return out.str();
 }
 

@@ -24,6 +24,8 @@ void write_specimen(const Shape& shape, std::mt19937& random, wire::Writer& out)
     case Form::text:
     case Form::bytes:
       return out.bin(kTexts[random() % kTexts.size()]);
+    case Form::phrase:
+      return out.bin(random() % 2 == 0 ? R"({"code":"line {0}","values":["2"]})" : "{");
     case Form::optional:
       return random() % 2 == 0 ? out.nil() : write_specimen(shape.parts.front(), random, out);
     case Form::wrapper:
