@@ -61,7 +61,16 @@ if(PROJECT_IS_TOP_LEVEL AND NOT GAVEL_FUZZ)
   # In C++, only clang's -Wconversion includes sign conversions. Both compilers get GCC's meaning.
   add_compile_options(-Wpedantic -Wshadow -Wconversion $<$<CXX_COMPILER_ID:Clang>:-Wno-sign-conversion>
                       -Wnon-virtual-dtor $<$<BOOL:${GAVEL_WERROR}>:-Werror>)
+  # A dropped result is always an error (common/base/result.hpp).
+  add_compile_options(-Werror=$<IF:$<CXX_COMPILER_ID:Clang>,unused-value,unused-result>)
+  add_compile_definitions(GAVEL_OWN_BUILD)
 endif()
+
+# A standard library that was configured for glibc before 2.30, as conda-forge's is, measures timed waits with the system
+# clock. A wait then lasts an hour longer if that clock goes back an hour. These switch it to the steady clock.
+# gavel::base exports them, because the linker may take a wait's template from the user's objects.
+set(steady_waits _GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1 _GLIBCXX_USE_PTHREAD_MUTEX_CLOCKLOCK=1 _GLIBCXX_USE_PTHREAD_RWLOCK_CLOCKLOCK=1)
+add_compile_definitions(${steady_waits})
 
 if(GAVEL_FUZZ)
   set(sanitizers -fsanitize=address,undefined,fuzzer-no-link -fno-sanitize-recover=all)

@@ -9,6 +9,8 @@ include(${PROJECT_SOURCE_DIR}/tests/areas.cmake)
 include(${PROJECT_SOURCE_DIR}/tests/catch2.cmake)
 include(${PROJECT_SOURCE_DIR}/tests/cpu_time.cmake)
 include(${PROJECT_SOURCE_DIR}/tests/mutants.cmake)
+# Debian's interpreter has the modules in tools/packages.txt. It also starts much faster than a version manager's wrapper.
+find_program(Python3_EXECUTABLE python3 HINTS /usr/bin)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # The long tests have the labels cluster, fuzz, sim and toolchain. All others are the quick tests.
@@ -30,9 +32,8 @@ set(threaded_cluster_tests
     # The node: log writer, scrubbers, database workers, password hashing, metrics, file store and archives
     corruption_test databases_test death_test.Death.test_auctioneer passing_faults_test.LoneNode people_test.Erasure
     sign_in_test metrics_http_test file_store_test archived_sales_test
-    # The adapters, and the command line's workers. The other tests of mail_test run nodes under libfaketime. It replaces
-    # pthread_cond_timedwait, so the sanitizer misses the unlock and reports races between holders of one mutex.
-    cards_test stripe_test mail_test.Notices mail_backlog_test documents_test photographs_test
+    # The adapters, and the command line's workers
+    cards_test stripe_test mail_test mail_backlog_test documents_test photographs_test
     # Clients that follow host names
     host_names_test
     # gavel serve and the screens
@@ -132,6 +133,19 @@ function(gavel_add_tests_by_layer label)
       gavel_add_test(${label}_${layer} LABEL ${label} SOURCES ${sources} LIBRARIES gavel_${layer} ${ARGN}
                      PROPERTIES ${properties})
     endif()
+  endforeach()
+endfunction()
+
+# gavel_add_script_tests(<prefix> <label> <script> <command>...) makes each method test_* of a Python script a test.
+# The command runs the script, which passes its remaining arguments to unittest.
+function(gavel_add_script_tests prefix label script)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script})
+  file(STRINGS ${script} methods REGEX "^    def test_")
+  list(TRANSFORM methods REPLACE "^    def test_([a-z0-9_]+).*" "\\1")
+  foreach(method IN LISTS methods)
+    string(REPLACE _ " " claim ${method})
+    add_test(NAME "${prefix}: ${claim}" COMMAND ${ARGN} -k "*.test_${method}")
+    set_tests_properties("${prefix}: ${claim}" PROPERTIES LABELS ${label} TIMEOUT 200 FAIL_REGULAR_EXPRESSION "Ran 0 tests")
   endforeach()
 endfunction()
 

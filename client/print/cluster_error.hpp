@@ -102,7 +102,7 @@ template <class T>
 class ClusterResult;
 
 template <>
-class ClusterResult<void> {
+class [[nodiscard]] ClusterResult<void> {
  public:
   ClusterResult();
   ClusterResult(Failed&& failed);
@@ -120,7 +120,7 @@ class ClusterResult<void> {
 };
 
 template <class T>
-class ClusterResult {
+class [[nodiscard]] ClusterResult {
  public:
   ClusterResult() : value_() {}
   template <class From = T>

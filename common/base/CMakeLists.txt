@@ -2,6 +2,7 @@
 gavel_library(gavel_base .)
 add_library(gavel::base ALIAS gavel_base)
 target_compile_features(gavel_base PUBLIC cxx_std_23)
+target_compile_definitions(gavel_base INTERFACE ${steady_waits})
 target_include_directories(gavel_base PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
                                              $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/gavel>)
 gavel_always_optimize(digest.cpp running_digest.cpp)

@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 4.4)
 project(GavelExamples LANGUAGES CXX)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
-find_package(Gavel REQUIRED)
+find_package(Gavel 2 REQUIRED)
 add_executable(kv kv.cpp)
 target_link_libraries(kv PRIVATE gavel::group)
 add_executable(locks locks.cpp)

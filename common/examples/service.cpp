@@ -33,11 +33,11 @@ Result<Reply> call(group::Host& host, const std::function<void(const std::functi
   auto promise = std::make_shared<std::promise<Result<Reply>>>();
   auto result = promise->get_future();
   const auto posted = host.post([promise = std::move(promise), start](const Result<void>& serving) {
-    if (!serving) return promise->set_value(tl::unexpected<Error>(serving.error()));
+    if (!serving) return promise->set_value(fail(serving.error()));
     start([promise](Result<Reply> reply) { promise->set_value(std::move(reply)); });
   });
   try {
-    return posted ? result.get() : tl::unexpected<Error>(posted.error());
+    return posted ? result.get() : fail(posted.error());
   } catch (const std::future_error&) {  // The task has thrown, which destroyed the promise.
     return fail("outcome_unknown"_code, "outcome unknown: an exception interrupted the request");
   }
@@ -58,8 +58,8 @@ Bytes describe(const group::Host& host) {
 /// The operator's thread writes the file, so the host keeps serving.
 Result<Bytes> back_up(group::Host& host, const std::string& file) {
   const auto backup = call<group::Backup>(host, [&host](const auto& then) { host.backup_within(kTimeout, then); });
-  if (!backup) return tl::unexpected<Error>(backup.error());
-  return group::write_backup(*backup, file).map([] { return Bytes("ok"); });
+  if (!backup) return fail(backup.error());
+  return group::write_backup(*backup, file).transform([] { return Bytes("ok"); });
 }
 
 Result<Bytes> execute(group::Host& host, BytesView request) {
@@ -71,7 +71,7 @@ Result<Bytes> execute(group::Host& host, BytesView request) {
     if (verb != "members") return then(fail("unknown request: expected status, backup FILE or members ADDRESS..."));
     std::vector<std::string> members;
     while (!rest.empty()) members.emplace_back(take_until(rest, ' '));
-    then(host.set_members(members).map([] { return Bytes("ok"); }));
+    then(host.set_members(members).transform([] { return Bytes("ok"); }));
   });
 }
 
@@ -115,7 +115,7 @@ std::atomic<group::Host*> running = nullptr;
 Result<void> serve(const std::string& key_file, group::Settings settings) {
   if (key_file != kNoKey) {
     const auto key = keys::read_lock(key_file);
-    if (!key) return tl::unexpected<Error>(key.error());
+    if (!key) return fail(key.error());
     settings.keys = {*key};
   }
   settings.clients.emplace();
@@ -131,7 +131,7 @@ Result<void> serve(const std::string& key_file, group::Settings settings) {
     std::clog << "leader: " << (status.leader.empty() ? "none" : status.leader) << std::endl;
   };
   const auto opened = group::Host::open(std::move(settings), std::make_unique<example::BucketStore>());
-  if (!opened) return tl::unexpected<Error>(opened.error());
+  if (!opened) return fail(opened.error());
   group::Host& host = **opened;
 
   // The thread is declared after the host, so it is joined before the host is destroyed.
@@ -148,14 +148,14 @@ Result<void> serve(const std::string& key_file, group::Settings settings) {
 Result<void> send(const std::string& key_file, group::ClientSettings settings, const Bytes& request) {
   if (key_file != kNoKey) {
     const auto key = keys::read_client_key(key_file);
-    if (!key) return tl::unexpected<Error>(key.error());
+    if (!key) return fail(key.error());
     settings.key = *key;
   }
   return group::Client::open(settings)
       .and_then([&](const auto& client) {
         return request.starts_with("get ") ? client->query(request.substr(4)) : client->command(request);
       })
-      .map([](const group::Reply& reply) { std::cout << reply.body << '\n'; });
+      .transform([](const group::Reply& reply) { std::cout << reply.body << '\n'; });
 }
 
 /// Returns nothing if the arguments fit no usage.

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "common/store/log_store.hpp"
 

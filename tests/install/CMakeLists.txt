@@ -17,6 +17,16 @@ gavel_add_install_test("install: a project elsewhere fetches the library alone, 
 set(name "install: a fetched library builds with and without the auction house's messages")
 gavel_add_install_test(${name} fetch_layers toolchain)
 set_tests_properties(${name} PROPERTIES TIMEOUT 900)
+if(NOT GAVEL_SANITIZE)  # A sanitizer's runtime has its own imports.
+  gavel_add_install_test("install: no program's timed wait follows the system clock" steady_waits install)
+endif()
+set(name "install: a dropped result fails Gavel's own build")
+add_test(NAME ${name}
+         COMMAND ${CMAKE_CXX_COMPILER} ${use_default_gcc} -std=c++23 -fsyntax-only -I ${PROJECT_SOURCE_DIR}
+                 "$<FILTER:$<TARGET_PROPERTY:gavel_print,COMPILE_OPTIONS>,INCLUDE,^-Werror=>"
+                 "-D$<FILTER:$<TARGET_PROPERTY:gavel_print,COMPILE_DEFINITIONS>,INCLUDE,OWN_BUILD>"
+                 ${CMAKE_CURRENT_SOURCE_DIR}/dropped_results.cpp COMMAND_EXPAND_LISTS)
+set_tests_properties(${name} PROPERTIES LABELS toolchain PASS_REGULAR_EXPRESSION "error: ignoring.*error: ignoring.*error: ignoring")
 if(GAVEL_MUTANTS)
   gavel_add_install_test("install: a build with injected bugs cannot be installed" refuse_mutants install)
 endif()
@@ -31,24 +41,20 @@ set_tests_properties("install: projects elsewhere build on the installed library
 set_tests_properties("install: the example's store outlives the death of its leader"
                      PROPERTIES LABELS install TIMEOUT 120 FIXTURES_REQUIRED examples)
 
-# gavel_add_service_test(<name> <script> <program> <source>...) runs a script with a program that embeds the library.
-function(gavel_add_service_test name script program)
+# gavel_add_service_tests(<prefix> <script> <program> <source>...) runs a script's tests with a program that embeds the library.
+function(gavel_add_service_tests prefix script program)
   add_executable(${program} ${ARGN})
   target_link_libraries(${program} PRIVATE gavel::group gavel::group_client gavel::keys)
   set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
   add_dependencies(quick-tests ${program})
-  add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} -E env GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
-                                /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:${program}>)
-  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 400)
+  gavel_add_script_tests("install: ${prefix}" install ${script} env GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+                         ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:${program}>)
 endfunction()
 
 set(examples ${PROJECT_SOURCE_DIR}/common/examples)
-gavel_add_service_test("install: the example service applies each acknowledged command once" service_test.py
-                       example_service ${examples}/service.cpp hosts_file.cpp)
-gavel_add_service_test("install: the tutorial's lock survives a failover, and then expires" tutorial_test.py
-                       example_locks ${examples}/locks.cpp)
-gavel_add_service_test("install: a service's clients count each command once through kills and a partition" clients_test.py
-                       counter_service counter.cpp)
+gavel_add_service_tests("the example service" service_test.py example_service ${examples}/service.cpp hosts_file.cpp)
+gavel_add_service_tests("the tutorial" tutorial_test.py example_locks ${examples}/locks.cpp)
+gavel_add_service_tests("a service's clients" clients_test.py counter_service counter.cpp)
 
 # This is a long test, because it needs Prometheus, zsh and fish. It waits for a terminal, so it runs with the cluster tests.
 set(name "install: examples, alerts, man pages and completions of the packages work")

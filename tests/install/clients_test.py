@@ -19,6 +19,7 @@ from members import GROUP, MembersTest, Process, gavel, own_ports
 
 COUNTER = sys.argv.pop(1)
 GAVEL = os.path.join(os.environ["GAVEL_BIN"], "gavel")
+KILLS = 4 if "GAVEL_FEWER_CASES" in os.environ else 20
 
 
 def faults_in(events: list[str]) -> list[str]:
@@ -99,7 +100,7 @@ class ClientsTest(MembersTest):
         self.run_cpp("watch")
         writers = [pool.submit(increment, first) for first in range(3)]
         serve()
-        for kill in range(20):
+        for kill in range(KILLS):
             leader = self.leader()
             victim = leader if kill % 2 == 0 else kill % 3
             self.kill(victim)

@@ -38,5 +38,7 @@ run(${CMAKE_COMMAND} -S ${SOURCE}/tests/install/consumer -B ${SCRATCH}/consumer 
     -DPROTOCOL=${SCRATCH}/prefix/share/doc/Gavel/order/PROTOCOL.md)
 run(${CMAKE_COMMAND} --build ${SCRATCH}/consumer)
 run(${SCRATCH}/consumer/consumer)
+include(${CMAKE_CURRENT_LIST_DIR}/steady_waits.cmake)
+check_steady_waits(${SCRATCH}/consumer/consumer)
 run(${CMAKE_COMMAND} -S ${SOURCE}/common/examples -B ${SCRATCH}/examples ${options})
 run(${CMAKE_COMMAND} --build ${SCRATCH}/examples --target kv locks service)

@@ -80,7 +80,8 @@ endfunction()
 
 set(standard_headers
     <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
-    <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)
+    <set> <span> <sstream> <string> <string_view> <type_traits> <unordered_map> <utility> <variant> <vector>
+    <common/base/result.hpp>)
 if(GAVEL_QUICK)
   list(PREPEND standard_headers <tools/cmake/strings.hpp>)
 endif()

@@ -8,7 +8,8 @@ file(READ ${PROTOCOL} protocol)
 string(REGEX REPLACE ".*\n```cpp\n(class Loop.*\n};\n)```.*" "\\1" loop "${protocol}")
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/loop.inc "${loop}")
 
-add_executable(consumer main.cpp loop.cpp)
+add_executable(consumer main.cpp loop.cpp own_code.cpp)
+set_source_files_properties(own_code.cpp PROPERTIES COMPILE_OPTIONS "-Werror=unused-result;-Werror=unused-value")
 target_include_directories(consumer PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 
 # Whatever of the library is installed must be there to be linked.

@@ -18,6 +18,7 @@
 #include <memory>
 #include <mutex>
 #include <thread>
+#include <tuple>
 
 #include "client/print/failure.hpp"
 #include "client/print/output.hpp"
@@ -295,7 +296,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
 
   void wake() const {
     const std::uint64_t one = 1;
-    static_cast<void>(::write(wake_, &one, sizeof one));
+    std::ignore = ::write(wake_, &one, sizeof one);
   }
 
   void drive() {
@@ -338,7 +339,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
   void on_fd(int fd) override {
     if (fd == wake_) {
       std::uint64_t count = 0;
-      static_cast<void>(::read(wake_, &count, sizeof count));
+      std::ignore = ::read(wake_, &count, sizeof count);
       return;
     }
     for (std::size_t i = 0; i < buyers_.size(); ++i)

@@ -1,0 +1,17 @@
+# Fails if a program waits with a function that measures its timeout with the system clock.
+function(check_steady_waits)
+  foreach(program IN LISTS ARGN)
+    execute_process(COMMAND nm --dynamic --undefined-only ${program} OUTPUT_VARIABLE imports COMMAND_ERROR_IS_FATAL ANY)
+    if(imports MATCHES "pthread_(cond_timedwait|mutex_timedlock|rwlock_timed..lock)|sem_timedwait")
+      message(SEND_ERROR "${program} imports ${CMAKE_MATCH_0}, whose timeout follows the system clock")
+    endif()
+  endforeach()
+endfunction()
+
+if(CMAKE_SCRIPT_MODE_FILE STREQUAL CMAKE_CURRENT_LIST_FILE)
+  file(GLOB programs ${BUILD}/bin/gavel*)
+  if(NOT programs)
+    message(FATAL_ERROR "${BUILD}/bin has no programs")
+  endif()
+  check_steady_waits(${programs})
+endif()
