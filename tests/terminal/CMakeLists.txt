@@ -7,68 +7,60 @@ gavel_add_test(terminal_bid_screen LABEL unit SOURCES bid_screen_test.cpp LIBRAR
 gavel_add_test(terminal_backup LABEL unit SOURCES backup_checks_test.cpp LIBRARIES gavel_cli gavel_serve gavel_process)
 target_compile_definitions(terminal_backup PRIVATE GAVEL_RELEASED_BACKUP="${PROJECT_SOURCE_DIR}/tests/released/format-2/house.gavel")
 
-add_test(NAME "terminal: what is typed wrong is named, with what would be right"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/usage_test.py $<TARGET_FILE:gavel>)
-add_test(NAME "terminal: the shell at a terminal and at a pipe"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/shell_test.py $<TARGET_FILE:gavel>)
-set_tests_properties("terminal: what is typed wrong is named, with what would be right"
-                     "terminal: the shell at a terminal and at a pipe" PROPERTIES LABELS unit TIMEOUT 120)
+set(python Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR})
+gavel_add_script_tests("terminal: usage" unit usage_test.py ${python}/usage_test.py $<TARGET_FILE:gavel>)
+gavel_add_script_tests("terminal: shell" unit shell_test.py ${python}/shell_test.py $<TARGET_FILE:gavel>)
 
 add_test(NAME "terminal: commands are NOUN VERB, and every released option still works"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py $<TARGET_FILE:gavel>)
+         COMMAND ${python}/grammar_test.py $<TARGET_FILE:gavel>)
 set_tests_properties("terminal: commands are NOUN VERB, and every released option still works" PROPERTIES LABELS unit TIMEOUT 300)
 
 if(TARGET gavel-node)
-  add_test(NAME "terminal: a node answers at its console, and needs none"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/console_test.py $<TARGET_FILE:gavel-node>)
-  set_tests_properties("terminal: a node answers at its console, and needs none" PROPERTIES LABELS unit TIMEOUT 120)
+  gavel_add_script_tests("terminal: console" unit console_test.py ${python}/console_test.py $<TARGET_FILE:gavel-node>)
   add_test(NAME "terminal: a node is configured by flags, environment and file, and checks them"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/config_test.py $<TARGET_FILE:gavel-node>)
+           COMMAND ${python}/config_test.py $<TARGET_FILE:gavel-node>)
   set_tests_properties("terminal: a node is configured by flags, environment and file, and checks them"
                        PROPERTIES LABELS unit TIMEOUT 120)
   add_test(NAME "terminal: every command against three real nodes"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/commands_test.py $<TARGET_FILE:gavel>
+           COMMAND ${python}/commands_test.py $<TARGET_FILE:gavel>
                    $<TARGET_FILE:gavel-node>)
   set_tests_properties("terminal: every command against three real nodes" PROPERTIES LABELS cluster TIMEOUT 240
                        RESOURCE_LOCK cluster-timed)
   add_test(NAME "terminal: a cluster that was restored says what it has not"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/restored_test.py $<TARGET_FILE:gavel>
+           COMMAND ${python}/restored_test.py $<TARGET_FILE:gavel>
                    $<TARGET_FILE:gavel-node>)
   set_tests_properties("terminal: a cluster that was restored says what it has not" PROPERTIES LABELS cluster TIMEOUT 120
                        RESOURCE_LOCK cluster-timed)
   add_test(NAME "terminal: three people talk while the node that leads the lobby dies"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/chat_test.py $<TARGET_FILE:gavel>)
+           COMMAND ${python}/chat_test.py $<TARGET_FILE:gavel>)
   set_tests_properties("terminal: three people talk while the node that leads the lobby dies" PROPERTIES LABELS cluster
                        TIMEOUT 300 RESOURCE_LOCK cluster-timed)
 endif()
 
 if(TARGET gavel-sniff)
-  add_test(NAME "terminal: gavel-sniff names what is typed wrong, and files that cannot be read"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/sniff_usage_test.py $<TARGET_FILE:gavel-sniff>)
-  set_tests_properties("terminal: gavel-sniff names what is typed wrong, and files that cannot be read" PROPERTIES LABELS unit
-                       TIMEOUT 120)
+  gavel_add_script_tests("terminal: gavel-sniff" unit sniff_usage_test.py ${python}/sniff_usage_test.py $<TARGET_FILE:gavel-sniff>)
 endif()
 
 if(TARGET gavel-bench AND TARGET gavel-node)
   add_test(NAME "terminal: gavel-bench names what is typed wrong"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/bench_usage_test.py $<TARGET_FILE:gavel-bench>)
+           COMMAND ${python}/bench_usage_test.py $<TARGET_FILE:gavel-bench>)
   set_tests_properties("terminal: gavel-bench names what is typed wrong" PROPERTIES LABELS sim TIMEOUT 120)
   # Lanes as in tests/cluster/.
   add_test(NAME "terminal: gavel-bench measures clusters of its own, and leaves nothing behind"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/bench_test.py $<TARGET_FILE:gavel-bench> Bench)
+           COMMAND ${python}/bench_test.py $<TARGET_FILE:gavel-bench> Bench)
   set_tests_properties("terminal: gavel-bench measures clusters of its own, and leaves nothing behind" PROPERTIES LABELS cluster
                        TIMEOUT 300 RESOURCE_LOCK cluster-timed)
   add_test(NAME "terminal: gavel-bench measures the goals of its page"
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/bench_test.py $<TARGET_FILE:gavel-bench> Goals)
+           COMMAND ${python}/bench_test.py $<TARGET_FILE:gavel-bench> Goals)
   set_tests_properties("terminal: gavel-bench measures the goals of its page" PROPERTIES LABELS cluster
                        TIMEOUT 300 RESOURCE_LOCK cluster-patient)
 endif()
 
 add_test(NAME "terminal: the commands, flags, targets and links of the manual are there"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+         COMMAND ${python}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties("terminal: the commands, flags, targets and links of the manual are there" PROPERTIES LABELS unit TIMEOUT 120)
 set(name "terminal: gavel-bench and gavel-sim have the commands and flags that the manual names")
-add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --tools)
+add_test(NAME ${name} COMMAND ${python}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --tools)
 set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT 120)
 
 gavel_allow_for_slow_programs()

@@ -51,10 +51,9 @@ Options find_violation(Rule rule, const std::string& symptom, Level level, const
 template <class Mistake>
 void check_catches(Rule rule, Mistake bug, const std::string& symptom, const Focus& focus = {},
                    bool bookkeeping = false) {
-  Mistake& active = std::get<Mistake&>(std::tie(sale::active_mistake(), shop::active_mistake()));
-  active = bug;
+  active_mistake<Mistake> = bug;
   const Options failing = find_violation(rule, symptom, kLevel, focus, bookkeeping);
-  active = Mistake::none;
+  active_mistake<Mistake> = Mistake::none;
   CHECK(run(failing).failure == "");
 }
 
@@ -96,10 +95,8 @@ std::string document_in(const std::string& story, const std::string& heading) {
   return text;
 }
 
-}  // namespace
-
-TEST_CASE("every cent reaches the right person, whatever staff, visitors and jobs do", "[seeds]") {
-  const auto [first, last] = chosen_seeds();
+/// Returns how often each action has succeeded.
+std::map<std::string, int> check_seeds(std::uint64_t first, std::uint64_t last) {
   std::map<std::string, int> successes;
   int failures = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
@@ -116,6 +113,16 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
     std::cout << "GAVEL_HOUSE_SEEDS=" << seed << ".." << seed << " fails: " << report.failure << std::endl;
   }
   REQUIRE(failures == 0);
+  return successes;
+}
+
+}  // namespace
+
+TEST_CASE("every cent reaches the right person, in a few seeds") { check_seeds(kUsualSeeds + 1, kUsualSeeds + 6); }
+
+TEST_CASE("every cent reaches the right person, whatever staff, visitors and jobs do", "[seeds]") {
+  const auto [first, last] = chosen_seeds();
+  const auto successes = check_seeds(first, last);
   if (first != 1 || last < kUsualSeeds) return;  // A few seeds need not cover everything.
   for (const auto& [name, count] : successes) {
     INFO(name);

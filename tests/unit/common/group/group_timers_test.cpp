@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/wire/limits.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/unit/common/group/group_leases.hpp"
 #include "tests/unit/common/group/group_members.hpp"
 
@@ -28,7 +29,8 @@ TEST_CASE(
   std::uint64_t early = 0;
   std::vector<WallTime> deadlines;
   bool installed = false;
-  const wire::Policy policy = GENERATE(wire::Policy::sequencer, wire::Policy::raft, wire::Policy::rotating);
+  const wire::Policy policy = GENERATE(
+      take(runs_fewer_cases() ? 1 : 3, values({wire::Policy::sequencer, wire::Policy::raft, wire::Policy::rotating})));
   members.adjust = [&](Settings& settings) {
     settings.name = name;
     settings.order = policy;
