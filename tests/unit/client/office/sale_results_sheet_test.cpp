@@ -36,8 +36,9 @@ TEST_CASE("sale day: a sheet of results skips unsold lots, and reports each bad 
 }
 
 TEST_CASE("sale day: a sheet of results is not read if its price is unclear") {
-  CHECK_THAT(read_results({"lot,total,paddle\n1,10,1\n"}, {})->problem, Catch::Contains("no column has the price"));
-  CHECK_THAT(read_results({"lot,price,hammer,paddle\n1,12,10,1\n"}, {})->problem, Catch::Contains("both match"));
+  CHECK_THAT(read_results({"lot,total,paddle\n1,10,1\n"}, {})->problem.text(),
+             Catch::Contains("no column has the price"));
+  CHECK_THAT(read_results({"lot,price,hammer,paddle\n1,12,10,1\n"}, {})->problem.text(), Catch::Contains("both match"));
   CHECK_FALSE(read_results({"lot,price,paddle\n1,1.200,1\n"}, {})->rows.at(0).problem.empty());
   CHECK_FALSE(read_results({"lot,Price (USD),paddle\n1,12,1\n"}, {})->rows.at(0).problem.empty());
 }
