@@ -5,34 +5,29 @@
 """
 
 import json
-import os
 import pathlib
 import shutil
 import signal
-import subprocess
 import sys
 import tempfile
 import time
 import unittest
 import xml.etree.ElementTree
 
-BENCH = sys.argv.pop(1)
+from program import ProgramTest
+from processes import stat_of, wait_until
+
+BENCH = pathlib.Path(sys.argv.pop(1)).resolve()
 LOAD = {"seconds", "operations", "per_second", "accepted", "refused", "failed", "unanswered", "p50_us", "p90_us", "p99_us",
         "p999_us", "max_us", "mean_us", "moves", "client_cpu_us", "node_cpu_us", "node_rss_mb"}
 
 
-class BenchTest(unittest.TestCase):
-    def setUp(self):
-        temporary = tempfile.TemporaryDirectory(prefix="gavel-bench-test-")
-        self.addCleanup(temporary.cleanup)
-        self.place = pathlib.Path(temporary.name)
-        self.environment = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
+class BenchTest(ProgramTest):
+    PROGRAM = BENCH
+    TIMEOUT = 240  # Ends even where each sync takes 50 ms; some machines' disks do at times.
 
     def run_bench(self, *args, code=0):
-        # Ends even where each sync takes 50 ms; some machines' disks do at times.
-        run = subprocess.run([BENCH, *map(str, args), "--dir", str(self.place)], capture_output=True, text=True, timeout=240,
-                             check=False, stdin=subprocess.DEVNULL, env=self.environment)
-        self.assertEqual(run.returncode, code, run.stderr)
+        run = self.run_program(*args, "--dir", self.place, code=code)
         if code == 1:  # A failed run keeps its logs, and nothing else.
             self.assertEqual({file.suffix for file in self.place.glob("*/*")}, {".log"})
             for folder in self.place.iterdir():
@@ -78,17 +73,16 @@ class Bench(BenchTest):
         self.assertGreater(row["refused"], 0, "a race has those who come late")
 
     def test_one_bid_at_a_time_at_the_leader(self):
-        with subprocess.Popen([BENCH, "bids", "--for", "60s", "--clients", "1", "--in-flight", "1", "--through", "leader",
-                               "--placement", "any", "--dir", str(self.place)], stdout=subprocess.DEVNULL,
-                              stderr=subprocess.DEVNULL, stdin=subprocess.DEVNULL, env=self.environment) as running:
-            deadline = time.monotonic() + 30
-            status, calls = None, {}
-            while max(calls.values(), default=0) < 200 and time.monotonic() < deadline:  # more than it takes to begin
-                time.sleep(0.1)
-                status = self.status_of_its_nodes()
-                calls = {node["node"]: node["counters"]["calls"] for node in status["nodes"] if node["counters"]} if status else {}
-            running.send_signal(signal.SIGINT)
-            running.wait(30)
+        running = self.start("bids", "--for", "60s", "--clients", "1", "--in-flight", "1", "--through", "leader", "--placement", "any",
+                             "--dir", self.place)
+        deadline = time.monotonic() + 30
+        status, calls = None, {}
+        while max(calls.values(), default=0) < 200 and time.monotonic() < deadline:  # more than it takes to begin
+            time.sleep(0.1)
+            status = self.status_of_its_nodes()
+            calls = {node["node"]: node["counters"]["calls"] for node in status["nodes"] if node["counters"]} if status else {}
+        running.send_signal(signal.SIGINT)
+        running.communicate(timeout=30)
         leaders = {group["leader"] for group in status["groups"] if group["group"] == "lot-1"}
         self.assertEqual(leaders, {max(calls, key=calls.get)}, calls)
         self.assertEqual([name for name, many in calls.items() if many > max(50, max(calls.values()) / 2)], list(leaders), calls)
@@ -97,9 +91,8 @@ class Bench(BenchTest):
         """As `gavel status` has it, through the first of the nodes that run now; None if it says nothing yet."""
         for file in self.place.glob("*/n1/node.json"):
             card = json.loads(file.read_text())
-            run = subprocess.run([pathlib.Path(BENCH).with_name("gavel"), "-o", "json", "--cluster", card["cluster"], "--node",
-                                  card["endpoints"]["client"].removeprefix("tcp://"), "status"], capture_output=True, text=True,
-                                 timeout=30, check=False, stdin=subprocess.DEVNULL, env=self.environment)
+            run = self.run_program("-o", "json", "--cluster", card["cluster"], "--node", card["endpoints"]["client"].removeprefix("tcp://"),
+                                   "status", program=BENCH.with_name("gavel"))
             return json.loads(run.stdout) if run.returncode == 0 else None
         return None
 
@@ -265,14 +258,11 @@ class Bench(BenchTest):
         self.assertEqual(stock["offered"], stock["left"] + stock["sold"])
 
     def test_interrupted_it_ends_its_nodes(self):
-        with subprocess.Popen([BENCH, "bids", "--for", "60s", "--dir", str(self.place)], stdout=subprocess.PIPE,
-                              stderr=subprocess.PIPE, stdin=subprocess.DEVNULL, env=self.environment) as running:
-            deadline = time.monotonic() + 30
-            while not list(self.place.glob("*/n3/node.json")) and time.monotonic() < deadline:
-                time.sleep(0.05)
-            running.send_signal(signal.SIGINT)
-            _, errors = running.communicate(timeout=30)
-            self.assertEqual(running.returncode, 130, errors)
+        running = self.start("bids", "--for", "60s", "--dir", self.place)
+        wait_until("the third node runs", lambda: list(self.place.glob("*/n3/node.json")), 30)
+        running.send_signal(signal.SIGINT)
+        _, errors = running.communicate(timeout=30)
+        self.assertEqual(running.returncode, 130, errors)
         self.assertEqual(list(self.place.iterdir()), [])
 
     def test_reads_of_one_lot_report_the_syncs_that_they_cause(self) -> None:
@@ -311,7 +301,7 @@ class Bench(BenchTest):
         self.assertEqual((rows[-1]["what"], rows[-1]["keyed"]), ("in a flood: bids that failed", 0))
 
     def test_a_former_node_is_measured_beside_todays(self) -> None:
-        node = pathlib.Path(BENCH).with_name("gavel-node")
+        node = BENCH.with_name("gavel-node")
         bids, *_ = self.ask("released", "--node-program", node, "--runs", 1, "--for", "200ms", "--at-least", 1000, code=3)
         self.assertAlmostEqual(bids["ratio"], bids["today"] / bids["released"], delta=0.02)
         self.assertIn("--node-program", self.run_bench("released", code=2).stderr)
@@ -320,20 +310,11 @@ class Bench(BenchTest):
         self.assertIn("--at-least", self.run_bench("released", "--node-program", node, "--at-least", "nan", code=2).stderr)
 
     def test_killed_its_nodes_die_with_it(self):
-        with subprocess.Popen([BENCH, "bids", "--for", "60s", "--dir", str(self.place)], stdout=subprocess.DEVNULL,
-                              stderr=subprocess.DEVNULL, stdin=subprocess.DEVNULL, env=self.environment) as running:
-            deadline = time.monotonic() + 30
-            cards = []
-            while len(cards) < 3 and time.monotonic() < deadline:
-                cards = list(self.place.glob("*/n?/node.json"))
-                time.sleep(0.05)
-            pids = [json.loads(card.read_text())["pid"] for card in cards]
-            self.assertEqual(len(pids), 3)
-            running.kill()
-        deadline = time.monotonic() + 10
-        while any(pathlib.Path(f"/proc/{pid}").exists() for pid in pids):
-            self.assertLess(time.monotonic(), deadline, "nodes live on")
-            time.sleep(0.05)
+        running = self.start("bids", "--for", "60s", "--dir", self.place)
+        wait_until("three nodes run", lambda: len(list(self.place.glob("*/n?/node.json"))) == 3, 30)
+        pids = [json.loads(card.read_text())["pid"] for card in self.place.glob("*/n?/node.json")]
+        running.kill()
+        wait_until("the nodes have exited", lambda: not any(map(stat_of, pids)), 10)
 
 
 if __name__ == "__main__":

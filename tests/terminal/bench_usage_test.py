@@ -1,27 +1,17 @@
 #!/usr/bin/env python3
 """What gavel-bench says and returns when it is used wrongly.   bench_usage_test.py GAVEL-BENCH"""
 
-import os
-import subprocess
 import sys
 import unittest
+
+from program import ProgramTest
 
 BENCH = sys.argv.pop(1)
 
 
-def bench(*args) -> subprocess.CompletedProcess:
-    clean = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
-    return subprocess.run([BENCH, *map(str, args)], capture_output=True, text=True, timeout=300, check=False,
-                          stdin=subprocess.DEVNULL, env=clean)
-
-
-class Usage(unittest.TestCase):
-    def refused(self, *args, code=2, words=()):
-        run = bench(*args)
-        self.assertEqual(run.returncode, code, run.stderr)
-        self.assertEqual(run.stdout, "", "messages belong to stderr")
-        for word in words:
-            self.assertIn(word, run.stderr)
+class Usage(ProgramTest):
+    PROGRAM = BENCH
+    TIMEOUT = 300
 
     def test_an_unknown_policy_durability_format_and_kind_of_amounts(self):
         self.refused("bids", "--policy", "paxos", words=["'paxos'", "sequencer", "gavel-bench bids --help"])
@@ -76,8 +66,7 @@ class Usage(unittest.TestCase):
 
     def test_help_leads_with_examples(self):
         for command in ("bids", "likes", "limits", "failover", "idle", "pool", "soak", "growth", "shop", "goals"):
-            run = bench(command, "--help")
-            self.assertEqual(run.returncode, 0)
+            run = self.run_program(command, "--help", code=0)
             self.assertIn("Examples:", run.stdout)
             self.assertEqual(run.stderr, "")
 

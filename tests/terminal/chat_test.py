@@ -5,43 +5,35 @@ import json
 import os
 import pathlib
 import re
-import subprocess
 import sys
-import tempfile
 import time
 import unittest
 
+from program import ProgramTest
+from corruption_reports import fail_on_corruption
+from patient_cluster import PATIENCE, PatientCluster
+from processes import wait_until
+from terminal import Terminal
+
 GAVEL = sys.argv.pop(1)
-os.environ["GAVEL_BIN"] = str(pathlib.Path(GAVEL).parent)
-sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
-sys.dont_write_bytecode = True
-
-from corruption_reports import fail_on_corruption  # noqa: E402
-from patient_cluster import PATIENCE, PatientCluster  # noqa: E402
-from terminal import Terminal  # noqa: E402
-
 PEOPLE = ("ann", "ben", "cid")
 
 
-class Chat(unittest.TestCase):
+class Chat(ProgramTest):
+    PROGRAM = GAVEL
+
     def setUp(self):
-        place = tempfile.TemporaryDirectory()
-        self.addCleanup(place.cleanup)
-        self.place = pathlib.Path(place.name)
+        super().setUp()
         fail_on_corruption(self, self.place)
         self.cluster = PatientCluster(self.place / "cluster", tied=True)
+        self.cluster.programs = pathlib.Path(GAVEL).parent
         self.cluster.start(5)
         self.addCleanup(self.cluster.stop)
         self.cluster.wait_joined(PATIENCE)
-        clean = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_") or k == "GAVEL_BIN"}
-        os.environ.clear()
-        os.environ.update(clean, GAVEL_CLUSTER=self.cluster.name, GAVEL_BEACON_PORT=str(self.cluster.beacon_port),
-                          XDG_STATE_HOME=str(self.place / "test"))
+        os.environ.update(GAVEL_CLUSTER=self.cluster.name, GAVEL_BEACON_PORT=str(self.cluster.beacon_port))
 
     def gavel(self, *args: str, code: int = 0, state: str = "test", said: str = "") -> str:
-        run = subprocess.run([GAVEL, *args], capture_output=True, text=True, timeout=60, input=said,
-                             env={**os.environ, "XDG_STATE_HOME": str(self.place / state)})
-        self.assertEqual(run.returncode, code, f"gavel {' '.join(args)}: {run.stdout}{run.stderr}")
+        run = self.run_program(*args, code=code, typed=said, env={"XDG_STATE_HOME": str(self.place / state)})
         return run.stdout if code == 0 else run.stderr
 
     def at_terminal(self, name: str) -> Terminal:
@@ -117,10 +109,8 @@ class Chat(unittest.TestCase):
         self.assertIn("agree", self.gavel("cluster", "verify", "lobby"))
 
     def wait_for_leader(self, name: str):
-        deadline = time.monotonic() + PATIENCE
-        while json.loads(self.gavel("room", "show", "lobby", "-o", "json"))["leader"] != name:
-            self.assertLess(time.monotonic(), deadline, f"{name} does not lead the lobby")
-            time.sleep(0.1)
+        wait_until(f"{name} leads the lobby", lambda: json.loads(self.gavel("room", "show", "lobby", "-o", "json"))["leader"] == name,
+                   PATIENCE, 0.1)
 
     def test_private_rooms_moderators_likes_and_what_a_watcher_sees(self):
         gavel = self.gavel

@@ -5,78 +5,60 @@ import json
 import os
 import pathlib
 import signal
-import subprocess
 import sys
 import tempfile
 import time
 import unittest
 
+from program import ProgramTest
+from corruption_reports import CorruptionReports
+from patient_cluster import PatientCluster
+from processes import wait_until
 from terminal import Terminal
-
-sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
-
-from corruption_reports import CorruptionReports  # noqa: E402
-from ports import own_ports  # noqa: E402
-from processes import Process, wait_until  # noqa: E402
 
 NODE = sys.argv.pop(2)
 GAVEL = sys.argv.pop(1)
 
 
-class Commands(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.place = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(cls.place.cleanup)
-        cls.addClassCleanup(CorruptionReports(pathlib.Path(cls.place.name)).check)
-        cls.environment = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
-        cls.environment.update(GAVEL_CLUSTER="house", GAVEL_BEACON_PORT=str(own_ports()), XDG_STATE_HOME=cls.place.name)
-        cls.nodes = []
-        for number in (1, 2, 3):
-            node = Process.start(
-                [NODE, "--data-dir", f"{cls.place.name}/n{number}", "--name", f"node-{number}", "--cluster", "house",
-                 "--beacon-port", cls.environment["GAVEL_BEACON_PORT"], "--slots", "64",  # Most auctions outlast their test.
-                 *(["--bootstrap"] if number == 1 else [])],
-                pathlib.Path(cls.place.name, f"n{number}.log"), tied=True)
-            cls.nodes.append(node)
-            cls.addClassCleanup(node.kill)
-        deadline = time.monotonic() + 30
-        while sum(n["state"] == "up" for n in cls.status("nodes")) < 3:
-            if time.monotonic() > deadline:
-                raise AssertionError("three nodes did not come up")
-            time.sleep(0.1)
-        cls.settled_ring()
+class Commands(ProgramTest):
+    PROGRAM = GAVEL
 
     @classmethod
-    def settled_ring(cls):
+    def setUpClass(cls):
+        folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.addClassCleanup(CorruptionReports(folder).check)
+        cls.cluster = PatientCluster(folder, "house", tied=True, options=("--slots", "64"))  # Most auctions outlast their test.
+        cls.cluster.programs = pathlib.Path(NODE).parent
+        cls.addClassCleanup(cls.cluster.kill_all)
+        cls.cluster.start(3)
+        cls.cluster.wait_joined()
+
+    def setUp(self):
+        super().setUp()
+        os.environ.update(GAVEL_CLUSTER="house", GAVEL_BEACON_PORT=str(self.cluster.beacon_port))
+        self.settled_ring()  # The tests share the cluster.
+
+    def settled_ring(self):
         """Waits until the metadata group has three voters and a leader, and suspects no node."""
         def settled():
-            ring = cls.data("cluster", "ring", "directory", "--timeout", "20")[0]
+            ring = self.data("cluster", "ring", "directory", "--timeout", "20")[0]
             settled.problem = ring
             return len(ring["ring"]) == 3 and ring["leader"] in ring["ring"] and not ring["suspects"] and ring
         return wait_until("the ring is complete", settled, 60, interval=0.1)
 
-    @classmethod
-    def gavel(cls, *args: str, code: int = 0) -> str:
-        run = subprocess.run([GAVEL, *args], env=cls.environment, capture_output=True, text=True, timeout=60)
-        assert run.returncode == code, f"gavel {' '.join(args)}: {run.returncode} {run.stdout} {run.stderr}"
+    def gavel(self, *args: str, code: int = 0) -> str:
+        run = self.run_program(*args, code=code)
         return run.stdout if code == 0 else run.stderr
 
-    @classmethod
-    def data(cls, *args: str):
-        return json.loads(cls.gavel(*args, "-o", "json"))
+    def data(self, *args: str):
+        return json.loads(self.gavel(*args, "-o", "json"))
 
-    @classmethod
-    def status(cls, section: str):
-        run = subprocess.run([GAVEL, "status", "-o", "json", "--timeout", "1"], env=cls.environment, capture_output=True, text=True)
-        return json.loads(run.stdout)[section] if run.returncode == 0 else []
-
-    def start(self, lot: str, length: str = "60s"):
+    def open_lot(self, lot: str, length: str = "60s"):
         self.gavel("auction", "item", "add", "A lamp", "--start", "20.00", "--id", lot, "--seller", "sue")
         self.gavel("auction", "start", lot, "--duration", length)
 
     def test_an_item_is_added_started_bid_for_and_sold(self):
-        self.start("sold", "8s")  # The calls come after 6 and 7 seconds.
+        self.open_lot("sold", "8s")  # The calls come after 6 and 7 seconds.
         bid = self.data("bid", "sold", "25.00", "--as", "ann")
         self.assertEqual((bid["verdict"], bid["ordinal"]), ("accepted", 1))
         found = self.data("auction", "history", "sold", "--session", str(bid["session"]), "--number", str(bid["number"]))
@@ -89,11 +71,8 @@ class Commands(unittest.TestCase):
         self.assertIn("ann won for 25.00 EUR", self.gavel("auction", "result", "sold"))
 
     def test_of_an_item_that_is_auctioned_again_each_result_can_be_asked_for(self):
-        self.start("cup", "1s")
-        deadline = time.monotonic() + 20
-        while self.data("auction", "item", "show", "cup")["state"] != "unsold":
-            self.assertLess(time.monotonic(), deadline)
-            time.sleep(0.1)
+        self.open_lot("cup", "1s")
+        wait_until("the cup is unsold", lambda: self.data("auction", "item", "show", "cup")["state"] == "unsold", 20, 0.1)
         self.gavel("auction", "start", "cup", "--duration", "60s")
         told = self.gavel("auction", "result", "cup", code=4)
         self.assertIn("cup.2 has no result yet", told)
@@ -107,7 +86,7 @@ class Commands(unittest.TestCase):
             self.assertEqual(self.data("room", "show", typed)["room"], meant)
 
     def test_what_is_refused_says_why_and_what_would_be_enough(self):
-        self.start("refused")
+        self.open_lot("refused")
         self.gavel("bid", "refused", "25", "--as", "ann")
         self.assertIn("26.00 EUR", self.gavel("bid", "refused", "25", "--as", "bob", code=3))
         self.assertIn("EUR", self.gavel("bid", "refused", "30 USD", "--as", "bob", code=3))
@@ -116,28 +95,25 @@ class Commands(unittest.TestCase):
         self.assertIn("is already running", self.gavel("auction", "start", "refused", code=3))
 
     def test_who_leads_and_bids_again_is_asked_at_a_terminal_and_told_elsewhere(self):
-        self.start("twice")
+        self.open_lot("twice")
         self.gavel("bid", "twice", "25", "--as", "ann")
-        again = subprocess.run([GAVEL, "bid", "twice", "26", "--as", "ann"], env=self.environment, capture_output=True, text=True, timeout=60)
+        again = self.run_program("bid", "twice", "26", "--as", "ann")
         self.assertEqual((again.returncode, again.stderr), (0, "gavel: ann was already the high bidder, at 25.00 EUR\n"))
         for answer, code, price in (("n", 3, "26.00 EUR"), ("y", 0, "30.00 EUR")):
-            t = Terminal([GAVEL, "bid", "twice", "30", "--as", "ann"], **self.environment)
+            t = Terminal([GAVEL, "bid", "twice", "30", "--as", "ann"])
             t.wait_for("you are already the high bidder in twice, at 26.00 EUR; bid 30.00 EUR anyway? [y/N] ")
             t.type(answer + "\n")
             self.assertEqual(t.wait_for_end(), code)
             self.assertEqual(self.data("auction", "show", "twice")["price"], price)
 
     def test_a_bid_that_was_taken_does_not_look_refused_because_nobody_reads(self):
-        self.start("unread")
+        self.open_lot("unread")
         with open("/dev/full", "w", encoding="utf-8") as full:
-            run = subprocess.run([GAVEL, "bid", "unread", "25", "--as", "ann"], env=self.environment, stdout=full,
-                                 stderr=subprocess.PIPE, text=True, timeout=60)
-        self.assertEqual(run.returncode, 0)
-        self.assertIn("the command succeeded", run.stderr)
+            self.run_program("bid", "unread", "25", "--as", "ann", stdout=full, code=0, words=["the command succeeded"])
         self.assertEqual(self.data("auction", "show", "unread")["leader"], "ann")
 
     def test_watch_tells_how_an_auction_stands(self):
-        self.start("stands")
+        self.open_lot("stands")
         self.assertRegex(self.gavel("watch", "stands"), r"open until \d{4}-\d\d-\d\d [\d:]{8} \w+, \d+s left\nno bid yet; the minimum bid is 20.00 EUR")
         self.gavel("bid", "stands", "25", "--as", "ann")
         told = [json.loads(line) for line in self.gavel("watch", "stands", "-o", "jsonl").splitlines()]
@@ -149,14 +125,14 @@ class Commands(unittest.TestCase):
         self.assertIn("'nowhere'", self.gavel("auction", "show", "nowhere", code=4))
 
     def test_participants_come_and_go(self):
-        self.start("presence")
+        self.open_lot("presence")
         self.gavel("auction", "join", "presence", "--as", "ann")
         self.assertEqual(self.data("auction", "show", "presence")["present"], ["ann"])
         self.gavel("auction", "leave", "presence", "--as", "ann")
         self.assertEqual(self.data("auction", "show", "presence")["present"], [])
 
     def test_many_bidders_and_every_replica_agree(self):
-        self.start("busy")
+        self.open_lot("busy")
         lines = self.gavel("load", "bids", "busy", "--bidders", "3", "--duration", "2s", "-o", "jsonl").splitlines()
         accepted = {(b["session"], b["number"]) for b in map(json.loads, lines) if b["accepted"]}
         self.assertGreater(len(accepted), 0)
@@ -174,28 +150,26 @@ class Commands(unittest.TestCase):
         self.assertTrue(all(g["lag"] is not None for g in groups))
         self.assertIn("3 nodes up", self.gavel("status").splitlines()[0])
         drawn = self.gavel("cluster", "ring", "directory")
-        for word in ("┌─", "[node-", "◀─", "last election token"):
+        for word in ("┌─", "[n", "◀─", "last election token"):
             self.assertIn(word, drawn)
-        self.assertEqual((sorted(ring["ring"]), ring["suspects"]), (["node-1", "node-2", "node-3"], []))
+        self.assertEqual((sorted(ring["ring"]), ring["suspects"]), (["n1", "n2", "n3"], []))
         self.assertIn(ring["leader"], ring["ring"])
         self.assertIn("directory", self.gavel("cluster", "ring", "nowhere", code=4))
 
     def test_health_is_a_line_or_an_object_and_an_exit_code(self):
         self.assertEqual(self.data("health", "--wait", "20s")["health"], "healthy")
         self.assertEqual(len(self.gavel("health", "--expect", "3", "--wait", "20s").splitlines()), 1)
-        run = subprocess.run([GAVEL, "health", "--expect", "4"], env=self.environment, capture_output=True, text=True, timeout=60)
-        self.assertEqual(run.returncode, 1)
-        self.assertIn("has 3 nodes of the 4 expected", run.stdout)
+        self.assertIn("has 3 nodes of the 4 expected", self.run_program("health", "--expect", "4", code=1).stdout)
 
     def test_a_log_level_is_set_on_one_node_or_on_all(self):
-        self.assertEqual(self.data("cluster", "log-level", "node-2", "debug")[0]["level"], "debug")
-        self.assertEqual([row["node"] for row in self.data("cluster", "log-level", "all", "info")], ["node-1", "node-2", "node-3"])
-        self.assertIn("trace, debug, info, warn", self.gavel("cluster", "log-level", "node-2", code=2))
+        self.assertEqual(self.data("cluster", "log-level", "n2", "debug")[0]["level"], "debug")
+        self.assertEqual([row["node"] for row in self.data("cluster", "log-level", "all", "info")], ["n1", "n2", "n3"])
+        self.assertIn("trace, debug, info, warn", self.gavel("cluster", "log-level", "n2", code=2))
         self.assertIn("'loud'", self.gavel("cluster", "log-level", "all", "loud", code=2))
-        self.assertIn("node-1, node-2, node-3", self.gavel("cluster", "log-level", "node-9", "info", code=4))
+        self.assertIn("n1, n2, n3", self.gavel("cluster", "log-level", "n9", "info", code=4))
 
     def test_status_follows_in_place_at_a_terminal_until_it_is_interrupted(self):
-        t = Terminal([GAVEL, "status", "--follow", "--interval", "200ms"], **self.environment)
+        t = Terminal([GAVEL, "status", "--follow", "--interval", "200ms"])
         for _ in range(3):  # again and again, each in the place of the former one
             t.wait_for("\x1b[H")
             t.wait_for("nodes up")
@@ -203,15 +177,12 @@ class Commands(unittest.TestCase):
         t.type("\x03")
         t.wait_for("\x1b[?7h")
         self.assertEqual(t.wait_for_end(), 130)
-        t = Terminal([GAVEL, "status"], **{**self.environment, "NO_COLOR": "1"})
+        t = Terminal([GAVEL, "status"], NO_COLOR="1")
         t.wait_for("nodes up")
         self.assertNotIn("\x1b[", t.seen)
 
     def test_who_is_whose(self):
-        shell = subprocess.Popen([GAVEL, "--as", "ann", "shell"], env=self.environment, text=True,
-                                 stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        self.addCleanup(shell.kill)
-        self.addCleanup(shell.stdout.close)
+        shell = self.start("--as", "ann", "shell")
         print("report -o jsonl", file=shell.stdin, flush=True)
         report = json.loads(next(line for line in shell.stdout if line.startswith("{")))
         self.assertEqual(report["name"], "ann")
@@ -224,53 +195,52 @@ class Commands(unittest.TestCase):
         self.assertEqual([c["id"] for c in self.data("cluster", "clients", report["gateway"]) if c["name"] == "ann"], [report["client"]])
         shell.communicate("exit\n", timeout=30)
         wait_until("the shell has left", lambda: all(c["name"] != "ann" for c in self.data("cluster", "clients")), 3)
-        self.assertIn("node-1, node-2, node-3", self.gavel("cluster", "clients", "node-9", code=4))
+        self.assertIn("n1, n2, n3", self.gavel("cluster", "clients", "n9", code=4))
 
     def test_clients_that_stay_are_shared_out(self):
         # One after the other: nodes learn of each other's clients by beats, so what comes at one moment goes to one node.
         shells, served = [], []
         deadline = time.monotonic() + 30
         for n in range(6):
-            shells.append(subprocess.Popen([GAVEL, "--as", f"c{n}", "shell"], env=self.environment, text=True,
-                                           stdin=subprocess.PIPE, stdout=subprocess.DEVNULL))
+            shells.append(self.start("--as", f"c{n}", "shell"))
             while len(served) <= n:
                 self.assertLess(time.monotonic(), deadline, served)
                 served = [c["node"] for c in self.data("cluster", "clients") if c["stays"]]
         for shell in shells:
             shell.communicate("exit\n", timeout=30)
-        counts = [served.count(node) for node in ("node-1", "node-2", "node-3")]
+        counts = [served.count(node) for node in ("n1", "n2", "n3")]
         self.assertLessEqual(max(counts) - min(counts), 2, counts)
 
     def test_a_node_that_nobody_can_replace_keeps_its_seat_when_it_is_drained(self):
-        self.start("drained")
-        self.assertIn("drained", self.gavel("cluster", "drain", "node-2", code=3))
+        self.open_lot("drained")
+        self.assertIn("drained", self.gavel("cluster", "drain", "n2", code=3))
         self.assertIn("draining", [s["state"] for s in self.data("cluster", "nodes")])
-        self.assertIn("capacity to replace node-2", " ".join(h["what"] for h in self.data("status")["healing"]))
-        self.assertTrue(self.data("cluster", "undrain", "node-2")["changed"])
+        self.assertIn("capacity to replace n2", " ".join(h["what"] for h in self.data("status")["healing"]))
+        self.assertTrue(self.data("cluster", "undrain", "n2")["changed"])
         self.assertEqual({s["state"] for s in self.data("cluster", "nodes")}, {"up"})
-        self.assertIn("is still up", self.gavel("cluster", "remove", "node-2", code=3))
-        self.assertIn("node-1", self.gavel("cluster", "drain", "nobody", code=4))
+        self.assertIn("is still up", self.gavel("cluster", "remove", "n2", code=3))
+        self.assertIn("n1", self.gavel("cluster", "drain", "nobody", code=4))
 
     def test_the_lead_is_handed_over_and_bids_only_take_longer(self):
-        self.start("handed")
+        self.open_lot("handed")
         self.gavel("bid", "handed", "25", "--as", "ann")
-        for node in ("node-1", "node-3", "node-2"):
+        for node in ("n1", "n3", "n2"):
             self.assertEqual(self.data("cluster", "transfer-leader", "handed", node)["leader"], node)
             leaders = [m["node"] for m in self.data("cluster", "members", "handed") if m["role"] == "leader"]
             self.assertEqual(leaders, [node])
-        self.assertIn("already", self.gavel("cluster", "transfer-leader", "handed", "node-2"))
+        self.assertIn("already", self.gavel("cluster", "transfer-leader", "handed", "n2"))
         self.assertEqual(self.data("bid", "handed", "30", "--as", "bob")["verdict"], "accepted")
-        self.assertIn("no auction 'nothing'", self.gavel("cluster", "transfer-leader", "nothing", "node-1", code=4))
+        self.assertIn("no auction 'nothing'", self.gavel("cluster", "transfer-leader", "nothing", "n1", code=4))
 
     def test_every_replica_has_the_same_state_and_so_has_a_backup(self):
-        self.start("verified")
+        self.open_lot("verified")
         self.gavel("bid", "verified", "25", "--as", "ann")
         for group in ("verified", "directory"):
             rows = self.data("cluster", "verify", group)
             self.assertEqual({r["verdict"] for r in rows}, {"agrees"})
             self.assertEqual(len({r["digest"] for r in rows}), 1)
             self.assertEqual(len(rows), 3)
-        file = f"{self.place.name}/house.gavel"
+        file = f"{self.place}/house.gavel"
         written = {g["group"]: g for g in self.data("cluster", "backup", "--to", file)}
         self.assertIn("directory", written)
         self.assertEqual(written["verified"]["bids"], 1)
@@ -291,8 +261,8 @@ class Commands(unittest.TestCase):
         self.assertIn("'house'", said)
 
     def test_events_show_above_the_prompt_and_leave_what_is_being_typed(self):
-        self.start("shown")
-        shell = Terminal([GAVEL, "--as", "ann", "shell"], **self.environment)
+        self.open_lot("shown")
+        shell = Terminal([GAVEL, "--as", "ann", "shell"])
         shell.wait_for("gavel> ")
         shell.type("join shown\r")
         shell.wait_for("ann has joined")
@@ -310,9 +280,9 @@ class Commands(unittest.TestCase):
         self.assertEqual(shell.wait_for_end(), 0)
 
     def test_the_shell_completes_what_can_be_started_and_how(self):
-        self.start("tab-running")
+        self.open_lot("tab-running")
         self.gavel("auction", "item", "add", "A lamp", "--start", "20.00", "--id", "tab-offered")
-        shell = Terminal([GAVEL, "--as", "ann", "shell"], **self.environment)
+        shell = Terminal([GAVEL, "--as", "ann", "shell"])
         shell.wait_for("gavel> ")
         shell.type("auction start tab-\t")
         shell.wait_for("offered ")
@@ -324,31 +294,26 @@ class Commands(unittest.TestCase):
         self.assertEqual(shell.wait_for_end(), 0)
 
     def test_the_shell_at_a_pipe_does_the_same_commands(self):
-        self.start("piped")
-        run = subprocess.run([GAVEL, "--as", "ann", "shell"], input="join piped\nbid piped 25\nauction show piped\nexit\n",
-                             env=self.environment, capture_output=True, text=True, timeout=60)
-        self.assertEqual(run.returncode, 0, run.stderr)
+        self.open_lot("piped")
+        run = self.run_program("--as", "ann", "shell", typed="join piped\nbid piped 25\nauction show piped\nexit\n", code=0)
         self.assertIn("ann is the high bidder at 25.00 EUR", run.stdout)
 
     def test_the_shell_keeps_no_value_of_a_line_for_the_next(self):
         lines = ["auction item add Jug --start 20 --id kept-1 --increment 7", "auction item add Jug --start 20 --id kept-2",
                  "auction start kept-1 --order raft", "auction start kept-2", "sale add kept-3 Sale --premium 17",
                  "sale add kept-4 Sale"]
-        run = subprocess.run([GAVEL, "shell"], input="\n".join(lines), env=self.environment, capture_output=True, text=True, timeout=60)
-        self.assertEqual(run.stderr, "")
+        self.assertEqual(self.run_program("shell", typed="\n".join(lines)).stderr, "")
         self.assertEqual(["7.00" in self.gavel("auction", "item", "show", item) for item in ("kept-1", "kept-2")], [True, False])
         self.assertEqual([row["order"] for row in self.data("auction", "list") if row["id"].startswith("kept-")], ["raft", "sequencer"])
         self.assertEqual(["17" in str(self.data("sale", "show", sale)["premium"]) for sale in ("kept-3", "kept-4")], [True, False])
 
     def test_an_unknown_outcome_names_the_command_that_finds_out(self):
-        self.start("doubt")
-        shell = subprocess.Popen([GAVEL, "--as", "ann", "--timeout", "4", "shell"], env=self.environment, text=True,
-                                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-        self.addCleanup(shell.kill)
+        self.open_lot("doubt")
+        shell = self.start("--as", "ann", "--timeout", "4", "shell")
         print("bid doubt 25", file=shell.stdin, flush=True)
         while "25.00 EUR is the high bid" not in (line := shell.stdout.readline()):
             self.assertTrue(line, "the shell ended before it printed the bid")
-        stopped = self.nodes[1:]
+        stopped = [node.process for node in self.cluster.nodes[1:]]
         try:
             for node in stopped:
                 node.send(signal.SIGSTOP)
@@ -359,9 +324,8 @@ class Commands(unittest.TestCase):
         self.assertEqual(shell.returncode, 6, said)
         self.assertIn("outcome unknown", said)
         command = said.split("to find out: gavel ")[1].splitlines()[0].split()
-        found = subprocess.run([GAVEL, *command, "--timeout", "20"], env=self.environment, capture_output=True, text=True)
+        found = self.run_program(*command, "--timeout", "20")
         self.assertIn(found.returncode, (0, 4), found.stderr)
-        self.settled_ring()  # The other tests share this cluster.
 
 
 if __name__ == "__main__":

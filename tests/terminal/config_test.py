@@ -1,12 +1,10 @@
 #!/usr/bin/env python3
 """A node's configuration: flags, environment and file, what is wrong in them, and --check-config.   config_test.py GAVEL_NODE"""
 
-import os
-import pathlib
-import subprocess
 import sys
-import tempfile
 import unittest
+
+from program import ProgramTest
 
 NODE = sys.argv.pop(1)
 
@@ -57,22 +55,17 @@ WRONG = [
 ]
 
 
-class Configuration(unittest.TestCase):
-    def setUp(self):
-        place = tempfile.TemporaryDirectory()
-        self.addCleanup(place.cleanup)
-        self.place = pathlib.Path(place.name)
-        self.file = self.place / "gavel.toml"
+class Configuration(ProgramTest):
+    PROGRAM = NODE
 
-    def run_node(self, *options, **environment):
-        plain = {name: value for name, value in os.environ.items() if not name.startswith("GAVEL_")}
-        return subprocess.run([NODE, *map(str, options)], env={**plain, **environment}, cwd=self.place, text=True,
-                              capture_output=True, timeout=20, stdin=subprocess.DEVNULL, check=False)
+    def setUp(self):
+        super().setUp()
+        self.file = self.place / "gavel.toml"
 
     def check(self, text, *options, **environment):
         """The settings and where each is from, of a file that is right."""
         self.file.write_text(text)
-        done = self.run_node("--config", "gavel.toml", "--data-dir", "nowhere", "--check-config", *options, **environment)
+        done = self.run_program("--config", "gavel.toml", "--data-dir", "nowhere", "--check-config", *options, env=environment)
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         settings = {}
         for line in done.stdout.splitlines():
@@ -102,7 +95,7 @@ class Configuration(unittest.TestCase):
             self.assertEqual(settings[key][0], value, key)
 
     def test_the_help_gives_ranges_in_plain_words(self):
-        shown = self.run_node("--help").stdout
+        shown = self.run_program("--help").stdout
         self.assertRegex(shown, r"--priority N +\(from 0 to 65535\)")
         self.assertNotRegex(shown, "UINT|TEXT:|DURATION:")
 
@@ -112,9 +105,7 @@ class Configuration(unittest.TestCase):
         self.assertEqual(self.check(text, GAVEL_FAILURE_DOMAIN="oslo")["failure-domain"][0], '"oslo"')
         self.assertEqual(self.check(text, "--failure-domain", "rome", GAVEL_FAILURE_DOMAIN="oslo")["failure-domain"], ('"rome"', "flag"))
         for wrong in ("", "zone a", "a" * 64):
-            done = self.run_node("--data-dir", "nowhere", "--check-config", "--failure-domain", wrong)
-            self.assertEqual(done.returncode, 2, wrong)
-            self.assertIn("1 to 63 letters", done.stderr)
+            self.refused("--data-dir", "nowhere", "--check-config", "--failure-domain", wrong, words=["1 to 63 letters"])
 
     def test_a_duration_without_a_unit_keeps_its_released_meaning(self):
         settings = self.check("retain-closed = 90\n", "--heartbeat", "010", GAVEL_REPLACE_AFTER="0.5")
@@ -128,7 +119,7 @@ class Configuration(unittest.TestCase):
 
     def test_the_file_is_named_by_the_environment_as_well(self):
         self.file.write_text('data-dir = "from the file"\n')
-        done = self.run_node("--check-config", GAVEL_CONFIG="gavel.toml")
+        done = self.run_program("--check-config", env={"GAVEL_CONFIG": "gavel.toml"})
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         self.assertRegex(done.stdout, r'data-dir = "from the file" +# gavel.toml:1')
 
@@ -140,8 +131,7 @@ class Configuration(unittest.TestCase):
     def test_a_network_address_needs_a_key_or_the_choice_of_plaintext(self):
         for address in ("0.0.0.0", "10.0.0.7:7400", "[::]:7400", "[2001:db8::7]"):
             for environment in ({}, {"GAVEL_ALLOW_PLAINTEXT": "0"}):
-                done = self.run_node("--data-dir", "nowhere", "--bootstrap", "--listen", address, "--check-config", **environment)
-                self.assertEqual((done.returncode, done.stdout), (2, ""), address)
+                done = self.refused("--data-dir", "nowhere", "--bootstrap", "--listen", address, "--check-config", env=environment)
                 self.assertRegex(done.stderr, "without encryption.*--key cluster.key.*--allow-plaintext")
         network = 'listen = "10.0.0.7:7400"\n'
         self.check(network, "--allow-plaintext")
@@ -154,7 +144,7 @@ class Configuration(unittest.TestCase):
         for encoding, code, words in (("utf-16", 0, 'data-dir = "Łódź"'), ("utf-8-sig", 0, 'data-dir = "Łódź"'),
                                       ("cp1250", 2, "gavel.toml: line 1 is not UTF-8")):
             self.file.write_text('data-dir = "Łódź"\r\n', encoding)
-            done = self.run_node("--config", "gavel.toml", "--check-config")
+            done = self.run_program("--config", "gavel.toml", "--check-config")
             self.assertEqual(done.returncode, code, done.stderr)
             self.assertIn(words, done.stdout + done.stderr)
 
@@ -162,27 +152,23 @@ class Configuration(unittest.TestCase):
         for text, line, words in WRONG:
             with self.subTest(text):
                 self.file.write_text(text + "\n")
-                done = self.run_node("--config", "gavel.toml", "--data-dir", "nowhere")
-                self.assertEqual((done.returncode, done.stdout), (2, ""))
+                done = self.refused("--config", "gavel.toml", "--data-dir", "nowhere")
                 self.assertTrue(done.stderr.startswith(f"gavel-node: gavel.toml:{line}: "), done.stderr)
                 self.assertIn(words, done.stderr)
                 self.assertFalse((self.place / "nowhere").exists())
 
     def test_a_value_in_the_file_is_judged_even_if_a_flag_wins(self):
         self.file.write_text("heartbeat = 1\n")
-        done = self.run_node("--config", "gavel.toml", "--data-dir", "nowhere", "--heartbeat", "50", "--check-config")
-        self.assertEqual(done.returncode, 2)
-        self.assertIn("gavel.toml:1: heartbeat", done.stderr)
+        self.refused("--config", "gavel.toml", "--data-dir", "nowhere", "--heartbeat", "50", "--check-config",
+                     words=["gavel.toml:1: heartbeat"])
 
     def test_settings_that_make_no_sense_together_are_named_with_their_places(self):
         self.file.write_text('cpus = "0,1023"\n')
-        done = self.run_node("--config", "gavel.toml", "--data-dir", "nowhere", "--check-config")
-        self.assertEqual(done.returncode, 2)
-        self.assertIn("--cpus 0,1023 (gavel.toml:1): this process is not allowed to run on CPU 1023; available CPUs:", done.stderr)
+        self.refused("--config", "gavel.toml", "--data-dir", "nowhere", "--check-config",
+                     words=["--cpus 0,1023 (gavel.toml:1): this process is not allowed to run on CPU 1023; available CPUs:"])
         self.file.write_text("heartbeat = 200\n")
-        done = self.run_node("--config", "gavel.toml", "--data-dir", "nowhere", GAVEL_SUSPECT="310")
-        self.assertEqual(done.returncode, 2)
-        self.assertIn("--suspect 310 (environment GAVEL_SUSPECT) is too short for --heartbeat 200 (gavel.toml:1)", done.stderr)
+        self.refused("--config", "gavel.toml", "--data-dir", "nowhere", env={"GAVEL_SUSPECT": "310"},
+                     words=["--suspect 310 (environment GAVEL_SUSPECT) is too short for --heartbeat 200 (gavel.toml:1)"])
 
     def test_wrong_usage_ends_with_code_2_before_anything_is_made(self):
         for options, words in ((["--join", "foo"], "'foo' should be HOST:PORT"), (["--join", "foo:0"], "HOST:PORT"),
@@ -195,24 +181,15 @@ class Configuration(unittest.TestCase):
                                (["--advertise", "0.0.0.0"], "not an address that other nodes can connect to"),
                                (["--restore", "x"], "--bootstrap")):
             with self.subTest(options):
-                done = self.run_node("--data-dir", "nowhere", *options)
-                self.assertEqual(done.returncode, 2, done.stderr)
-                self.assertIn(words, done.stderr)
+                self.refused("--data-dir", "nowhere", *options, words=[words])
                 self.assertFalse((self.place / "nowhere").exists())
-        done = self.run_node("--data-dir", "somewhere", "--bootstrap", "--restore", ".", "--no-beacon")
-        self.assertEqual(done.returncode, 1)
-        self.assertIn(".: cannot be read: Is a directory", done.stderr)
-        done = self.run_node()
-        self.assertEqual(done.returncode, 2)
-        self.assertIn("set --data-dir, GAVEL_DATA_DIR, or data-dir in the --config file", done.stderr)
+        self.refused("--data-dir", "somewhere", "--bootstrap", "--restore", ".", "--no-beacon", code=1,
+                     words=[".: cannot be read: Is a directory"])
+        self.refused(words=["set --data-dir, GAVEL_DATA_DIR, or data-dir in the --config file"])
 
     def test_a_node_runs_by_its_file(self):
         self.file.write_text('data-dir = "n1"\ncluster = "filed"\nno-beacon = true\nname = "solo"\n')
-        node = subprocess.Popen([NODE, "--config", "gavel.toml", "--bootstrap"], cwd=self.place, text=True,
-                                stdin=subprocess.DEVNULL, stderr=subprocess.PIPE)
-        self.addCleanup(node.wait)
-        self.addCleanup(node.kill)
-        self.addCleanup(node.stderr.close)
+        node = self.start("--config", "gavel.toml", "--bootstrap")
         line = ""
         while "ready" not in line:
             line = node.stderr.readline()

@@ -5,49 +5,38 @@ import contextlib
 import json
 import os
 import re
-import socket
 import subprocess
 import sys
-import tempfile
-import time
 import unittest
 
+from program import ProgramTest
+from ports import own_ports
+from processes import wait_until
 from terminal import Terminal
 
 NODE = sys.argv.pop(1)
 
 
-def a_free_port() -> str:
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-        probe.bind(("127.0.0.1", 0))
-        return str(probe.getsockname()[1])
+class Console(ProgramTest):
+    PROGRAM = NODE
 
-
-class Console(unittest.TestCase):
     def setUp(self):
-        self.place = tempfile.TemporaryDirectory()
-        self.addCleanup(self.place.cleanup)
-        self.command = [NODE, "--data-dir", f"{self.place.name}/n1", "--name", "solo", "--bootstrap", "--cluster",
-                        "alone", "--beacon-port", a_free_port()]
-        self.environment = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
+        super().setUp()
+        self.options = ["--data-dir", f"{self.place}/n1", "--name", "solo", "--bootstrap", "--cluster",
+                        "alone", "--beacon-port", str(own_ports())]
 
     def started(self, *options: str) -> subprocess.Popen:
-        node = subprocess.Popen([*self.command, *options], env=self.environment, text=True, stdin=subprocess.PIPE,
-                                stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-        self.addCleanup(node.wait)
-        self.addCleanup(node.kill)
-        for stream in (node.stdin, node.stdout, node.stderr):
-            self.addCleanup(stream.close)
+        node = self.start(*self.options, *options)
         while "ready" not in node.stderr.readline():
             self.assertIsNone(node.poll())
         return node
 
     def another(self, name: str, *options: str) -> tuple[subprocess.Popen, str]:
         """A node with a console, on loopback and the test's beacon port, and its address."""
-        self.command = [NODE, "--data-dir", f"{self.place.name}/{name}", "--name", name, "--listen", "127.0.0.1",
-                        "--console", "--beacon-port", self.command[-1]]
+        self.options = ["--data-dir", f"{self.place}/{name}", "--name", name, "--listen", "127.0.0.1",
+                        "--console", "--beacon-port", self.options[-1]]
         node = self.started(*options)
-        with open(f"{self.place.name}/{name}/node.json") as card:
+        with open(f"{self.place}/{name}/node.json") as card:
             return node, json.load(card)["endpoints"]["client"].removeprefix("tcp://")
 
     def answer(self, node: subprocess.Popen, command: str) -> str:
@@ -60,10 +49,10 @@ class Console(unittest.TestCase):
         return lines
 
     def await_answer(self, node: subprocess.Popen, command: str, pattern: str) -> None:
-        deadline = time.monotonic() + 20
-        while not re.search(pattern, text := self.answer(node, command)) and time.monotonic() < deadline:
-            time.sleep(0.05)
-        self.assertRegex(text, pattern)
+        def matches():
+            matches.problem = self.answer(node, command)
+            return re.search(pattern, matches.problem)
+        wait_until(f"{command} prints '{pattern}'", matches, 20, 0.05)
 
     def test_find_lists_members_and_other_nodes(self) -> None:
         first, address = self.another("first", "--cluster", "ours", "--bootstrap")
@@ -103,7 +92,7 @@ class Console(unittest.TestCase):
         self.assertEqual(affinities, [{last}] * len(affinities))
 
     def test_a_terminal_is_answered_and_its_end_is_not_the_nodes(self):
-        t = Terminal(self.command)
+        t = Terminal([NODE, *self.options])
         t.wait_for("ready")
         t.type("report\r")
         t.wait_for("in cluster alone")
@@ -111,7 +100,7 @@ class Console(unittest.TestCase):
             t.seen = ""
             t.type("servers\r")
             t.wait_for("servers\r\n")
-            t.read(15.0)
+            t.read(0.2)
         t.wait_for("solo (manager)")
         t.type("clients\r")
         t.wait_for("no clients are connected")

@@ -84,7 +84,7 @@ class Grammar(unittest.TestCase):
         lines = gavel("--help").stdout.splitlines()
         self.assertLessEqual(len(lines), 60)
         self.assertLessEqual(max(map(len, lines)), 80)
-        self.assertEqual(gavel("help").stdout.splitlines(), lines)
+        self.assertEqual((gavel("help").stdout.splitlines(), gavel("--help").stderr), (lines, ""))
         self.assertEqual(" ".join(next(helps(GAVEL)).commands()),
                          "serve bid watch status health login logout shell version help completion "
                          "auction sale lot ledger account person room shop cluster files mail load")

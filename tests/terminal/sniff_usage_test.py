@@ -11,40 +11,23 @@ import lzma
 import os
 import pathlib
 import signal
-import socket
 import subprocess
 import sys
-import tempfile
-import time
 import unittest
 
+from program import ProgramTest
+from ports import own_ports
+
 SNIFF = sys.argv.pop(1)
-# These commands must not reach the cluster that the developer has saved.
-os.environ["XDG_STATE_HOME"] = unittest.enterModuleContext(tempfile.TemporaryDirectory())
 HEAD = b"GAVLSNF1"
+RECORDING = pathlib.Path(__file__).resolve().parents[1] / "released/format-1/bus.gsniff.xz"
 
 
-def a_free_udp_port() -> int:
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+class SniffTest(ProgramTest):
+    PROGRAM = SNIFF
 
 
-def sniff(*args, **more) -> subprocess.CompletedProcess:
-    clean = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
-    more = {"capture_output": True, "text": True, "timeout": 30, "stdin": subprocess.DEVNULL, "env": clean, **more}
-    return subprocess.run([SNIFF, *map(str, args)], check=False, **more)
-
-
-class Usage(unittest.TestCase):
-    def refused(self, *args, code=2, words=()):
-        run = sniff(*args)
-        self.assertEqual(run.returncode, code, run.stderr)
-        self.assertEqual(run.stdout, "", "messages belong to stderr")
-        for word in words:
-            self.assertIn(word, run.stderr)
-        return run
-
+class Usage(SniffTest):
     def test_a_word_that_is_no_filter(self):
         self.refused("order", words=["'order'", "KEY=VALUE", "gavel-sniff --help"])
 
@@ -52,18 +35,16 @@ class Usage(unittest.TestCase):
         self.refused("--screen", words=["needs a terminal", "--diagnose"])
         self.refused("--screen", "--diagnose", words=["choose one"])
         self.refused("--diagnose", "node=n1", words=["remove the filter"])
-        recording = pathlib.Path(__file__).parents[1] / "released" / "format-1" / "bus.gsniff.xz"
-        self.refused("--diagnose", "--read", recording, "--duration", "1s", code=5, words=["3s of heartbeats"])
+        self.refused("--diagnose", "--read", RECORDING, "--duration", "1s", code=5, words=["3s of heartbeats"])
 
     def test_requests_counts_rows_and_refuses_what_it_cannot_do(self) -> None:
         self.refused("--requests", "--top", words=["choose one"])
         self.refused("--requests", "type=Ack", words=["only messages"])
         self.refused("--all", words=["requires --requests"])
-        recording = pathlib.Path(__file__).parents[1] / "released" / "format-1" / "bus.gsniff.xz"
-        run = sniff("--requests", "--read", recording, "type=Bid", "-n", 2)
+        run = self.run_program("--requests", "--read", RECORDING, "type=Bid", "-n", 2)
         self.assertRegex(run.stdout, r"\ATIME +WHO .*\n(.* bid \d+.* answered .*\n){2}\Z")
         self.assertIn("2 rows shown", run.stderr)
-        self.refused("--requests", "--read", recording, "sale=wintr", code=0, words=["'wintr'; check the filter"])
+        self.refused("--requests", "--read", RECORDING, "sale=wintr", code=0, words=["'wintr'; check the filter"])
 
     def test_a_diagram_format_without_its_equals_sign_suggests_the_option(self):
         self.refused("--ladder", "svg", words=["invalid filter 'svg'", "--ladder=svg"])
@@ -143,21 +124,20 @@ class Usage(unittest.TestCase):
         self.refused("--completion", "tcsh", words=["tcsh", "bash"])
 
 
-class Help(unittest.TestCase):
+class Help(SniffTest):
     def test_help_leads_with_examples(self):
-        run = sniff("--help")
-        self.assertEqual(run.returncode, 0)
+        run = self.run_program("--help", code=0)
         self.assertEqual(run.stderr, "")
         self.assertLess(run.stdout.index("Examples:"), run.stdout.index("--record FILE"))
         for word in ("channel=order,ack", "Exit codes", "--follow", "node!=n3"):
             self.assertIn(word, run.stdout)
 
     def test_the_version(self):
-        run = sniff("--version")
+        run = self.run_program("--version")
         self.assertRegex(run.stdout, r"^gavel-sniff \d+\.\d+\.\d+\n$")
 
     def test_the_completion_is_a_script_that_completes(self):
-        script = sniff("--completion", "bash").stdout
+        script = self.run_program("--completion", "bash").stdout
         ask = 'COMP_WORDS=(gavel-sniff lane = o); COMP_CWORD=3; _gavel_sniff; echo "${COMPREPLY[@]}"'
         run = subprocess.run(["bash", "-c", script + ask], capture_output=True, text=True, check=True, timeout=30)
         self.assertEqual(run.stdout.split(), ["order"])
@@ -166,186 +146,132 @@ class Help(unittest.TestCase):
         self.assertEqual(run.stdout.split(), ["--record"])
 
 
-class Nobody(unittest.TestCase):
+class Nobody(SniffTest):
     def test_no_cluster_is_exit_code_5_within_the_timeout(self):
-        run = sniff("--beacon-port", a_free_udp_port(), "--timeout", "0.5")
-        self.assertEqual(run.returncode, 5)
-        self.assertIn("no node of cluster 'gavel'", run.stderr)
-        self.assertIn("--node", run.stderr)
+        self.refused("--beacon-port", own_ports(), "--timeout", "0.5", code=5, words=["no node of cluster 'gavel'", "--node"])
 
     def test_no_node_at_the_address_is_exit_code_5(self):
-        run = sniff("--beacon-port", a_free_udp_port(), "--node", "127.0.0.1:1", "--timeout", "0.5")
-        self.assertEqual(run.returncode, 5)
+        self.refused("--beacon-port", own_ports(), "--node", "127.0.0.1:1", "--timeout", "0.5", code=5)
 
 
-class Files(unittest.TestCase):
-    def setUp(self):
-        directory = tempfile.TemporaryDirectory()
-        self.addCleanup(directory.cleanup)
-        self.directory = pathlib.Path(directory.name)
-
+class Files(SniffTest):
     def test_a_file_that_is_not_there(self):
-        run = sniff("--read", self.directory / "none")
-        self.assertEqual(run.returncode, 4)
-        self.assertIn("No such file", run.stderr)
+        self.refused("--read", self.place / "none", code=4, words=["No such file"])
 
     def test_a_file_that_is_no_recording(self):
-        other = self.directory / "notes"
+        other = self.place / "notes"
         other.write_text("just some text")
-        run = sniff("--read", other)
-        self.assertEqual(run.returncode, 2)
-        self.assertIn("not a recording", run.stderr)
-        self.assertEqual(sniff("--read", self.directory).returncode, 2)
+        self.refused("--read", other, words=["not a recording"])
+        self.refused("--read", self.place)
 
     def test_a_recording_never_takes_the_place_of_another_file(self):
-        other = self.directory / "notes"
+        other = self.place / "notes"
         other.write_text("just some text")
-        run = sniff("--record", other, "--beacon-port", a_free_udp_port(), "--timeout", "0.5")
-        self.assertEqual(run.returncode, 2)
+        self.refused("--record", other, "--beacon-port", own_ports(), "--timeout", "0.5")
         self.assertEqual(other.read_text(), "just some text")
 
     def test_a_full_disk_is_named(self):
-        run = sniff("--record", "/dev/full", "--beacon-port", a_free_udp_port(), "--timeout", "0.5")
-        self.assertEqual(run.returncode, 1)
-        self.assertIn("No space left", run.stderr)
+        self.refused("--record", "/dev/full", "--beacon-port", own_ports(), "--timeout", "0.5", code=1, words=["No space left"])
 
     def test_an_empty_recording_is_read_and_a_torn_one_told(self):
-        whole = self.directory / "empty.gsniff"
-        sniff("--record", whole, "--beacon-port", a_free_udp_port(), "--timeout", "0.3")
+        whole = self.an_empty_recording()
         self.assertTrue(whole.read_bytes().startswith(HEAD))
-        run = sniff("--read", whole)
-        self.assertEqual(run.returncode, 0, run.stderr)
-        self.assertEqual(run.stdout, "")
-        self.assertIn("0 messages seen", run.stderr)
+        self.assertEqual(self.run_program("--read", whole, code=0, words=["0 messages seen"]).stdout, "")
         whole.write_bytes(whole.read_bytes() + b"\x10\x00\x00")
-        run = sniff("--read", whole)
-        self.assertEqual(run.returncode, 0, run.stderr)
-        self.assertIn("cut short", run.stderr)
+        self.run_program("--read", whole, code=0, words=["cut short"])
         whole.write_bytes(whole.read_bytes()[:-3] + bytes(20))
-        run = sniff("--read", whole)
-        self.assertEqual(run.returncode, 1, run.stderr)
-        self.assertIn("corrupt", run.stderr)
+        self.refused("--read", whole, code=1, words=["corrupt"])
 
     def test_a_recording_that_was_compressed_is_read_whatever_its_name(self):
         whole = self.an_empty_recording()
         for pack in (gzip.compress, bz2.compress, lzma.compress):
-            packed = self.directory / "packed"
+            packed = self.place / "packed"
             packed.write_bytes(pack(whole.read_bytes()))
-            run = sniff("--read", packed)
-            self.assertEqual(run.returncode, 0, run.stderr)
-            self.assertIn("0 messages seen", run.stderr)
+            self.run_program("--read", packed, code=0, words=["0 messages seen"])
             with packed.open("rb") as stream:
-                self.assertEqual(sniff("--read", "-", stdin=stream).returncode, 0)
+                self.run_program("--read", "-", stdin=stream, code=0)
             packed.write_bytes(packed.read_bytes()[:-12])
-            run = sniff("--read", packed)
+            run = self.run_program("--read", packed)
             self.assertIn(run.returncode, (1, 2), run.stderr)
             self.assertIn("decompression failed", run.stderr)
             packed.write_bytes(pack(b"just some text"))
-            run = sniff("--read", packed)
-            self.assertEqual(run.returncode, 2, run.stderr)
-            self.assertIn("not a recording", run.stderr)
+            self.refused("--read", packed, words=["not a recording"])
 
     def an_empty_recording(self):
-        name = self.directory / "empty.gsniff"
-        sniff("--record", name, "--beacon-port", a_free_udp_port(), "--timeout", "0.3")
+        name = self.place / "empty.gsniff"
+        self.run_program("--record", name, "--beacon-port", own_ports(), "--timeout", "0.3")
         return name
 
     def test_what_was_not_found_is_exit_code_4_and_replaces_no_file(self):
-        recording, drawn = self.an_empty_recording(), self.directory / "drawn.svg"
+        recording, drawn = self.an_empty_recording(), self.place / "drawn.svg"
         for found, said in ((("--ladder=svg",), "no election was seen"), (("--ladder", "--story", "bid"), "no bid was seen")):
             drawn.write_text("drawn before")
-            run = sniff("--read", recording, *found, "--out", drawn)
-            self.assertEqual((run.returncode, run.stdout), (4, ""), run.stderr)
-            self.assertIn(said, run.stderr)
+            self.refused("--read", recording, *found, "--out", drawn, code=4, words=[said])
             self.assertEqual(drawn.read_text(), "drawn before")
             drawn.unlink()
-            sniff("--read", recording, *found, "--out", drawn)
+            self.run_program("--read", recording, *found, "--out", drawn)
             self.assertFalse(drawn.exists())
-        run = sniff("--read", recording, "--follow", "next")
-        self.assertEqual((run.returncode, run.stdout), (4, ""), run.stderr)
-        self.assertIn("no such request was seen", run.stderr)
+        self.refused("--read", recording, "--follow", "next", code=4, words=["no such request was seen"])
 
     def test_a_ladder_never_takes_the_place_of_its_recording(self):
         recording = self.an_empty_recording()
         before = recording.read_bytes()
-        link = self.directory / "link"
+        link = self.place / "link"
         link.symlink_to(recording)
         for how in ("--read", "--record"):
-            for out in (recording, link, self.directory / "." / "empty.gsniff"):
-                run = sniff(how, recording, "--ladder", "--out", out, "--beacon-port", a_free_udp_port(), "--timeout", "0.3")
-                self.assertEqual(run.returncode, 2)
-                self.assertIn("that is the recording", run.stderr)
+            for out in (recording, link, self.place / "." / "empty.gsniff"):
+                self.refused(how, recording, "--ladder", "--out", out, "--beacon-port", own_ports(), "--timeout", "0.3",
+                             words=["that is the recording"])
                 self.assertEqual(recording.read_bytes(), before)
 
     def test_a_recording_in_several_files_is_read_by_its_name_and_none_of_them_replaced(self):
-        whole = self.directory / "bus.gsniff"
+        whole = self.place / "bus.gsniff"
         for _ in range(2):
-            run = sniff("--record", whole, "--rotate-every", "1h", "--beacon-port", a_free_udp_port(), "--timeout", "0.3")
-            self.assertEqual(run.returncode, 5, run.stderr)
-        pieces = [self.directory / f"bus.00000{number}.gsniff" for number in (1, 2)]
-        self.assertEqual(sorted(self.directory.iterdir()), pieces)
-        run = sniff("--read", whole)
-        self.assertEqual(run.returncode, 0, run.stderr)
+            self.refused("--record", whole, "--rotate-every", "1h", "--beacon-port", own_ports(), "--timeout", "0.3", code=5)
+        pieces = [self.place / f"bus.00000{number}.gsniff" for number in (1, 2)]
+        self.assertEqual(sorted(self.place.iterdir()), pieces)
+        self.run_program("--read", whole, code=0)
         before = pieces[1].read_bytes()
-        run = sniff("--read", whole, "--ladder", "--out", pieces[1])
-        self.assertEqual(run.returncode, 2)
-        self.assertIn("that is the recording", run.stderr)
+        self.refused("--read", whole, "--ladder", "--out", pieces[1], words=["that is the recording"])
         self.assertEqual(pieces[1].read_bytes(), before)
-        run = sniff("--read", whole, "--ladder", "--nth", "3")
-        self.assertEqual(run.returncode, 4)
-        self.assertIn("election number 3 was not seen", run.stderr)
+        self.refused("--read", whole, "--ladder", "--nth", "3", code=4, words=["election number 3 was not seen"])
 
     def test_a_file_that_cannot_be_written_is_told_at_once(self):
-        run = sniff("--ladder", "--out", self.directory / "none" / "ladder.svg", "--beacon-port", a_free_udp_port())
-        self.assertEqual(run.returncode, 2)
-        self.assertIn("No such file", run.stderr)
+        self.refused("--ladder", "--out", self.place / "none" / "ladder.svg", "--beacon-port", own_ports(), words=["No such file"])
 
     def test_a_check_of_a_recording_without_a_message_is_none(self):
-        run = sniff("--read", self.an_empty_recording(), "--check")
-        self.assertEqual(run.returncode, 5)
-        self.assertIn("nothing was checked", run.stderr)
+        self.refused("--read", self.an_empty_recording(), "--check", code=5, words=["nothing was checked"])
 
 
-class Interrupted(unittest.TestCase):
-    def ends(self, number, *args, says=b"", **streams):
+class Interrupted(SniffTest):
+    def ends(self, number, *args, says="", **streams):
         """The exit code after a signal, which comes while it waits, and after it has said that first of all."""
-        clean = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
-        with subprocess.Popen([SNIFF, *args], stderr=subprocess.PIPE, env=clean, **streams) as process:
-            try:
-                while True:  # until it has caught the signal, which it does before it opens anything
-                    status = pathlib.Path(f"/proc/{process.pid}/status").read_text()
-                    caught = int(status.partition("SigCgt:")[2].split()[0], 16)
-                    if caught >> (number - 1) & 1:
-                        break
-                    time.sleep(0.01)
-                if says:
-                    self.assertIn(says, process.stderr.readline())
-                process.send_signal(number)
-                return process.wait(timeout=10)
-            finally:
-                process.kill()
+        process = self.start(*args, **streams)
+        self.wait_for_handler(process, number)  # It catches the signal before it opens anything.
+        if says:
+            self.assertIn(says, process.stderr.readline())
+        process.send_signal(number)
+        return process.wait(timeout=10)
 
     def test_a_recording_that_does_not_come(self):
         for number in (signal.SIGINT, signal.SIGTERM):
             reader, writer = os.pipe()
             try:
-                self.assertEqual(self.ends(number, "--read", "-", stdin=reader, stdout=subprocess.DEVNULL), 130)
+                self.assertEqual(self.ends(number, "--read", "-", stdin=reader), 130)
                 os.write(writer, HEAD)
-                self.assertEqual(self.ends(number, "--read", "-", stdin=reader, stdout=subprocess.DEVNULL), 130)
+                self.assertEqual(self.ends(number, "--read", "-", stdin=reader), 130)
             finally:
                 os.close(reader)
                 os.close(writer)
 
     def test_a_view_that_waits_for_what_does_not_come(self):
-        for view, awaited in ((("--ladder",), b"the next election"), (("--ladder", "--story", "bid"), b"the next bid"),
-                              (("--follow", "next"), b"the next command"), (("--follow", "21/1"), b"request 21/1")):
-            code = self.ends(signal.SIGINT, *view, "--beacon-port", str(a_free_udp_port()), "--timeout", "60",
-                             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, says=b"waiting for " + awaited)
+        for view, awaited in ((("--ladder",), "the next election"), (("--ladder", "--story", "bid"), "the next bid"),
+                              (("--follow", "next"), "the next command"), (("--follow", "21/1"), "request 21/1")):
+            code = self.ends(signal.SIGINT, *view, "--beacon-port", own_ports(), "--timeout", "60", says="waiting for " + awaited)
             self.assertEqual(code, 130)
 
     def test_a_check_that_heard_nobody(self):
-        self.assertEqual(self.ends(signal.SIGINT, "--check", "--beacon-port", str(a_free_udp_port()), "--timeout", "60",
-                                   stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL), 5)
+        self.assertEqual(self.ends(signal.SIGINT, "--check", "--beacon-port", own_ports(), "--timeout", "60"), 5)
 
     def test_a_recording_that_nobody_takes(self):
         reader, writer = os.pipe()
@@ -355,8 +281,7 @@ class Interrupted(unittest.TestCase):
                 while True:
                     os.write(writer, bytes(4096))
             os.set_blocking(writer, True)
-            self.assertEqual(self.ends(signal.SIGINT, "--record", "-", "--beacon-port", str(a_free_udp_port()),
-                                       "--timeout", "60", stdin=subprocess.DEVNULL, stdout=writer), 130)
+            self.assertEqual(self.ends(signal.SIGINT, "--record", "-", "--beacon-port", own_ports(), "--timeout", "60", stdout=writer), 130)
         finally:
             os.close(reader)
             os.close(writer)

@@ -5,37 +5,18 @@ import json
 import os
 import pathlib
 import signal
-import socket
 import subprocess
 import sys
-import tempfile
-import time
 import unittest
 
+from program import ProgramTest
+from ports import own_ports
+
 GAVEL = sys.argv.pop(1)
-# These commands must not reach the cluster that the developer has saved.
-os.environ["XDG_STATE_HOME"] = unittest.enterModuleContext(tempfile.TemporaryDirectory())
 
 
-def a_free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
-
-
-def gavel(*args: str, **environment: str) -> subprocess.CompletedProcess:
-    clean = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
-    return subprocess.run([GAVEL, *args], capture_output=True, text=True, timeout=30, stdin=subprocess.DEVNULL,
-                          env={**clean, **environment})
-
-
-class Usage(unittest.TestCase):
-    def refused(self, *args: str, code: int, words: list[str]):
-        run = gavel(*args)
-        self.assertEqual(run.returncode, code, run.stderr)
-        self.assertEqual(run.stdout, "", "messages belong to stderr")
-        for word in words:
-            self.assertIn(word, run.stderr)
+class Usage(ProgramTest):
+    PROGRAM = GAVEL
 
     def test_a_negative_bid(self):
         self.refused("bid", "lot-7", "-5", code=2, words=["'-5'", "cannot be negative", "120.00"])
@@ -50,22 +31,19 @@ class Usage(unittest.TestCase):
         self.refused("bid", "lot-7", "5 XXX", code=2, words=["XXX", "EUR"])
 
     def test_keys_are_drawn_once_and_told_apart(self):
-        with tempfile.TemporaryDirectory() as directory:
-            def path(name):
-                return os.path.join(directory, name)
-            drawn = json.loads(gavel("cluster", "keygen", path("house.key"), "-o", "json").stdout)
-            self.assertEqual([row["file"] for row in drawn], [path("house.key"), path("house.pub")])
-            self.assertEqual(os.stat(path("house.key")).st_mode & 0o777, 0o600)
-            self.refused("cluster", "keygen", path("house.key"), code=2, words=["house.key already exists", "another name"])
-            taken = json.loads(gavel("cluster", "keygen", "--from", path("house.key"), "--operator", path("ops.key"), "--payment",
-                                     path("pay.key"), "-o", "json").stdout)
-            self.assertEqual({row["fingerprint"] for row in drawn + taken}, {drawn[0]["fingerprint"]})
-            self.refused("cluster", "keygen", "--from", path("ops.key"), "--operator", path("other.key"), code=2,
-                         words=["ops.key is an operator key", "specify the cluster key"])
-            pathlib.Path(path("cut.key")).write_text(pathlib.Path(path("house.key")).read_text()[:150])
-            self.refused("cluster", "keygen", "--from", path("cut.key"), code=2, words=["cut.key", "incomplete", "copy it again"])
-            self.refused("cluster", "keygen", code=2, words=["gavel cluster keygen cluster.key"])
-            self.refused("cluster", "keygen", path("none/house.key"), code=1, words=["none/house.key cannot be created", "No such"])
+        drawn = json.loads(self.run_program("cluster", "keygen", "house.key", "-o", "json").stdout)
+        self.assertEqual([row["file"] for row in drawn], ["house.key", "house.pub"])
+        self.assertEqual((self.place / "house.key").stat().st_mode & 0o777, 0o600)
+        self.refused("cluster", "keygen", "house.key", code=2, words=["house.key already exists", "another name"])
+        taken = json.loads(self.run_program("cluster", "keygen", "--from", "house.key", "--operator", "ops.key", "--payment", "pay.key",
+                                            "-o", "json").stdout)
+        self.assertEqual({row["fingerprint"] for row in drawn + taken}, {drawn[0]["fingerprint"]})
+        self.refused("cluster", "keygen", "--from", "ops.key", "--operator", "other.key", code=2,
+                     words=["ops.key is an operator key", "specify the cluster key"])
+        (self.place / "cut.key").write_text((self.place / "house.key").read_text()[:150])
+        self.refused("cluster", "keygen", "--from", "cut.key", code=2, words=["cut.key", "incomplete", "copy it again"])
+        self.refused("cluster", "keygen", code=2, words=["gavel cluster keygen cluster.key"])
+        self.refused("cluster", "keygen", "none/house.key", code=1, words=["none/house.key cannot be created", "No such"])
 
     def test_an_unknown_command(self):
         self.refused("bidd", "lot-7", "5", code=2, words=["gavel --help"])
@@ -105,7 +83,7 @@ class Usage(unittest.TestCase):
         self.refused("cluster", "transfer-leader", "lot-7", code=2, words=["NODE"])
 
     def test_what_operators_look_at(self):
-        nobody = ["--beacon-port", str(a_free_port()), "--timeout", "0.3"]
+        nobody = ["--beacon-port", own_ports(), "--timeout", "0.3"]
         for command in (["status"], ["health"], ["cluster", "ring"]):
             self.refused(*command, "-o", "xml", code=2, words=["xml", "jsonl"])
         self.refused("status", "--follow", "--interval", "often", code=2, words=["'often'", "60s"])
@@ -119,16 +97,13 @@ class Usage(unittest.TestCase):
             self.refused(*nobody, *command, code=5, words=["no node was found"])
 
     def test_a_cluster_that_is_not_there_is_not_healthy(self):
-        run = gavel("--beacon-port", str(a_free_port()), "--timeout", "0.3", "health", "--wait", "1s", "-o", "json")
-        self.assertEqual(run.returncode, 5)
+        run = self.run_program("--beacon-port", own_ports(), "--timeout", "0.3", "health", "--wait", "1s", "-o", "json", code=5)
         told = json.loads(run.stdout)
         self.assertEqual((told["health"], [f["finding"] for f in told["findings"]]), ("broken", ["no_answer"]))
         self.assertIn("waiting", run.stderr)
 
     def test_status_that_is_followed_goes_on_without_a_node_and_is_interrupted(self):
-        run = subprocess.Popen([GAVEL, "--beacon-port", str(a_free_port()), "--timeout", "0.2", "status", "-f", "-o", "jsonl",
-                                "--interval", "100ms"], stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-        self.addCleanup(run.kill)
+        run = self.start("--beacon-port", own_ports(), "--timeout", "0.2", "status", "-f", "-o", "jsonl", "--interval", "100ms")
         for _ in range(2):
             self.assertEqual(json.loads(run.stdout.readline())["summary"]["health"], "broken")
         run.send_signal(signal.SIGINT)
@@ -139,7 +114,7 @@ class Usage(unittest.TestCase):
         for room in ("", "@", "Lobby", "@Friends", "a b", "@" + "x" * 33):
             for command in (["room", "chat", room], ["room", "say", room, "hello"], ["room", "show", room], ["load", "chat", room],
                             ["room", "mute", room, "ben"]):
-                self.refused("--beacon-port", str(a_free_port()), "--timeout", "0.2", *command, code=2,
+                self.refused("--beacon-port", own_ports(), "--timeout", "0.2", *command, code=2,
                              words=["@friends"])
         self.refused("room", "open", "friends", code=2, words=["'friends'", "@friends"])
         self.refused("room", code=2, words=["gavel room --help"])
@@ -165,28 +140,25 @@ class Usage(unittest.TestCase):
         self.refused("load", "likes", "lot-7", "--rate", "0", code=2, words=["--rate"])
 
     def test_nobody_to_talk_to(self):
-        nobody = ["--beacon-port", str(a_free_port()), "--timeout", "0.3"]
+        nobody = ["--beacon-port", own_ports(), "--timeout", "0.3"]
         for command in (["room", "chat", "lobby"], ["room", "say", "lobby", "hello"], ["room", "show", "lobby"], ["room", "list"],
                         ["auction", "like", "lot-7"],
                         ["auction", "likes"], ["auction", "likes", "lot-7", "-f"]):
             self.refused(*nobody, *command, code=5, words=["no node was found"])
 
     def test_who_one_is_to_the_chat_is_kept_for_oneself(self):
-        with tempfile.TemporaryDirectory() as state:
-            command = ["--beacon-port", str(a_free_port()), "--timeout", "0.2", "room", "say", "lobby", "hello", "-v"]
-            first = gavel(*command, XDG_STATE_HOME=state)
-            kept = pathlib.Path(state) / "gavel/person"
-            secret = kept.read_bytes()
-            self.assertEqual((len(secret), kept.stat().st_mode & 0o777), (16, 0o600))
-            gavel(*command, XDG_STATE_HOME=state)
-            self.assertEqual(kept.read_bytes(), secret)
-            self.assertNotIn(secret.hex(), first.stdout + first.stderr)
-            kept.chmod(0o644)
-            self.assertIn("chmod 600", gavel(*command, XDG_STATE_HOME=state).stderr)
-            kept.write_bytes(b"short")
-            damaged = gavel(*command, XDG_STATE_HOME=state)
-            self.assertEqual(damaged.returncode, 1)
-            self.assertIn("16 bytes", damaged.stderr)
+        command = ["--beacon-port", own_ports(), "--timeout", "0.2", "room", "say", "lobby", "hello", "-v"]
+        first = self.run_program(*command)
+        kept = pathlib.Path(os.environ["XDG_STATE_HOME"]) / "gavel/person"
+        secret = kept.read_bytes()
+        self.assertEqual((len(secret), kept.stat().st_mode & 0o777), (16, 0o600))
+        self.run_program(*command)
+        self.assertEqual(kept.read_bytes(), secret)
+        self.assertNotIn(secret.hex(), first.stdout + first.stderr)
+        kept.chmod(0o644)
+        self.run_program(*command, words=["chmod 600"])
+        kept.write_bytes(b"short")
+        self.run_program(*command, code=1, words=["16 bytes"])
 
     def test_what_to_verify_or_to_show(self):
         self.refused("cluster", "verify", code=2, words=["GROUP or --file"])
@@ -199,10 +171,10 @@ class Usage(unittest.TestCase):
     def test_a_file_that_is_not_there_and_one_that_is_no_backup(self):
         for command in (["cluster", "verify", "--file"], ["auction", "history", "--file"], ["cluster", "restore"]):
             self.refused(*command, "/nowhere/at/all", code=4, words=["/nowhere/at/all"])
-            self.refused(*command, __file__, code=1, words=["not a Gavel backup"])
+            self.refused(*command, os.path.abspath(__file__), code=1, words=["not a Gavel backup"])
 
     def test_a_name_that_is_far_too_long(self):
-        self.refused("--timeout", "0.3", "--beacon-port", str(a_free_port()), "auction", "show", "a" * 100_000, code=2,
+        self.refused("--timeout", "0.3", "--beacon-port", own_ports(), "auction", "show", "a" * 100_000, code=2,
                      words=["the limit is"])
 
     def test_a_duration_that_is_none(self):
@@ -215,55 +187,32 @@ class Usage(unittest.TestCase):
         self.refused("--cluster", "a b", "auction", "item", "list", code=2, words=["a b"])
 
     def test_a_node_that_is_not_there(self):
-        node = f"127.0.0.1:{a_free_port()}"
-        self.refused("--node", node, "--beacon-port", str(a_free_port()), "--timeout", "0.3", "auction", "item", "list",
+        node = f"127.0.0.1:{own_ports()}"
+        self.refused("--node", node, "--beacon-port", own_ports(), "--timeout", "0.3", "auction", "item", "list",
                      code=5, words=["gavel cluster find"])
 
     def test_no_node_at_all(self):
-        self.refused("--beacon-port", str(a_free_port()), "--timeout", "0.3", "bid", "lot-7", "5", code=5,
+        self.refused("--beacon-port", own_ports(), "--timeout", "0.3", "bid", "lot-7", "5", code=5,
                      words=["no node was found", "--node"])
 
     def test_find_hears_nobody(self):
-        run = gavel("--beacon-port", str(a_free_port()), "cluster", "find", "--duration", "300ms", "-o", "json")
-        self.assertEqual(run.returncode, 5)
+        run = self.run_program("--beacon-port", own_ports(), "cluster", "find", "--duration", "300ms", "-o", "json", code=5)
         self.assertEqual(run.stdout.strip(), "[]")
 
     def test_find_that_is_interrupted(self):
-        run = subprocess.Popen([GAVEL, "--beacon-port", str(a_free_port()), "cluster", "find", "--duration", "20s"],
-                               stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-        self.addCleanup(run.kill)
-        status = pathlib.Path(f"/proc/{run.pid}/status")
-        while not int(status.read_text().partition("SigCgt:")[2].split()[0], 16) >> (signal.SIGINT - 1) & 1:
-            self.assertIsNone(run.poll(), "it exited without a handler for SIGINT")
-            time.sleep(0.01)
+        run = self.start("--beacon-port", own_ports(), "cluster", "find", "--duration", "20s")
+        self.wait_for_handler(run, signal.SIGINT)
         run.send_signal(signal.SIGINT)
         run.communicate(timeout=10)
         self.assertEqual(run.returncode, 130)
 
-    def test_help_leads_with_examples(self):
-        verbs = {"auction": "item list start show result history join leave like likes",
-                 "cluster": "find replicas report nodes clients drain undrain remove transfer-leader members verify backup restore "
-                            "ring log-level",
-                 "room": "chat say show list open invite uninvite mute unmute moderator rules", "load": "bids likes chat"}
-        for command in ([], ["auction", "item", "add"], ["auction", "item", "list"],
-                        *([name] for name in ("bid", "watch", "status", "health", "shell", "completion", *verbs)),
-                        *([noun, verb] for noun in verbs for verb in verbs[noun].split())):
-            run = gavel(*command, "--help")
-            self.assertEqual(run.returncode, 0)
-            self.assertLess(run.stdout.find("Examples:"), run.stdout.find("Options:"))
-            self.assertEqual(run.stderr, "")
-
     def test_environment_names_the_node_and_flags_win(self):
-        self.assertIn("--beacon-port", gavel("version", GAVEL_BEACON_PORT="70000").stderr)
-        bad = gavel("auction", "item", "list", GAVEL_NODE="127.0.0.1")
-        self.assertEqual(bad.returncode, 2)
-        self.assertIn("127.0.0.1", bad.stderr)
-        flag = gavel("--node", "127.0.0.2", "auction", "item", "list", GAVEL_NODE="127.0.0.1")
-        self.assertIn("127.0.0.2", flag.stderr)
+        self.run_program("version", env={"GAVEL_BEACON_PORT": "70000"}, words=["--beacon-port"])
+        self.run_program("auction", "item", "list", env={"GAVEL_NODE": "127.0.0.1"}, code=2, words=["127.0.0.1"])
+        self.run_program("--node", "127.0.0.2", "auction", "item", "list", env={"GAVEL_NODE": "127.0.0.1"}, words=["127.0.0.2"])
 
     def test_completion_knows_the_commands(self):
-        run = gavel("completion", "bash")
-        self.assertEqual(run.returncode, 0)
+        run = self.run_program("completion", "bash", code=0)
         for word in ("bid", "item", "chat", "lobby", "--cluster", "complete -F"):
             self.assertIn(word, run.stdout)
         self.assertEqual(subprocess.run(["bash", "-n"], input=run.stdout, text=True).returncode, 0)
@@ -272,7 +221,7 @@ class Usage(unittest.TestCase):
         """What bash offers for the last word; the cluster has three items."""
         items = "".join(json.dumps({"id": name, "title": "a", "state": state}, separators=(",", ":")) + "\n"
                         for name, state in (("desk", "on offer"), ("lamp", "running"), ("vase", "unsold"), ("cup", "sold")))
-        script = gavel("completion", "bash").stdout + """
+        script = self.run_program("completion", "bash").stdout + """
             gavel() { printf %s "$ITEMS"; }
             COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _gavel; printf '%s\\n' "${COMPREPLY[@]}"
         """

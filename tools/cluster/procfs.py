@@ -32,6 +32,10 @@ def number(pid: int, field: str, file: str = "status") -> int:
     return int(found[1])
 
 
+def catches(pid: int, signal: int) -> bool:
+    return bool(int(read(pid, "status").partition("SigCgt:")[2].split()[0], 16) >> (signal - 1) & 1)
+
+
 def memory_bytes(pid: int, field: str = "VmRSS") -> int:
     return 1024 * number(pid, field)
 
