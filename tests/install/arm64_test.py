@@ -8,7 +8,8 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "tests/released"), str(ROOT / "tests/cluster"), str(ROOT / "tools/cluster")]
-import format_10_test  # noqa: E402
+import formats_test  # noqa: E402
+import procfs  # noqa: E402
 from local_cluster import LocalCluster  # noqa: E402
 from tmux import Tmux  # noqa: E402
 
@@ -16,7 +17,7 @@ PATIENCE = 120
 SLOW_TIMERS = ["--heartbeat", "2s", "--suspect", "10s"]
 
 
-class Arm64(format_10_test.Format10):
+class Arm64(formats_test.Format10):
     def emulated(self, program: str) -> pathlib.Path:
         command = ["qemu-aarch64", "-cpu", "cortex-a72", "-L", f"{ROOT}/build/arm64-sysroot", f"{ROOT}/build/arm64/bin/{program}"]
         script = self.directory / program
@@ -34,7 +35,7 @@ class Arm64(format_10_test.Format10):
         self.emulate_third_node()
 
     def assert_all_agree(self, *groups: str) -> None:
-        self.assertIn("qemu-aarch64", pathlib.Path(f"/proc/{self.cluster.node(3).process.pid}/cmdline").read_text())
+        self.assertIn("qemu-aarch64", procfs.read(self.cluster.node(3).process.pid, "cmdline"))
         for group in groups:
             verdicts = {row["node"]: row["verdict"] for row in self.gavel("cluster", "verify", group)}
             self.assertEqual(verdicts, dict.fromkeys(("n1", "n2", "n3"), "agrees"), group)

@@ -10,42 +10,14 @@ add_test(NAME "released: nodes go on with the data of released ones"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster_test.py)
 set_tests_properties("released: nodes go on with the data of released ones" PROPERTIES LABELS cluster TIMEOUT 120
                      RESOURCE_LOCK cluster-timed ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: what version 1.0.0 wrote holds what it held"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_2_test.py)
-set_tests_properties("released: what version 1.0.0 wrote holds what it held" PROPERTIES LABELS cluster TIMEOUT 120
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: what version 1.1.0 wrote holds what it held"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_3_test.py)
-set_tests_properties("released: what version 1.1.0 wrote holds what it held" PROPERTIES LABELS cluster TIMEOUT 120
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: what version 1.2.0 wrote holds what it held"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_4_test.py)
-set_tests_properties("released: what version 1.2.0 wrote holds what it held" PROPERTIES LABELS cluster TIMEOUT 120
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: the data of version 1.3.0 opens unchanged"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_5_test.py)
-set_tests_properties("released: the data of version 1.3.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 240
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: the data of version 1.4.0 opens unchanged"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_6_test.py)
-set_tests_properties("released: the data of version 1.4.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 240
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: the data of version 1.5.0 opens unchanged"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_7_test.py)
-set_tests_properties("released: the data of version 1.5.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: the data of version 1.6.0 opens unchanged"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_8_test.py)
-set_tests_properties("released: the data of version 1.6.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: the data of version 1.7.0 opens unchanged"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_9_test.py)
-set_tests_properties("released: the data of version 1.7.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 360
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-add_test(NAME "released: the data of version 2.0.0 opens unchanged"
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_10_test.py)
-set_tests_properties("released: the data of version 2.0.0 opens unchanged" PROPERTIES LABELS cluster TIMEOUT 720
-                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set(format 2)
+foreach(version IN ITEMS 1.0.0 1.1.0 1.2.0 1.3.0 1.4.0 1.5.0 1.6.0 1.7.0 2.0.0)
+  set(name "released: the data of version ${version} opens unchanged")
+  add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/formats_test.py Format${format})
+  set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 720 RESOURCE_LOCK cluster-patient
+                       ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  math(EXPR format "${format} + 1")
+endforeach()
 gavel_add_test(released_library LABEL unit SOURCES library_test.cpp ../install/hosts_file.cpp
                LIBRARIES gavel_group gavel_group_client gavel_keys)
 target_compile_definitions(released_library PRIVATE GAVEL_RELEASED_SAMPLES="${CMAKE_CURRENT_SOURCE_DIR}")

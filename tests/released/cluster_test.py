@@ -14,7 +14,6 @@ sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for fo
 
 from client import EXIT_NOT_FOUND  # noqa: E402
 from corruption_reports import fail_on_corruption  # noqa: E402
-from local_cluster import Node  # noqa: E402
 from patient_cluster import PATIENCE, PatientCluster  # noqa: E402
 from processes import wait_until  # noqa: E402
 
@@ -27,19 +26,14 @@ def desk_runs() -> bool:
 
 class ReleasedData(unittest.TestCase):
     def setUp(self):
-        place = tempfile.TemporaryDirectory(prefix="gavel-released-")
-        self.addCleanup(place.cleanup)
-        self.directory = pathlib.Path(place.name)
+        self.directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="gavel-released-")))
         fail_on_corruption(self, self.directory)
 
     def start(self) -> None:
         released.unpack("data.tar.xz", self.directory)
         self.cluster = PatientCluster(self.directory, released.CLUSTER, tied=True, options=("--retain-closed", A_YEAR))
         self.addCleanup(self.cluster.kill_all)
-        for number in (1, 2, 3):
-            self.cluster.nodes.append(Node(self.cluster, number))
-            self.cluster.launch(self.cluster.nodes[-1])
-        self.cluster.wait_serving(self.cluster.nodes)
+        self.cluster.start(3)
         self.cluster.wait_joined()
         self.client = self.cluster.client()
 
