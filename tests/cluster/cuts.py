@@ -4,31 +4,21 @@ long it takes until bids count again. Needs root and nftables."""
 from __future__ import annotations
 
 import time
-import unittest
 
-from harness import ClusterTest
 from local_cluster import LocalCluster, Node
-from patient_cluster import PatientCluster
-from switched import SUBNET, SwitchedCluster, may_make_namespaces
+from machines import SUBNET
+from switched import SwitchedTest
 
 # From the network's return until a bid is accepted again.
 RETURN_LIMIT = 2.0
 
 
-class CutTest(ClusterTest):
+class CutTest(SwitchedTest):
     NODES = 3
-    RECORDS = False  # its nodes live in networks of their own
 
-    @classmethod
-    def setUpClass(cls) -> None:
-        if not may_make_namespaces():
-            raise unittest.SkipTest("network namespaces need root and CAP_NET_ADMIN")
-
-    def make_cluster(self) -> PatientCluster:
-        cluster = SwitchedCluster(self.directory, tied=True, options=self.OPTIONS)
-        self.addCleanup(cluster.remove_network)
-        cluster.make_network(self.NODES)
-        return cluster
+    def drop(self, node: Node, *matches: str) -> None:
+        """The node drops the incoming packets that match one of these nftables expressions. No connection is closed."""
+        self.cluster.machines.filter(node.number, *(f"{match} drop" for match in matches))
 
     # -- who hears nothing of whom
 
@@ -40,20 +30,20 @@ class CutTest(ClusterTest):
     def deaf(self, node: Node) -> None:
         """It hears no other node, and all hear it."""
         others = [other for other in self.cluster.nodes if other is not node]
-        self.cluster.drop(node, *[f"ip saddr {SUBNET}.{other.number}" for other in others])
+        self.drop(node, *[f"ip saddr {SUBNET}.{other.number}" for other in others])
 
     def mute(self, node: Node) -> None:
         """No other node hears it, and it hears all."""
         for other in self.cluster.nodes:
             if other is not node:
-                self.cluster.drop(other, f"ip saddr {SUBNET}.{node.number}")
+                self.drop(other, f"ip saddr {SUBNET}.{node.number}")
 
     def unpublished(self, node: Node) -> None:
         """Only what it publishes reaches nobody: that port is silent."""
         port = node.address("pub").rpartition(":")[2]
         for other in self.cluster.nodes:
             if other is not node:
-                self.cluster.drop(other, f"ip saddr {SUBNET}.{node.number} tcp sport {port}")
+                self.drop(other, f"ip saddr {SUBNET}.{node.number} tcp sport {port}")
 
     # -- what must come of it
 
@@ -64,7 +54,8 @@ class CutTest(ClusterTest):
         cut(*nodes)
         self.say(f"{cut.__name__}({LocalCluster.named(nodes)}) for {seconds:g} s")
         time.sleep(seconds)
-        self.cluster.let_pass(*self.cluster.nodes)
+        for node in self.cluster.nodes:
+            self.drop(node)
         returned, before = time.monotonic(), load.accepted()
         self.bids(load, 1)
         took = time.monotonic() - returned

@@ -10,12 +10,26 @@ from local_cluster import programs_directory
 from patient_cluster import PATIENCE
 from ports import own_ports
 from processes import Process, wait_until
-from switched import ip, may_make_namespaces
-
-__all__ = ["Machines", "ip", "may_make_namespaces"]
 
 SUBNET = "10.213.78"
 CLIENT = 100
+
+
+def ip(*arguments: str) -> None:
+    subprocess.run(["ip", *arguments], check=True, capture_output=True, text=True)
+
+
+def may_make_namespaces() -> bool:
+    """Whether this process may; tried, because being root in a container need not be enough."""
+    name = f"gavel{os.getpid()}"
+    try:
+        ip("netns", "add", name)
+        ip("-n", name, "link", "add", "br0", "type", "bridge")
+        ip("netns", "del", name)
+        return True
+    except (OSError, subprocess.CalledProcessError):
+        subprocess.run(["ip", "netns", "del", name], check=False, capture_output=True)
+        return False
 
 
 class Machines:
@@ -30,15 +44,16 @@ class Machines:
         self.nodes: dict[int, Process] = {}
         self.made: list[str] = []
         hub = self._make("hub")
-        ip("-n", hub, "link", "add", "br0", "type", "bridge", "forward_delay", "0")
-        ip("-n", hub, "link", "set", "br0", "up")
+        for switch in ("left", "right"):
+            ip("-n", hub, "link", "add", switch, "type", "bridge", "forward_delay", "0")
+            ip("-n", hub, "link", "set", switch, "up")
         for number in (*range(1, count + 1), CLIENT):
             own, port = self._make(number), f"port{number}"
             ip("-n", own, "link", "add", "eth0", "type", "veth", "peer", "name", port, "netns", hub)
             self.give_address(number)
             for device in ("lo", "eth0"):
                 ip("-n", own, "link", "set", device, "up")
-            ip("-n", hub, "link", "set", port, "master", "br0", "up")
+            ip("-n", hub, "link", "set", port, "master", "left", "up")
 
     def _make(self, name: object) -> str:
         full = self.namespace(name)
@@ -61,6 +76,11 @@ class Machines:
     @staticmethod
     def address(number: int) -> str:
         return f"{SUBNET}.{number}"
+
+    def move(self, switch: str, *numbers: int) -> None:
+        """All machines begin on the switch "left". They cannot reach those on "right"."""
+        for number in numbers:
+            ip("-n", self.namespace("hub"), "link", "set", f"port{number}", "master", switch)
 
     def give_address(self, number: int, address: str = "") -> None:
         broadcast = ["broadcast", f"{SUBNET}.255"] if self.broadcast else []

@@ -1,32 +1,17 @@
 """Cut links: nodes in network namespaces of their own, on switches between which their ports are moved. Needs root."""
 
-import unittest
-
-from harness import DIRECTORY, ClusterTest
+from harness import DIRECTORY
 from local_cluster import LocalCluster
-from switched import SwitchedCluster, may_make_namespaces
+from switched import SwitchedTest
 
 
-class Network(ClusterTest):
-    RECORDS = False  # its nodes live in networks of their own
-
-    @classmethod
-    def setUpClass(cls):
-        if not may_make_namespaces():
-            raise unittest.SkipTest("network namespaces need root and CAP_NET_ADMIN")
-
-    def make_cluster(self):
-        cluster = SwitchedCluster(self.directory, tied=True, options=self.OPTIONS)
-        self.addCleanup(cluster.remove_network)
-        cluster.make_network(self.NODES)
-        return cluster
-
+class Network(SwitchedTest):
     def cut(self, *nodes):
-        self.cluster.move("right", *[node.number for node in nodes])
+        self.cluster.machines.move("right", *[node.number for node in nodes])
         self.say(f"{LocalCluster.named(nodes)} cut off from the rest and from the bidders")
 
     def heal(self, *nodes):
-        self.cluster.move("left", *[node.number for node in nodes])
+        self.cluster.machines.move("left", *[node.number for node in nodes])
         self.say("the network is whole again")
 
     def test_auctioneer_cut_off(self):
