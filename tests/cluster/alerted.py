@@ -1,15 +1,39 @@
 """A house under `gavel serve` whose admin receives alerts through an SMTP server."""
 
+import contextlib
+import http.server
 import json
 import pathlib
 import re
 import subprocess
+import threading
 import time
+from collections.abc import Callable, Iterator
 
 from served import Served, ServeTest, until
 from smtp_inbox import PASSWORD, USER, Inbox
 
 ADMIN = "owner@example.org"
+
+
+@contextlib.contextmanager
+def http_server(port: int, respond: Callable[[str], tuple[int, str]]) -> Iterator[int]:
+    """Yields its port. `respond` returns the status and the Location for a path."""
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            status, location = respond(self.path)
+            self.send_response_only(status)
+            self.send_header("Location", location)
+            self.end_headers()
+
+        def log_message(self, *_: object) -> None:
+            pass
+    with http.server.ThreadingHTTPServer(("127.0.0.1", port), Handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield server.server_port
+        finally:
+            server.shutdown()
 
 
 class AlertTest(ServeTest):

@@ -7,21 +7,19 @@ To run only some faults, name them in the environment, as in FAULTS=isolated,no_
 import collections
 import contextlib
 import ctypes
-import http.server
 import json
 import os
 import re
 import shutil
 import signal
 import subprocess
-import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, ContextManager, Iterator, NamedTuple
 from unittest import mock
 
 from advice_test import FAKETIME
-from alerted import ADMIN, AlertTest
+from alerted import ADMIN, AlertTest, http_server
 from machines import may_make_namespaces
 from served import ADVICE, DOMAIN, PATIENCE, PHOTO, Served, until
 from trouble_trial import withhold_certificate
@@ -44,26 +42,6 @@ def own_network() -> Iterator[None]:
             yield
         finally:
             libc.setns(former.fileno(), CLONE_NEWNET)
-
-
-@contextlib.contextmanager
-def http_server(port: int, respond: Callable[[str], tuple[int, str]]) -> Iterator[int]:
-    """Yields its port. `respond` returns the status and the Location for a path."""
-    class Handler(http.server.BaseHTTPRequestHandler):
-        def do_GET(self) -> None:
-            status, location = respond(self.path)
-            self.send_response_only(status)
-            self.send_header("Location", location)
-            self.end_headers()
-
-        def log_message(self, *_: object) -> None:
-            pass
-    with http.server.ThreadingHTTPServer(("127.0.0.1", port), Handler) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        try:
-            yield server.server_port
-        finally:
-            server.shutdown()
 
 
 def on_each(machines: list[Served], work: Callable[[Served], Any]) -> list[Any]:

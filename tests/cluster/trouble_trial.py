@@ -1,18 +1,16 @@
 """A house in trouble tells its admin, and restarts what hangs. `make serve-trials` runs these tests."""
 
 import fcntl
-import http.server
 import os
 import pathlib
 import pwd
 import shutil
 import signal
 import subprocess
-import threading
 import time
 from unittest import mock
 
-from alerted import ADMIN, AlertTest, wait_for_finding
+from alerted import ADMIN, AlertTest, http_server, wait_for_finding
 from file_store_test import stored_files
 from house_backup_test import OffSiteTest
 from processes import Process, stat_of
@@ -46,26 +44,6 @@ struct dirent* readdir(DIR* folder) {
 """
 
 
-class Outside(http.server.ThreadingHTTPServer):
-    """A monitor. It has no TLS, so it also serves as a certificate authority that is out of order."""
-
-    def __init__(self) -> None:
-        paths: list[str] = []
-
-        class Handler(http.server.BaseHTTPRequestHandler):
-            def do_GET(self) -> None:
-                paths.append(self.path)
-                self.send_response_only(200)
-                self.end_headers()
-
-            def log_message(self, *_: object) -> None:
-                pass
-        super().__init__(("127.0.0.1", 0), Handler)
-        self.paths = paths
-        self.url = f"http://127.0.0.1:{self.server_port}"
-        threading.Thread(target=self.serve_forever, daemon=True).start()
-
-
 def withhold_certificate(house: Served, name: str) -> None:
     """Caddy waits for this lock before it issues the certificate."""
     locks = house.folder / "caddy/storage/locks"
@@ -74,24 +52,24 @@ def withhold_certificate(house: Served, name: str) -> None:
 
 
 class Trouble(AlertTest, OffSiteTest):
-    def start_monitor(self) -> Outside:
+    def start_monitor(self) -> tuple[str, list[str]]:
+        """Returns its URL and the requested paths. It has no TLS, so it also serves as a certificate authority that is out of order."""
         self.enterContext(mock.patch.dict(os.environ, no_proxy="127.0.0.1"))
-        outside = Outside()
-        self.addCleanup(outside.server_close)
-        self.addCleanup(outside.shutdown)
-        return outside
+        paths: list[str] = []
+        port = self.enterContext(http_server(0, lambda path: paths.append(path) or (200, "")))
+        return f"http://127.0.0.1:{port}", paths
 
     def test_alias(self) -> None:
         """a machine with an alias needs the main domain's certificate only if no other machine has it"""
-        outside = self.start_monitor()
+        monitor, requests = self.start_monitor()
         north, south = Served(self, "north"), Served(self, "south")
         north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set alerts.after=3s --set backups.every=0")
         north.ask(f"files move {self.directory}/shared")
         north.ask(f"cluster invite {north.folder} --store-is-shared")
-        south.ask(south.arguments(f"--join house.invite --set machine.alias=south.example --set machine.monitor-url={outside.url} --check"))
+        south.ask(south.arguments(f"--join house.invite --set machine.alias=south.example --set machine.monitor-url={monitor} --check"))
         withhold_certificate(south, DOMAIN)
         south.process = Process.start(south.command(south.arguments("")), south.log, tied=True)
-        until("the monitor gets a request", lambda: outside.paths)
+        until("the monitor gets a request", lambda: requests)
         north.stop()
         until("the certificate is missing", (south.folder / "findings/certificate_missing.site").exists)
 
@@ -169,16 +147,16 @@ class Trouble(AlertTest, OffSiteTest):
 
     def test_unreadable_mail_file(self) -> None:
         """the monitor gets no requests while alerts cannot read a file that they need"""
-        outside = self.start_monitor()
-        house = self.with_smtp("north").start(f"--set alerts.after=3s --set backups.every=0 --set machine.monitor-url={outside.url}")
-        until("the monitor gets a request", lambda: outside.paths)
+        monitor, requests = self.start_monitor()
+        house = self.with_smtp("north").start(f"--set alerts.after=3s --set backups.every=0 --set machine.monitor-url={monitor}")
+        until("the monitor gets a request", lambda: requests)
         moved = pathlib.Path(self.inbox.certificate).rename(self.directory / "moved")
         until("the log has the reason", lambda: "gets no requests" in house.log.read_text())
-        outside.paths.clear()
+        requests.clear()
         time.sleep(5)
-        self.assertEqual(outside.paths, [])
+        self.assertEqual(requests, [])
         moved.rename(self.inbox.certificate)
-        until("the requests resume", lambda: outside.paths)
+        until("the requests resume", lambda: requests)
 
     def test_user_of_a_manual_backup(self) -> None:
         """root runs no command from settings that another user can edit"""
@@ -192,7 +170,7 @@ class Trouble(AlertTest, OffSiteTest):
 
     def test_four_losses(self) -> None:
         """three machines lose a backup disk, the file store, a certificate and the quorum; alerts name each, and restic restores"""
-        outside = self.start_monitor()
+        monitor, requests = self.start_monitor()
         store, disk, after = self.directory / "shared", self.directory / "disk", 30
         north, south, west = self.with_smtp("north"), Served(self, "south"), Served(self, "west")
         self.house = north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set files.store={store} --set alerts.after={after}s"
@@ -204,11 +182,11 @@ class Trouble(AlertTest, OffSiteTest):
         self.assertGreater(len(photographs), 1)
         north.ask(f"cluster invite {north.folder} --store-is-shared")
         west.start(f"--join {self.directory}/house.invite")
-        south.start(f"--join {self.directory}/house.invite --set backups.folder={disk} --set machine.monitor-url={outside.url}/ping")
+        south.start(f"--join {self.directory}/house.invite --set backups.folder={disk} --set machine.monitor-url={monitor}/ping")
         self.set_up_off_site_copy(south)
         north.ask("health --wait 100s --expect 3")
         self.verify_admin(north)
-        until("the monitor gets a request", lambda: "/ping" in outside.paths)
+        until("the monitor gets a request", lambda: "/ping" in requests)
 
         shutil.rmtree(disk)
         disk.mkdir()
@@ -219,9 +197,9 @@ class Trouble(AlertTest, OffSiteTest):
         wait_for_finding(west, "file_store_unreadable")
 
         south.stop()
-        outside.paths.clear()
+        requests.clear()
         shutil.rmtree(south.folder / "caddy")
-        authority = outside.url.replace("http", "https")
+        authority = monitor.replace("http", "https")
         south.process = Process.start(south.command(f"{south.arguments('')} --set site.authority={authority}"), south.log, tied=True)
         wait_for_finding(west, "certificate_missing")
         time.sleep(after)
@@ -234,7 +212,7 @@ class Trouble(AlertTest, OffSiteTest):
         for words in ("[backup_failed]", "[file_store_unreadable]", "[certificate_missing]", "machine south"):
             self.assertIn(words, digest)
         self.assertNotIn("Resolved", digest)
-        self.assertNotIn("/ping", outside.paths)
+        self.assertNotIn("/ping", requests)
         self.assertEqual(south.ask(f"serve {south.folder} --test-alert")["recipients"], [ADMIN])
 
         south.stop()
@@ -245,7 +223,7 @@ class Trouble(AlertTest, OffSiteTest):
         self.assertEqual(self.house.ask("files verify")["files"], len(photographs))
         self.assertEqual({name: file.read_bytes() for name, file in stored_files(store).items()}, photographs)
         self.assertIn('"bids":1,', self.house.http("/api/sales/may")[1])
-        self.assertNotIn(outside.url, (self.house.folder / "house.toml").read_text())
+        self.assertNotIn(monitor, (self.house.folder / "house.toml").read_text())
 
     def test_hung_programs(self) -> None:
         """every program is restarted when it hangs, and none because it has no quorum"""
