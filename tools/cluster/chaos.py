@@ -138,7 +138,8 @@ class Chaos:
         """What was killed for good is taken out of the directory, as an operator would."""
         while self.gone:
             node = self.gone.pop()
-            wait_until(f"{node.name} can be removed", lambda name=node.name: self.operate("cluster", "remove", name), 20, 0.5)
+            wait_until(f"{node.name} can be removed",
+                       lambda name=node.name: self.cluster.client().operate("cluster", "remove", name), 20, 0.5)
             self.cluster.nodes.remove(node)
             self.cluster.save()
 
@@ -323,22 +324,15 @@ class Chaos:
 
     # -- the operator's part
 
-    def operate(self, *command):
-        """True if it was done; it may well be refused, or fail in the midst of faults."""
-        code, _, message = self.cluster.client().run(*command, timeout=60)
-        if code in (1, 2):
-            raise Failure(f"gavel {' '.join(command)}: exit code {code}: {message.strip()}")
-        return code == 0
-
     def drain(self):
         node = self.victim()
         if node is None:
             return
-        self.operate("cluster", "drain", node.name, "--no-wait")  # it may be drained even if we were not told so
+        self.cluster.client().operate("cluster", "drain", node.name, "--no-wait")  # it may be drained even if we were not told so
         self.say(f"{node.name} is drained")
 
         def undrain():
-            wait_until(f"{node.name} is back in the pool", lambda: self.operate("cluster", "undrain", node.name), 30, 0.3)
+            wait_until(f"{node.name} is back in the pool", lambda: self.cluster.client().operate("cluster", "undrain", node.name), 30, 0.3)
         self.impair(node, self.chance.uniform(1, 4), undrain)
 
     def transfer(self):
@@ -346,7 +340,7 @@ class Chaos:
         members = [name for name, row in self.cluster.client().members(group).items() if row["role"] == "follower"]
         if members:
             name = self.chance.choice(members)
-            done = self.operate("cluster", "transfer-leader", group, name)
+            done = self.cluster.client().operate("cluster", "transfer-leader", group, name)
             self.say(f"transfer of {group} to {name}: {'started' if done else 'refused'}")
 
     def join(self):
@@ -411,7 +405,7 @@ def run(directory, minutes, seed, record=None):
 
     def say(text):
         print(f"{time.monotonic() - start:7.1f}s  {text}", flush=True)
-    recorder = Recorder.of_a_run(cluster, record)
+    recorder = Recorder.start(cluster, record, check=True) if record else None
     clean = False
     try:
         cluster.start(NODES)

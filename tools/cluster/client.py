@@ -54,6 +54,13 @@ class Client:
         except (ClientError, ValueError, subprocess.TimeoutExpired):
             return None
 
+    def operate(self, *command):
+        """True if it was done; it may well be refused, or fail in the midst of faults."""
+        code, _, message = self.run(*command, timeout=60)
+        if code in (1, 2):
+            raise Failure(f"gavel {' '.join(command)}: exit code {code}: {message.strip()}")
+        return code == 0
+
     # -- the cluster
 
     def add_account(self, name, role, password, timeout=30):

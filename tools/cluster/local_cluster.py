@@ -79,11 +79,8 @@ class Node:
 
     def card(self):
         """What the node wrote about its present life (node.json: uid, pid, endpoints); None until it serves."""
-        try:
-            card = json.loads((self.data / "node.json").read_text())
-        except (OSError, ValueError):
-            return None
-        return card if self.process is not None and card.get("pid") == self.process.pid else None
+        card = self.card_of_any_life()
+        return card if card and self.process is not None and card.get("pid") == self.process.pid else None
 
     @property
     def uid(self):
@@ -139,6 +136,11 @@ class LocalCluster:
     def programs(self):
         """Looked up on first use, because stopping a cluster needs no programs."""
         return programs_directory()
+
+    def program(self, name):
+        if not os.access(self.programs / name, os.X_OK):
+            raise Failure(f"there is no {name} in {self.programs}: run `make build` first, or set GAVEL_BIN")
+        return str(self.programs / name)
 
     # -- its state on disk
 
@@ -226,7 +228,7 @@ class LocalCluster:
         self.directory.mkdir(parents=True, exist_ok=True)
         known = self.payment is not None
         self.payment = self.payment or PaymentService(self.directory, self.payment_address())
-        self.payment.launch(self.programs, self.name, self.tied)
+        self.payment.start([self.program("gavel-payment"), "--cluster", self.name, "--provider", "simulator"], self.tied, 10)
         if not known:
             self.options += ["--payment", self.payment.address]
         self.save()

@@ -2,7 +2,6 @@
 
 import email
 import email.policy
-import os
 import pathlib
 from typing import Any, Sequence
 
@@ -24,12 +23,9 @@ def text_of(message: Any) -> str:
 
 def launch(cluster: LocalCluster, site: str, options: Sequence[str] = ()) -> Process:
     """Returns when the adapter has started. It stops with the cluster. Its links begin with `site`."""
-    program = cluster.programs / "gavel-mail"
-    if not os.access(program, os.X_OK):
-        raise Failure(f"there is no gavel-mail in {cluster.programs}: run `make build` first, or set GAVEL_BIN")
     log = cluster.directory / "mail.log"
     logged = log.stat().st_size if log.exists() else 0
-    command = [str(program), *cluster.client().options, "--site", site, "--folder", str(folder_of(cluster)), *options]
+    command = [cluster.program("gavel-mail"), *cluster.client().options, "--site", site, "--folder", str(folder_of(cluster)), *options]
     process: Process = Process.start(command, log, cluster.tied)
     cluster.mail = process
     cluster.save()

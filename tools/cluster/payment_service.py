@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-import os
 import pathlib
 
 from processes import Failure, Process, wait_until
@@ -23,15 +22,8 @@ class PaymentService:
     def alive(self) -> bool:
         return self.process is not None and self.process.alive()
 
-    def launch(self, programs: pathlib.Path, cluster: str, tied: bool) -> None:
-        """Returns when it listens."""
-        program = programs / "gavel-payment"
-        if not os.access(program, os.X_OK):
-            raise Failure(f"there is no gavel-payment in {programs}: run `make build` first, or set GAVEL_BIN")
-        self.start([str(program), "--cluster", cluster, "--provider", "simulator"], tied, 10)
-
     def start(self, command: list[str], tied: bool, timeout: float) -> None:
-        """Adds its data directory and its address to the command."""
+        """Adds its data directory and its address to the command. Returns when it listens."""
         self.process = Process.start([*command, "--data-dir", str(self.data), "--listen", self.address], self.log, tied)
 
         def listens() -> str | None:

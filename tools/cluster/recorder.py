@@ -57,13 +57,6 @@ class Recorder:
             return f"the sniffer received no traffic, so it checked and recorded nothing:\n{self.said()}"
         return ""
 
-    @classmethod
-    def of_a_run(cls, cluster, file):
-        """For a tool that was told to --record; None if it was not. It checks as well."""
-        if file is None:
-            return None
-        return cls.start(cluster, file, check=True)
-
     def close(self, say):
         """Ends it and says what came of it. True if nothing was wrong."""
         broken = self.end()

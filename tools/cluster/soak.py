@@ -24,7 +24,6 @@ starting does not count. Archives of closed auctions are meant to stay, and are 
 import dataclasses
 import pathlib
 import random
-import signal
 import statistics
 import time
 
@@ -135,12 +134,7 @@ class Watch:
 
 def rise(points):
     """Of the straight line of least squares through [(x, y)], from the first x to the last."""
-    if len(points) < 3:
-        return 0.0
-    mean_x, mean_y = (statistics.mean(values) for values in zip(*points))
-    spread = sum((x - mean_x) ** 2 for x, _ in points)
-    slope = sum((x - mean_x) * (y - mean_y) for x, y in points) / spread if spread else 0.0
-    return slope * (points[-1][0] - points[0][0])
+    return statistics.linear_regression(*zip(*points)).slope * (points[-1][0] - points[0][0])
 
 
 def judge(rows, slack=1.0):
@@ -230,12 +224,6 @@ class Soak:
                 self.look()
         self.waiting = []
 
-    def operate(self, *command):
-        code, _, message = self.cluster.client().run(*command, timeout=60)
-        if code in (1, 2):
-            raise Failure(f"gavel {' '.join(command)}: exit code {code}: {message.strip()}")
-        return code == 0
-
     def caught_up(self, *nodes):
         names = [node.name for node in nodes]
         running = [DIRECTORY, *(sale.auction for sale in self.trade.now_running())]
@@ -251,12 +239,12 @@ class Soak:
     def replace(self):
         """One dies for good and another joins; the dead one is removed from the directory."""
         dead = self.chance.choice(self.cluster.live())
-        dead.process.send(signal.SIGKILL)
         dead.process.kill()
         added = self.cluster.add_node()
         self.cluster.wait_serving([added])
         self.caught_up(added)
-        wait_until(f"{dead.name} can be removed", lambda: self.turn() or self.operate("cluster", "remove", dead.name), 30, 0.5)
+        wait_until(f"{dead.name} can be removed",
+                   lambda: self.turn() or self.cluster.client().operate("cluster", "remove", dead.name), 30, 0.5)
         self.cluster.nodes.remove(dead)
         self.cluster.save()
         self.say(f"       {dead.name} was killed permanently, {added.name} joined")
@@ -271,12 +259,12 @@ class Soak:
 
     def drain(self):
         node = self.chance.choice(self.cluster.live())
-        wait_until(f"{node.name} is drained", lambda: self.operate("cluster", "drain", node.name, "--no-wait"), 20, 0.5)
+        wait_until(f"{node.name} is drained", lambda: self.cluster.client().operate("cluster", "drain", node.name, "--no-wait"), 20, 0.5)
         end = time.monotonic() + 4
         while time.monotonic() < end:
             self.turn()
             time.sleep(0.1)
-        wait_until(f"{node.name} is back", lambda: self.operate("cluster", "undrain", node.name), 20, 0.5)
+        wait_until(f"{node.name} is back", lambda: self.cluster.client().operate("cluster", "undrain", node.name), 20, 0.5)
         self.say(f"       {node.name} was drained for a while")
 
     def restart_well(self):
@@ -291,7 +279,7 @@ def run(directory, minutes, seed, record=None):
     """`cluster soak`: True if all is as it should be; else the directory stays. `record`: a file for all that the nodes say."""
     print(f"SEED={seed} MINUTES={minutes:g}", flush=True)
     cluster = LocalCluster(directory, tied=True, options=OPTIONS)
-    recorder = Recorder.of_a_run(cluster, record)
+    recorder = Recorder.start(cluster, record, check=True) if record else None
     clean = False
     try:
         cluster.launch_payment()

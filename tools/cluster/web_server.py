@@ -1,6 +1,5 @@
 """gavel-web beside a local cluster, with the cluster's picture for everybody on this machine."""
 
-import os
 from collections.abc import Sequence
 from urllib.parse import urlsplit
 
@@ -10,10 +9,8 @@ from web_group import ADDRESS, USUAL_PORT
 
 
 def command(cluster: LocalCluster, picture: bool = True) -> list[str]:
-    program = cluster.programs / "gavel-web"
-    if not os.access(program, os.X_OK):
-        raise Failure(f"there is no gavel-web in {cluster.programs}: run `make build` first, or set GAVEL_BIN")
-    return [str(program), "--cluster", cluster.name, "--beacon-port", str(cluster.beacon_port), *["--house", "everybody"] * picture]
+    return [cluster.program("gavel-web"), "--cluster", cluster.name, "--beacon-port", str(cluster.beacon_port),
+            *["--house", "everybody"] * picture]
 
 
 def launch_group(cluster: LocalCluster, count: int) -> list[str]:
