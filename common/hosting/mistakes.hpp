@@ -4,6 +4,8 @@
 
 #include <cstdint>
 
+#include "common/base/injected_bugs.hpp"
+
 namespace gavel::hosting {
 
 #define GAVEL_HOSTING_MISTAKES(X)                                                         \
@@ -17,15 +19,6 @@ enum class Mistake : std::uint8_t {
       none
 };
 
-#ifdef GAVEL_MUTANTS
-/// The injected bug that is active in this thread.
-inline Mistake& active_mistake() {
-  static thread_local Mistake active = Mistake::none;
-  return active;
-}
-inline bool broken(Mistake mistake) { return active_mistake() == mistake; }
-#else
-constexpr bool broken(Mistake /*mistake*/) { return false; }
-#endif
+using gavel::broken;
 
 }  // namespace gavel::hosting

@@ -3,6 +3,8 @@
 // none of it.
 #pragma once
 
+#include "common/base/injected_bugs.hpp"
+
 namespace gavel::order {
 
 #define GAVEL_MISTAKES(X)                                                                                \
@@ -79,17 +81,11 @@ enum class Mistake {
       none
 };
 
-#ifdef GAVEL_MUTANTS
-/// The one mistake that is switched on in this thread; set by the mutation tests.
-Mistake& active_mistake();
-inline bool broken(Mistake mistake) { return active_mistake() == mistake; }
-#else
-constexpr bool broken(Mistake /*mistake*/) { return false; }
-#endif
+using gavel::broken;
 
 /// Some assertions are skipped while a bug is injected, so that the simulator's checkers have to find it.
 #ifdef GAVEL_MUTANTS
-inline bool has_injected_bug() { return active_mistake() != Mistake::none; }
+inline bool has_injected_bug() { return active_mistake<Mistake> != Mistake::none; }
 #else
 constexpr bool has_injected_bug() { return false; }
 #endif

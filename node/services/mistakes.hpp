@@ -3,6 +3,8 @@
 // used by tests/sim only), where it asks a switch: production code carries none of it.
 #pragma once
 
+#include "common/base/injected_bugs.hpp"
+
 namespace gavel::cluster {
 
 #define GAVEL_CLUSTER_MISTAKES(X)                                                                            \
@@ -84,12 +86,6 @@ enum class Mistake {
           none
 };
 
-#ifdef GAVEL_MUTANTS
-/// The one mistake that is switched on in this thread; set by the mutation tests.
-Mistake& active_mistake();
-inline bool broken(Mistake mistake) { return active_mistake() == mistake; }
-#else
-constexpr bool broken(Mistake /*mistake*/) { return false; }
-#endif
+using gavel::broken;
 
 }  // namespace gavel::cluster

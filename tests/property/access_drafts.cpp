@@ -120,9 +120,8 @@ TEST_CASE("a watcher of a draft gets no more events after losing the role house"
     DraftHouse house;                                   \
     house.add_draft();                                  \
     Visitor visitor = house.visit(2, 'a');              \
-    cluster::active_mistake() = cluster::Mistake::name; \
+    const InjectedBug injected(cluster::Mistake::name); \
     const Routes open = house.routes_of(visitor);       \
-    cluster::active_mistake() = cluster::Mistake::none; \
     CHECK_FALSE(open.empty());                          \
   }
 GAVEL_DRAFT_MISTAKES(X)

@@ -121,9 +121,8 @@ TEST_CASE("a bid counts exactly for who may make it, through any node, whatever 
 
 #define X(name, text)                                   \
   TEST_CASE("it is noticed if " text) {                 \
-    cluster::active_mistake() = cluster::Mistake::name; \
+    const InjectedBug injected(cluster::Mistake::name); \
     CHECK(first_wrong_bid() != "");                     \
-    cluster::active_mistake() = cluster::Mistake::none; \
   }
 GAVEL_ACCESS_MISTAKES(X)
 #undef X

@@ -247,9 +247,8 @@ TEST_CASE("the replicas of an archived sale stay until a late move is finished a
 #ifdef GAVEL_MUTANTS
 #define X(name, text)                                   \
   TEST_CASE("the archive checker notices if " text) {   \
-    cluster::active_mistake() = cluster::Mistake::name; \
+    const InjectedBug injected(cluster::Mistake::name); \
     const std::string found = first_violation();        \
-    cluster::active_mistake() = cluster::Mistake::none; \
     CHECK_FALSE(found.empty());                         \
   }
 GAVEL_ARCHIVE_MISTAKES(X)

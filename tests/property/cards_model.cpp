@@ -15,7 +15,7 @@
 #include "node/outbox/outbox.hpp"
 #include "node/shop/jobs.hpp"
 #include "node/shop/products.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/property/seeded_runs.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 #include "tools/payment/cashier.hpp"
 
@@ -26,12 +26,7 @@ constexpr std::int64_t kPrice = 10'000;
 constexpr std::uint32_t kStock = 100;
 constexpr Duration kCheckoutTime = 5min;
 
-struct Violation {
-  std::string text;
-};
-void expect(bool holds, const std::string& text) {
-  if (!holds) throw Violation{text};
-}
+using seeded::expect;
 
 using Sums = std::map<std::string, std::int64_t>;
 
@@ -45,7 +40,7 @@ class World final : private Invoices {
     change_leader();
   }
 
-  void run() {
+  void play() {
     for (int step = 0; step < 120; ++step) {
       if (restores_ && step == 10) back_up();
       if (restores_ && step == 70) restore();
@@ -329,38 +324,18 @@ class World final : private Invoices {
   std::tuple<Sums, Sums, decltype(entries_)> backed_up_;
 };
 
-/// Empty if the seed keeps every invariant.
-std::string violation_in(std::uint64_t seed) {
-  try {
-    World(seed).run();
-    return {};
-  } catch (const Violation& violation) {
-    return violation.text;
-  }
-}
-
 constexpr std::uint64_t kSeeds = 30;
 
 }  // namespace
 
 TEST_CASE("whatever is lost, repeated or late, every card payment is booked once and trouble is flagged") {
-  for (std::uint64_t seed = 1; seed <= random_cases(kSeeds); ++seed) {
-    INFO("seed " << seed);
-    REQUIRE(violation_in(seed) == "");
-  }
+  seeded::require_no_violation<World>(kSeeds);
 }
 
 TEST_CASE("the checks of card payments find each injected bug") {
-#define X(name, text) std::pair(shop::Mistake::name, text),
-  for (const auto& [mistake, text] : {GAVEL_CARD_MISTAKES(X)}) {
+#define X(name, text) seeded::check_finds<World>(shop::Mistake::name, text, kSeeds);
+  GAVEL_CARD_MISTAKES(X)
 #undef X
-    shop::active_mistake() = mistake;
-    std::uint64_t seed = 1;
-    while (seed <= kSeeds && violation_in(seed).empty()) ++seed;
-    shop::active_mistake() = shop::Mistake::none;
-    INFO(text);
-    CHECK(seed <= kSeeds);
-  }
 }
 
 }  // namespace gavel::cards

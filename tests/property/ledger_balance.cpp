@@ -299,9 +299,8 @@ TEST_CASE("every cent balances after any sequence of corrections, credit notes, 
 }
 
 TEST_CASE("the balance checks find a lot that stays billed to its former buyer") {
-  sale::active_mistake() = sale::Mistake::never_credits;
+  const InjectedBug injected(sale::Mistake::never_credits);
   CHECK_THAT(first_failure(20), Catch::Contains("seed"));
-  sale::active_mistake() = sale::Mistake::none;
 }
 
 }  // namespace

@@ -235,9 +235,8 @@ TEST_CASE("a merged bidder differs from one paddle with each injected bug") {
 #define X(name, text) std::pair<Mistake, const char*>{Mistake::name, text},
   for (const auto& [mistake, text] : {GAVEL_PADDLE_MISTAKES(X)}) {
 #undef X
-    active_mistake() = mistake;
+    const InjectedBug injected(mistake);
     const bool is_found = any_seed_differs(kLevel);
-    active_mistake() = Mistake::none;
     INFO(text);
     CHECK(is_found);
   }

@@ -3,7 +3,6 @@
 #include <catch2/catch.hpp>
 #include <map>
 #include <set>
-#include <stdexcept>
 
 #include "common/base/random.hpp"
 #include "common/wire/recovery.hpp"
@@ -13,7 +12,7 @@
 #include "node/house/people/mistakes.hpp"
 #include "node/house/people/people_service.hpp"
 #include "node/outbox/outbox.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/property/seeded_runs.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::people {
@@ -24,12 +23,7 @@ using namespace std::chrono_literals;
 constexpr std::string_view kPrivate = "Private";  ///< Every name starts with it.
 constexpr int kLots = 12;
 
-struct Violation : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
-void require(bool holds, const std::string& what) {
-  if (!holds) throw Violation(what);
-}
+using seeded::expect;
 
 struct ModelPerson {
   std::string account = {};
@@ -69,7 +63,7 @@ class World {
   Bytes apply_bytes(Service& service, const Bytes& command) {
     Events events;
     Bytes reply = service.apply({++slot_, time_, {}, {}}, command, events);
-    require(events.empty() && reply.find(kPrivate) == Bytes::npos, "an event or a reply has personal details");
+    expect(events.empty() && reply.find(kPrivate) == Bytes::npos, "an event or a reply has personal details");
     return reply;
   }
   std::optional<PersonId> tell(const Command& command) {
@@ -99,7 +93,7 @@ class World {
     }
     const PersonId id = person.account.empty() ? tell(PutPeople{{{.details = details}}}).value_or(0)
                                                : tell(PutOwnDetails{person.account, details}).value_or(0);
-    require(id == owners_.size() + 1, "a new person does not get the next ID");
+    expect(id == owners_.size() + 1, "a new person does not get the next ID");
     owners_[id] = id;
     model_[id] = person;
   }
@@ -110,7 +104,7 @@ class World {
     if (!tell(MergePeople{duplicate, into}) || from == to) return;
     ModelPerson gone = model_.extract(from).mapped();
     ModelPerson& kept = model_.at(to);
-    require(gone.account.empty() || kept.account.empty(), "a merge loses an account");
+    expect(gone.account.empty() || kept.account.empty(), "a merge loses an account");
     kept.account += gone.account;
     kept.has_address = kept.has_address || gone.has_address;
     kept.open_bids.merge(gone.open_bids);
@@ -194,27 +188,27 @@ class World {
   void check_deletions() {
     for (auto& [id, person] : model_) {
       if (person.deleted || read(id).state != State::deleted) continue;
-      require(person.wants_deletion, "a person was deleted without a request");
-      require(person.open_bids.empty(), "a person with an open bid was deleted");
-      require(wire::encode(read(id)).find(kPrivate) == Bytes::npos, "a deleted person has details");
+      expect(person.wants_deletion, "a person was deleted without a request");
+      expect(person.open_bids.empty(), "a person with an open bid was deleted");
+      expect(wire::encode(read(id)).find(kPrivate) == Bytes::npos, "a deleted person has details");
       person.deleted = true;
     }
   }
 
   void check_at_rest() {
-    for (const auto& [id, owner] : owners_) require(read(id).id == owner, "an ID does not resolve to its person");
+    for (const auto& [id, owner] : owners_) expect(read(id).id == owner, "an ID does not resolve to its person");
     for (const auto& [id, person] : model_) {
-      require(person.deleted == (person.wants_deletion && person.open_bids.empty()), "a deletion did not happen");
+      expect(person.deleted == (person.wants_deletion && person.open_bids.empty()), "a deletion did not happen");
       if (person.account.empty()) continue;
       const auto reply = wire::decode_any<customers::Reply>(
           apply(accounts_, customers::Command(customers::LogIn{person.account, new_session(), true, "here"})));
       const auto* session = std::get_if<customers::SessionNow>(&reply.value());
-      require((session == nullptr) == person.deleted, "an account does not end with its person");
-      require(session == nullptr ||
-                  session->eligibility == customers::Eligibility{id, false, !person.has_address, person.wants_deletion},
-              "an account's eligibility differs from its person's record");
+      expect((session == nullptr) == person.deleted, "an account does not end with its person");
+      expect(session == nullptr ||
+                 session->eligibility == customers::Eligibility{id, false, !person.has_address, person.wants_deletion},
+             "an account's eligibility differs from its person's record");
     }
-    require(people_.digest() == people_.count_digest(), "the row sum is wrong");
+    expect(people_.digest() == people_.count_digest(), "the row sum is wrong");
   }
 
   Random random_;
@@ -237,35 +231,16 @@ class World {
 
 constexpr std::uint64_t kSeeds = 30;
 
-std::string violation_in(std::uint64_t seed) {
-  try {
-    World(seed).play();
-    return {};
-  } catch (const Violation& violation) {
-    return violation.what();
-  }
-}
-
 }  // namespace
 
 TEST_CASE("whatever is lost or repeated, IDs resolve, accounts follow their people, and deletions wait for bids") {
-  for (std::uint64_t seed = 1; seed <= random_cases(kSeeds); ++seed) {
-    CAPTURE(seed);
-    REQUIRE(violation_in(seed) == "");
-  }
+  seeded::require_no_violation<World>(kSeeds);
 }
 
 TEST_CASE("the model of people finds each injected bug") {
-#define X(name, text) std::pair{Mistake::name, text},
-  for (const auto& [mistake, text] : std::vector<std::pair<Mistake, std::string>>{GAVEL_PEOPLE_MISTAKES(X)}) {
+#define X(name, text) seeded::check_finds<World>(Mistake::name, text, kSeeds);
+  GAVEL_PEOPLE_MISTAKES(X)
 #undef X
-    active_mistake() = mistake;
-    std::uint64_t seed = 1;
-    while (seed <= kSeeds && violation_in(seed).empty()) ++seed;
-    active_mistake() = Mistake::none;
-    INFO(text);
-    CHECK(seed <= kSeeds);
-  }
 }
 
 TEST_CASE("after a restore, a new person does not get an ID that a sale may hold") {

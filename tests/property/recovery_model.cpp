@@ -12,6 +12,7 @@
 #include "common/wire/recovery.hpp"
 #include "node/host/group_recovery.hpp"
 #include "node/services/mistakes.hpp"
+#include "tests/property/seeded_runs.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::host {
@@ -19,13 +20,7 @@ namespace {
 
 using Nodes = std::vector<std::uint64_t>;
 
-struct Violation {
-  std::string what;
-};
-
-void expect(bool holds, const std::string& violation) {
-  if (!holds) throw Violation{violation};
-}
+using seeded::expect;
 
 wire::Operated ask_to_recover(SmallWorld& world, std::uint64_t uid, const wire::RecoverGroup& request) {
   world.client_sends(uid, "operator", wire::Hello{{5}, "operator"});
@@ -137,9 +132,7 @@ class RecoveryRun {
 
   void recover() {
     // An injected bug spares the metadata, because the run would otherwise end before it checks the bids.
-    const auto mistake = std::exchange(cluster::active_mistake(), cluster::Mistake::none);
-    if (!has_leader(kDirectoryGroup)) recover(kDirectoryGroup);
-    cluster::active_mistake() = mistake;
+    if (const InjectedBug suspended(cluster::Mistake::none); !has_leader(kDirectoryGroup)) recover(kDirectoryGroup);
     held_ = recover(group_);
   }
 
@@ -213,23 +206,13 @@ class RecoveryRun {
   std::size_t kept_ = 0;
 };
 
-std::string violation_in(std::uint64_t seed) {
-  try {
-    RecoveryRun(seed).play();
-  } catch (const Violation& violation) {
-    return violation.what;
-  }
-  return {};
-}
-
 constexpr std::uint64_t kSeeds = 60;
 
 bool is_noticed(cluster::Mistake mistake, const std::string& violation) {
-  cluster::active_mistake() = mistake;
-  bool noticed = false;
-  for (std::uint64_t seed = 1; seed <= kSeeds && !noticed; ++seed) noticed = violation_in(seed) == violation;
-  cluster::active_mistake() = cluster::Mistake::none;
-  return noticed;
+  const InjectedBug injected(mistake);
+  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed)
+    if (seeded::violation_in<RecoveryRun>(seed) == violation) return true;
+  return false;
 }
 
 /// Three nodes and an auction with one bid.
@@ -268,7 +251,7 @@ struct ThreeNodes {
 TEST_CASE("a recovery keeps every bid that a survivor holds, and former members never revive the group") {
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
     CAPTURE(seed);
-    CHECK_THAT(violation_in(seed), Catch::Matchers::Equals(""));
+    CHECK_THAT(seeded::violation_in<RecoveryRun>(seed), Catch::Matchers::Equals(""));
   }
 }
 

@@ -1,6 +1,5 @@
 // The sale against its reference on paper, from seeds; and each deliberate mistake, which the same comparison finds.
 #include <catch2/catch.hpp>
-#include <stdexcept>
 #include <string>
 
 #include "common/base/random.hpp"
@@ -8,16 +7,12 @@
 #include "common/house/sale/proof.hpp"
 #include "node/house/sale/sale_service.hpp"
 #include "tests/property/sale_paper.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/property/seeded_runs.hpp"
 
 namespace gavel::sale {
 namespace {
 
 using std::chrono::seconds;
-
-struct Difference : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
 
 Money eur(Amount cents) { return {cents, {}}; }
 
@@ -73,8 +68,8 @@ class World {
     }
   }
 
-  void play(int steps) {
-    for (int i = 0; i < steps; ++i) {
+  void play() {
+    for (int i = 0; i < 150; ++i) {
       if (!random_.chance(0.3)) now_ = now_ + seconds(random_.between(0, 6));
       for (auto& lot : lots_) pass_time(lot);
       if (random_.chance(0.02)) {
@@ -407,7 +402,7 @@ class World {
   }
   void restore() {
     auto again = SaleService::read(*sale_.snapshot().joined());
-    if (!again) throw Difference("no snapshot: " + again.error().message);
+    if (!again) throw seeded::Violation("no snapshot: " + again.error().message);
     check("the snapshot of a restored sale", "the same",
           again->snapshot() == sale_.snapshot() ? "the same" : "another");
     sale_ = *std::move(again);
@@ -467,8 +462,8 @@ class World {
 
   void check(const std::string& what, std::string_view on_paper, std::string_view here) const {
     if (on_paper != here)
-      throw Difference("slot " + std::to_string(slot_.value) + ", " + what + ": " + std::string(on_paper) +
-                       " on paper, " + std::string(here) + " here");
+      throw seeded::Violation("slot " + std::to_string(slot_.value) + ", " + what + ": " + std::string(on_paper) +
+                              " on paper, " + std::string(here) + " here");
   }
 
   Random random_;
@@ -480,45 +475,18 @@ class World {
   Slot slot_;
 };
 
-/// What differed in the play of a seed; nothing if all was well.
-std::optional<std::string> difference(std::uint64_t seed) {
-  try {
-    World(seed).play(150);
-    return {};
-  } catch (const Difference& difference) {
-    return difference.what();
-  }
-}
-
-struct Made {
-  Mistake mistake;
-  const char* name;
-  const char* text;
-};
-
 }  // namespace
 
 TEST_CASE("whatever people bid and the house puts right, a sale does as its rules on paper say") {
-  for (std::uint64_t seed = 1; seed <= random_cases(400); ++seed) {
-    const auto found = difference(seed);
-    INFO("seed " << seed << ": " << found.value_or(""));
-    REQUIRE_FALSE(found.has_value());
-  }
+  seeded::require_no_violation<World>(400);
 }
 
 TEST_CASE("the comparison finds each deliberate mistake in a sale") {
-#define X(name, text) Made{Mistake::name, #name, text},
-  for (const auto& [mistake, name, text] : {GAVEL_SALE_MISTAKES(X)}) {
+  // The search for a rare bug starts at a seed that is known to find it.
+  const auto first_seed = [](Mistake mistake) { return mistake == Mistake::limit_by_price ? 271U : 1U; };
+#define X(name, text) seeded::check_finds<World>(Mistake::name, text, 400, first_seed(Mistake::name));
+  GAVEL_SALE_MISTAKES(X)
 #undef X
-    active_mistake() = mistake;
-    // The search for a rare bug starts at a seed that is known to find it, and wraps around.
-    const std::uint64_t first = mistake == Mistake::limit_by_price ? 271 : 1;
-    std::uint64_t tried = 0;
-    while (tried < 400 && !difference((first - 1 + tried) % 400 + 1)) ++tried;
-    active_mistake() = Mistake::none;
-    INFO(name << ": " << text);
-    CHECK(tried < 400);
-  }
 }
 
 }  // namespace gavel::sale

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/wire/describe.hpp"
+#include "tests/property/seeded_runs.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -18,7 +19,7 @@ Reply without_words(Reply reply) {
 
 template <class T>
 void must_be(const T& found, const T& expected, const std::string& what) {
-  if (!(found == expected)) throw Difference(what);
+  if (!(found == expected)) throw seeded::Violation(what);
 }
 
 const std::vector<std::string>& words() {
@@ -42,8 +43,8 @@ typename Play::Reply Compared<Play, Paper>::apply(WallTime now, const typename P
   const auto found = wire::decode_any<typename Play::Reply>(reply).value();
   const auto expected = paper.apply(now, command);
   if (wire::encode_any(without_words<typename Play::Refused>(found)) != wire::encode_any(expected))
-    throw Difference(wire::describe(command) + "\n  was answered " + wire::describe(found) + "\n  and not " +
-                     wire::describe(expected));
+    throw seeded::Violation(wire::describe(command) + "\n  was answered " + wire::describe(found) + "\n  and not " +
+                            wire::describe(expected));
   return found;
 }
 
@@ -85,8 +86,8 @@ std::uint64_t World::item_of(const std::string& buyer) {
   return chosen;
 }
 
-void World::play(std::size_t steps) {
-  for (std::size_t i = 0; i < steps; ++i) {
+void World::play() {
+  for (int i = 0; i < 160; ++i) {
     step();
     if (i % 8 == 0) compare();
   }

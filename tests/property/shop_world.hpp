@@ -4,7 +4,6 @@
 #pragma once
 
 #include <map>
-#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -13,11 +12,6 @@
 #include "tests/unit/node/shop/shop_driver.hpp"
 
 namespace gavel::shop {
-
-/// What a service did that the paper says it should not.
-struct Difference : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
 
 /// Charges at most once for each key, and never again after a refund.
 class PaperPayments {
@@ -61,8 +55,8 @@ class Compared {
 class World {
  public:
   explicit World(std::uint64_t seed);
-  /// Throws a Difference, if there is one.
-  void play(std::size_t steps);
+  /// Throws a Violation if a service differs from the paper.
+  void play();
 
  private:
   using Products = Compared<ProductsPlay, PaperProducts>;

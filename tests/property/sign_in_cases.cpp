@@ -84,9 +84,8 @@ std::string first_link_login_violation(std::uint64_t seed) {
 TEST_CASE("a reset link logs in exactly once, and the checker finds one that logs in twice") {
   for (std::uint64_t seed = 1; seed <= random_cases(3); ++seed)
     CHECK_THAT(first_link_login_violation(seed), Catch::Equals(""));
-  shop::active_mistake() = shop::Mistake::accepts_used_link;
+  const InjectedBug injected(shop::Mistake::accepts_used_link);
   CHECK(first_link_login_violation(1) == "a link logs in twice");
-  shop::active_mistake() = shop::Mistake::none;
 }
 
 TEST_CASE("a node without the accounts logs in with a reset link, but never with a verification link") {
@@ -128,11 +127,10 @@ TEST_CASE("codes and reset links work exactly once, whichever node dies") {
 }
 
 TEST_CASE("the sign-in checker finds a code and a link that work twice") {
-  shop::active_mistake() = shop::Mistake::accepts_used_code;
+  const InjectedBug injected(shop::Mistake::accepts_used_code);
   CHECK(first_violation(1) == "a code works twice");
-  shop::active_mistake() = shop::Mistake::accepts_used_link;
+  active_mistake<shop::Mistake> = shop::Mistake::accepts_used_link;
   CHECK(first_violation(1) == "a link works twice");
-  shop::active_mistake() = shop::Mistake::none;
 }
 
 TEST_CASE("a new password is measured in characters, and must not be easy to guess") {

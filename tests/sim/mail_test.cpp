@@ -8,7 +8,7 @@ namespace gavel::sim {
 namespace {
 
 std::optional<Outcome> first_mail_violation(cluster::Mistake mistake, std::uint64_t seeds) {
-  cluster::active_mistake() = mistake;
+  const InjectedBug injected(mistake);
   Statistics statistics;
   std::optional<Outcome> found;
   for (std::uint64_t seed = 1; seed <= seeds && !found; ++seed) {
@@ -17,7 +17,6 @@ std::optional<Outcome> first_mail_violation(cluster::Mistake mistake, std::uint6
     run.mode = Mode::mail;
     if (auto outcome = run_seed(run, statistics); !outcome.passed) found = std::move(outcome);
   }
-  cluster::active_mistake() = cluster::Mistake::none;
   return found;
 }
 

@@ -29,11 +29,11 @@ void passes(const RunOptions& run, std::uint64_t seeds) {
 }
 
 template <class Mistake>
-void is_caught(Mistake& active, Mistake mistake, const std::string& name, Mode usual) {
+void is_caught(Mistake mistake, const std::string& name, Mode usual) {
   const RunOptions run = search_for(name, usual);
-  active = mistake;
+  active_mistake<Mistake> = mistake;
   const auto found = first_violation(run, kSearchSeeds);
-  active = Mistake::none;
+  active_mistake<Mistake> = Mistake::none;
   REQUIRE(found);
   INFO("seed " << found->seed << ": " << found->what);
   CHECK(found->invariant != Invariant::contract);
@@ -42,31 +42,27 @@ void is_caught(Mistake& active, Mistake mistake, const std::string& name, Mode u
 }
 }  // namespace
 
-#define X(name, text)                                                             \
-  TEST_CASE("a checker fires on " #name ": " text) {                              \
-    is_caught(order::active_mistake(), order::Mistake::name, #name, Mode::mixed); \
-  }
+#define X(name, text) \
+  TEST_CASE("a checker fires on " #name ": " text) { is_caught(order::Mistake::name, #name, Mode::mixed); }
 GAVEL_MISTAKES(X)
 #undef X
 
-#define X(name, text)                                                                \
-  TEST_CASE("a checker of the cluster fires on " #name ": " text) {                  \
-    is_caught(cluster::active_mistake(), cluster::Mistake::name, #name, Mode::pool); \
+#define X(name, text)                                               \
+  TEST_CASE("a checker of the cluster fires on " #name ": " text) { \
+    is_caught(cluster::Mistake::name, #name, Mode::pool);           \
   }
 GAVEL_CLUSTER_MISTAKES(X)
 #undef X
 
-#define X(name, text)                                                                \
-  TEST_CASE("a checker of the cluster fires on " #name ": " text) {                  \
-    is_caught(hosting::active_mistake(), hosting::Mistake::name, #name, Mode::pool); \
+#define X(name, text)                                               \
+  TEST_CASE("a checker of the cluster fires on " #name ": " text) { \
+    is_caught(hosting::Mistake::name, #name, Mode::pool);           \
   }
 GAVEL_HOSTING_MISTAKES(X)
 #undef X
 
-#define X(name)                                                                \
-  TEST_CASE("a checker of purchases fires on " #name) {                        \
-    is_caught(shop::active_mistake(), shop::Mistake::name, #name, Mode::shop); \
-  }
+#define X(name) \
+  TEST_CASE("a checker of purchases fires on " #name) { is_caught(shop::Mistake::name, #name, Mode::shop); }
 X(oversells)
 X(keeps_stock)
 X(frees_stock_early)
@@ -74,10 +70,8 @@ X(pays_refunded)
 X(charges_again)
 #undef X
 
-#define X(name)                                                                \
-  TEST_CASE("a checker of sales fires on " #name) {                            \
-    is_caught(sale::active_mistake(), sale::Mistake::name, #name, Mode::sale); \
-  }
+#define X(name) \
+  TEST_CASE("a checker of sales fires on " #name) { is_caught(sale::Mistake::name, #name, Mode::sale); }
 X(later_of_equals)
 X(forgets_reserve)
 X(keeps_voided)
@@ -100,10 +94,9 @@ TEST_CASE("the record of bids exposes a false report that nothing happened, and 
   RunOptions run = in_drill("cut_off_gateway");
   Statistics statistics;
   bool is_found = false;
-  cluster::active_mistake() = mistake;
+  const InjectedBug injected(mistake);
   for (run.seed = 1; run.seed <= kSearchSeeds && !is_found; ++run.seed)
     is_found = run_seed(run, statistics).what.find(finding) != std::string::npos;
-  cluster::active_mistake() = cluster::Mistake::none;
   INFO(finding);
   CHECK(is_found);
 }

@@ -15,9 +15,8 @@ Outcome run_pools(Mode mode, std::uint64_t seeds, cluster::Mistake mistake = clu
   run.mode = mode;
   run.nodes = kClusterNodes;
   Outcome outcome;
-  cluster::active_mistake() = mistake;
+  const InjectedBug injected(mistake);
   for (; run.seed <= seeds && outcome.passed; ++run.seed) outcome = run_seed(run, statistics);
-  cluster::active_mistake() = cluster::Mistake::none;
   return outcome;
 }
 

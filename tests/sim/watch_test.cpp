@@ -192,14 +192,13 @@ TEST_CASE("the sniffer's watch says nothing of groups whose members order in tur
 namespace {
 
 void speaks_of(order::Mistake mistake, const RunOptions& run, std::set<sniffer::Rule> rules) {
-  order::active_mistake() = mistake;
+  const InjectedBug injected(mistake);
   bool spoke = false;
   for (std::uint64_t seed = 1; seed <= kSearchSeeds && !spoke; ++seed)
     for (const auto& violation : watched(run, seed, 0, true)) {
       INFO(violation.text);
       spoke = spoke || rules.contains(violation.rule);
     }
-  order::active_mistake() = order::Mistake::none;
   CHECK(spoke);
 }
 

@@ -64,23 +64,23 @@ Result<void> read_seeds(const std::string& text, Campaign& campaign) {
 Result<void> read_mistake([[maybe_unused]] const std::string& name) {
 #ifdef GAVEL_MISTAKE_OPTION
 #define X(mistake, text) \
-  if (name == #mistake) return order::active_mistake() = order::Mistake::mistake, Result<void>{};
+  if (name == #mistake) return active_mistake<order::Mistake> = order::Mistake::mistake, Result<void>{};
   GAVEL_MISTAKES(X)
 #undef X
 #define X(mistake, text) \
-  if (name == #mistake) return cluster::active_mistake() = cluster::Mistake::mistake, Result<void>{};
+  if (name == #mistake) return active_mistake<cluster::Mistake> = cluster::Mistake::mistake, Result<void>{};
   GAVEL_CLUSTER_MISTAKES(X)
 #undef X
 #define X(mistake, text) \
-  if (name == #mistake) return hosting::active_mistake() = hosting::Mistake::mistake, Result<void>{};
+  if (name == #mistake) return active_mistake<hosting::Mistake> = hosting::Mistake::mistake, Result<void>{};
   GAVEL_HOSTING_MISTAKES(X)
 #undef X
 #define X(mistake, text) \
-  if (name == #mistake) return shop::active_mistake() = shop::Mistake::mistake, Result<void>{};
+  if (name == #mistake) return active_mistake<shop::Mistake> = shop::Mistake::mistake, Result<void>{};
   GAVEL_SHOP_MISTAKES(X)
 #undef X
 #define X(mistake, text) \
-  if (name == #mistake) return sale::active_mistake() = sale::Mistake::mistake, Result<void>{};
+  if (name == #mistake) return active_mistake<sale::Mistake> = sale::Mistake::mistake, Result<void>{};
   GAVEL_SALE_MISTAKES(X)
   GAVEL_BILLING_MISTAKES(X)
 #undef X

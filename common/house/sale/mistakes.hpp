@@ -2,6 +2,8 @@
 // Without GAVEL_MUTANTS, `broken(m)` is a constant false, so the release build contains none of them.
 #pragma once
 
+#include "common/base/injected_bugs.hpp"
+
 namespace gavel::sale {
 
 #define GAVEL_SALE_MISTAKES(X)                                                                    \
@@ -92,15 +94,6 @@ enum class Mistake {
           none
 };
 
-#ifdef GAVEL_MUTANTS
-/// The injected bug that is active in this thread.
-inline Mistake& active_mistake() {
-  static thread_local Mistake active = Mistake::none;
-  return active;
-}
-inline bool broken(Mistake mistake) { return active_mistake() == mistake; }
-#else
-constexpr bool broken(Mistake /*mistake*/) { return false; }
-#endif
+using gavel::broken;
 
 }  // namespace gavel::sale

@@ -2,6 +2,8 @@
 // (GAVEL_MUTANTS), `broken` is a constant false.
 #pragma once
 
+#include "common/base/injected_bugs.hpp"
+
 namespace gavel::people {
 
 #define GAVEL_PEOPLE_MISTAKES(X)                                                      \
@@ -22,14 +24,6 @@ enum class Mistake {
   repeats_marks         ///< After a restore, other changes get the marks of the lost ones.
 };
 
-#ifdef GAVEL_MUTANTS
-inline Mistake& active_mistake() {
-  static thread_local Mistake active = Mistake::none;
-  return active;
-}
-inline bool broken(Mistake mistake) { return active_mistake() == mistake; }
-#else
-constexpr bool broken(Mistake /*mistake*/) { return false; }
-#endif
+using gavel::broken;
 
 }  // namespace gavel::people

@@ -3,6 +3,8 @@
 // none of them.
 #pragma once
 
+#include "common/base/injected_bugs.hpp"
+
 namespace gavel::shop {
 
 #define GAVEL_SHOP_MISTAKES(X)                                                                   \
@@ -44,15 +46,6 @@ enum class Mistake {
       none
 };
 
-#ifdef GAVEL_MUTANTS
-/// The injected bug that is active in this thread.
-inline Mistake& active_mistake() {
-  static thread_local Mistake active = Mistake::none;
-  return active;
-}
-inline bool broken(Mistake mistake) { return active_mistake() == mistake; }
-#else
-constexpr bool broken(Mistake /*mistake*/) { return false; }
-#endif
+using gavel::broken;
 
 }  // namespace gavel::shop

@@ -300,7 +300,7 @@ TEST_CASE("office reads: each report and search equals the result from all recor
 TEST_CASE("office reads: the comparison finds a missed merge, and a restore that repeats a mark") {
   const auto difference_with = [](people::Mistake mistake) {
     std::string difference;
-    people::active_mistake() = mistake;
+    const InjectedBug injected(mistake);
     try {
       OfficeRun run(1, kLevel);
       run.put("Ann");
@@ -311,7 +311,6 @@ TEST_CASE("office reads: the comparison finds a missed merge, and a restore that
     } catch (const Difference& found) {
       difference = found.what();
     }
-    people::active_mistake() = people::Mistake::none;
     return difference;
   };
   CHECK(difference_with(people::Mistake::none) == "");

@@ -136,9 +136,8 @@ TEST_CASE("the checks of timers find each injected bug") {
       GENERATE(table<Mistake, std::string>({{Mistake::deadline_early, "a command is early"},
                                             {Mistake::deadline_floods, "a deadline has several commands"},
                                             {Mistake::deadline_always_pauses, "a timer is late"}}));
-  order::active_mistake() = mistake;
+  const InjectedBug injected(mistake);
   const std::string found = violation_in(3);
-  order::active_mistake() = Mistake::none;
   CHECK(found == violation);
 }
 #endif

@@ -59,9 +59,8 @@ bool keeps_every_word() {
 TEST_CASE("bank layouts: colleagues do not overwrite each other's answers") {
   CHECK(keeps_every_word());
 #ifdef GAVEL_MUTANTS
-  active_mistake() = Mistake::stores_outdated_layout;
+  const InjectedBug injected(Mistake::stores_outdated_layout);
   CHECK_FALSE(keeps_every_word());
-  active_mistake() = Mistake::none;
 #endif
 }
 

@@ -25,7 +25,6 @@ struct Bookkeeper : sale::BilledRoom {
     });
     accept(PutSettings{{.tax = office::example_tax_table("de").value()}});
   }
-  ~Bookkeeper() { sale::active_mistake() = sale::Mistake::none; }
 
   void change_terms(const std::function<void(sale::Terms&)>& edit) {
     sale::Terms terms = sale.book().terms();
@@ -495,12 +494,12 @@ TEST_CASE("a write-off clears a small balance, and is never refunded") {
 TEST_CASE("the ledger refuses a document that does not balance, raises an alarm and keeps working") {
   Bookkeeper house;
   house.sell("1", "ann");
-  sale::active_mistake() = sale::Mistake::unbalanced_document;
+  const InjectedBug injected(sale::Mistake::unbalanced_document);
   CHECK_THAT(house.refusal(sale::IssueInvoices{}), Contains("does not balance"));
   CHECK(house.statements().empty());
   CHECK(house.alarms().at(0).code == "document_unbalanced");
   CHECK(house.ledger->digest() == house.ledger->count_digest());
-  sale::active_mistake() = sale::Mistake::none;
+  active_mistake<sale::Mistake> = sale::Mistake::none;
   house.issue();
   CHECK(house.statements().at(0).document.number == "winter-0001");
   CHECK(house.alarms().empty());
@@ -514,8 +513,8 @@ TEST_CASE("the ledger refuses a document that does not balance, raises an alarm 
 TEST_CASE("each injected bug in corrections changes what the buyer owes") {
   using enum sale::Mistake;
   Bookkeeper house(kLevel, "");
-  sale::active_mistake() =
-      GENERATE(none, rate_reissues, bills_cancelled_lot, drops_reductions, ignores_idempotency_key);
+  const InjectedBug injected(
+      GENERATE(none, rate_reissues, bills_cancelled_lot, drops_reductions, ignores_idempotency_key));
   house.sell("1", "ann");
   house.sell("2", "ann");
   house.issue();
@@ -525,7 +524,7 @@ TEST_CASE("each injected bug in corrections changes what the buyer owes") {
   house.issue();
   house.change_terms([](sale::Terms& terms) { terms.tax = 21'000; });
   house.issue();
-  CHECK((house.open_balances() == Amounts{119'75}) == (sale::active_mistake() == none));
+  CHECK((house.open_balances() == Amounts{119'75}) == (active_mistake<sale::Mistake> == none));
 }
 
 }  // namespace

@@ -133,9 +133,9 @@ TEST_CASE("a refused shop invoice is issued and settled once it balances", "[han
   HouseWithShopLot house;
   house.lot.billing.tax_treatment = "standard";
   house.correct_seller("person:7");
-  active_mistake() = Mistake::unbalanced_document;
+  const InjectedBug injected(Mistake::unbalanced_document);
   const std::string key = house.buy({1});
-  active_mistake() = Mistake::none;
+  active_mistake<Mistake> = Mistake::none;
   REQUIRE(house.shop_documents().empty());
   house.run_jobs();
   CHECK(house.payouts() == "person:7 gets 756");

@@ -142,9 +142,8 @@ TEST_CASE("a long outage postpones lots once, also if it is declared in parts or
 
 #ifdef GAVEL_MUTANTS
 TEST_CASE("the check of a long outage notices a postponement that keeps the earlier extensions") {
-  active_mistake() = Mistake::postpones_extended_end;
+  const InjectedBug injected(Mistake::postpones_extended_end);
   CHECK_FALSE(closes_at_announced_time_of_day(5min, 4min, 1));
-  active_mistake() = Mistake::none;
 }
 #endif
 
@@ -308,10 +307,9 @@ TEST_CASE("the table of outages notices the rules of level 7, together and one a
   CHECK_FALSE(matches_outage_table(7));
 #ifdef GAVEL_MUTANTS
   for (const Mistake mistake : {Mistake::counts_before_opening, Mistake::moves_distant_closing}) {
-    active_mistake() = mistake;
+    const InjectedBug injected(mistake);
     CHECK_FALSE(matches_outage_table(kLevel));
   }
-  active_mistake() = Mistake::none;
 #endif
 }
 

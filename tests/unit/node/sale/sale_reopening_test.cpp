@@ -72,9 +72,9 @@ TEST_CASE_METHOD(ClosedSale, "invoiced lots are not reopened with the others") {
   CHECK(reopen(all_lots()) == Numbers{"3", "4"});
   CHECK(invoiced_lots_are_sold());
 #ifdef GAVEL_MUTANTS
-  active_mistake() = Mistake::reopens_billed_lots;
+  const InjectedBug injected(Mistake::reopens_billed_lots);
   ask(all_lots());
-  active_mistake() = Mistake::none;
+  active_mistake<Mistake> = Mistake::none;
   CHECK_FALSE(invoiced_lots_are_sold());
 #endif
 }
