@@ -12,7 +12,7 @@
 #include "tests/sim/checkers/liveness.hpp"
 #include "tests/sim/checkers/log_matching.hpp"
 #include "tests/sim/checkers/total_order.hpp"
-#include "tests/sim/checkers/violation.hpp"
+#include "tests/sim/fires.hpp"
 
 namespace gavel::sim::checkers_test {
 namespace {
@@ -21,19 +21,6 @@ constexpr Uid kA{1};
 constexpr Uid kB{2};
 constexpr wire::Term kFirst{1, kA};
 constexpr wire::Term kSecond{2, kB};
-
-/// Requires that the action violates this invariant, and no other.
-template <class Action>
-void fires(Invariant invariant, Action action) {
-  try {
-    action();
-  } catch (const Violation& violation) {
-    CHECK(violation.invariant == invariant);
-    CHECK(describe(violation).find(name_of(invariant)) != std::string::npos);
-    return;
-  }
-  FAIL("nothing fired, and " << name_of(invariant) << " should have");
-}
 
 wire::Entry entry(wire::Term term, wire::EntryKind kind, Uid owner, std::vector<wire::Member> rotation = {}) {
   wire::Entry out;

@@ -7,24 +7,13 @@
 #include "common/wire/archive.hpp"
 #include "common/wire/services/auction_chain.hpp"
 #include "node/core/services.hpp"
-#include "tests/sim/checkers/violation.hpp"
+#include "tests/sim/fires.hpp"
 
 namespace gavel::sim::cluster_checks_test {
 namespace {
 
 constexpr Uid kA{1};
 constexpr Uid kB{2};
-
-template <class Action>
-void fires(Invariant invariant, Action action) {
-  try {
-    action();
-  } catch (const Violation& violation) {
-    CHECK(violation.invariant == invariant);
-    return;
-  }
-  FAIL("nothing fired, and " << name_of(invariant) << " should have");
-}
 
 auction::Terms terms() {
   auction::Terms out;

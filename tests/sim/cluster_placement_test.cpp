@@ -3,26 +3,14 @@
 #include <catch2/catch.hpp>
 
 #include "common/base/features.hpp"
-#include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/cluster/directory_history.hpp"
 #include "tests/sim/cluster/kept_replicas.hpp"
+#include "tests/sim/fires.hpp"
 
 namespace gavel::sim::cluster_placement_test {
 namespace {
 
 constexpr GroupId kGroup{2};
-
-template <class Action>
-void fires(Invariant invariant, Action action) {
-  try {
-    action();
-  } catch (const Violation& violation) {
-    INFO(violation.what());
-    CHECK(violation.invariant == invariant);
-    return;
-  }
-  FAIL("nothing fired, and " << name_of(invariant) << " should have");
-}
 
 directory::NodeRecord node(std::uint64_t uid, std::uint32_t used) {
   directory::NodeRecord out;

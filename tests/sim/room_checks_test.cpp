@@ -6,9 +6,9 @@
 
 #include "node/auction/auctioneer.hpp"
 #include "node/directory/directory_service.hpp"
-#include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/cluster/cluster_checks.hpp"
 #include "tests/sim/cluster/floor_checks.hpp"
+#include "tests/sim/fires.hpp"
 
 namespace gavel::sim::room_checks_test {
 namespace {
@@ -17,18 +17,6 @@ using chat::LineKind;
 
 constexpr Uid kA{1};
 constexpr Uid kB{2};
-
-template <class Action>
-void fires(Invariant invariant, Action action) {
-  try {
-    action();
-  } catch (const Violation& violation) {
-    INFO(violation.what());
-    CHECK(violation.invariant == invariant);
-    return;
-  }
-  FAIL("nothing fired, and " << name_of(invariant) << " should have");
-}
 
 chat::Line line(std::uint64_t number, LineKind kind, std::string who, std::string text = {}) {
   chat::Line out;

@@ -5,19 +5,6 @@
 using namespace gavel;
 using namespace gavel::bus;
 
-namespace {
-
-bool poll_both(TestNode* node, ClientSocket& client, ClientRecorder& got, const std::function<bool()>& done) {
-  const TimePoint end = steady_now() + 10s;
-  while (!done() && steady_now() < end) {
-    if (node != nullptr) node->bus->poll(steady_now() + 500us, node->got);
-    client.poll(steady_now() + 500us, got);
-  }
-  return done();
-}
-
-}  // namespace
-
 TEST_CASE("a client may send before it is connected, and gets its answers in order") {
   TestNode a(1);
   ClientSocket client;

@@ -16,15 +16,6 @@ struct PoolRecorder : PoolSink {
   std::vector<std::size_t> lost;
 };
 
-bool poll_both(TestNode* node, ClientPool& pool, PoolRecorder& got, const std::function<bool()>& done) {
-  const TimePoint end = steady_now() + 10s;
-  while (!done() && steady_now() < end) {
-    if (node != nullptr) node->bus->poll(steady_now() + 500us, node->got);
-    pool.poll(steady_now() + 500us, got);
-  }
-  return done();
-}
-
 }  // namespace
 
 TEST_CASE("each client of a pool gets its own answers, in order") {

@@ -81,6 +81,16 @@ inline bool poll_until(std::initializer_list<TestNode*> nodes, const std::functi
   return true;
 }
 
+/// The same for a client's socket or pool, and its node if there is one.
+bool poll_both(TestNode* node, auto& client, auto& got, const std::function<bool()>& done) {
+  const TimePoint end = steady_now() + 10s;
+  while (!done() && steady_now() < end) {
+    if (node != nullptr) node->bus->poll(steady_now() + 500us, node->got);
+    client.poll(steady_now() + 500us, got);
+  }
+  return done();
+}
+
 /// A payload that no other call gets, so that one that is still under way does not count for another one.
 inline std::string fresh_hello() {
   static int last = 0;

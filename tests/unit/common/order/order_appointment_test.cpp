@@ -7,12 +7,6 @@
 namespace gavel::order {
 namespace {
 
-Options short_hold_down() {
-  Options options;
-  options.hold_down = 200ms;
-  return options;
-}
-
 TEST_CASE("the operator's choice leads at once, and goes on although others stand above it") {
   Pipe pipe(short_hold_down());
   pipe.found({1, 2, 3});

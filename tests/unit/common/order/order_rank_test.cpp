@@ -8,12 +8,6 @@
 namespace gavel::order::rank_test {
 namespace {
 
-Options short_hold_down() {
-  Options options;
-  options.hold_down = 200ms;
-  return options;
-}
-
 wire::Token token_of(wire::Term of, bool hand_over = false) {
   wire::Token token;
   token.term = of;

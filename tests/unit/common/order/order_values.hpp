@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/order/options.hpp"
 #include "common/wire/order_messages.hpp"
 
 namespace gavel::order {
@@ -19,6 +20,8 @@ inline std::vector<Uid> uids(std::vector<std::uint64_t> values) {
   return out;
 }
 inline wire::Config voters(std::vector<std::uint64_t> values) { return {uids(std::move(values)), {}}; }
+
+inline Options short_hold_down() { return {.hold_down = 200ms}; }
 
 inline wire::FullEntry noop(wire::Term of) {
   wire::FullEntry full;

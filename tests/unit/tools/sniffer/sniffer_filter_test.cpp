@@ -10,15 +10,6 @@ namespace {
 
 using namespace testing;
 
-Names usual_names() {
-  Names names;
-  names.learn_node(kN1, "n1");
-  names.learn_node(kN2, "n2");
-  names.learn_node(kN3, "n3");
-  names.learn_group(kLot, "lot-7");
-  return names;
-}
-
 bool passes(const std::vector<std::string>& terms, const Seen& message, const Names& names = usual_names()) {
   auto filter = Filter::parse(terms);
   REQUIRE(filter);

@@ -5,6 +5,7 @@
 #include "common/wire/tap_messages.hpp"
 #include "tools/sniffer/capture/capture.hpp"
 #include "tools/sniffer/message/decode.hpp"
+#include "tools/sniffer/message/names.hpp"
 
 namespace gavel::sniffer::testing {
 
@@ -14,6 +15,15 @@ inline constexpr Uid kN2{0x22};
 inline constexpr Uid kN3{0x33};
 inline constexpr GroupId kLot{7};
 inline constexpr Incarnation kLife{5ULL << 24U};
+
+inline Names usual_names() {
+  Names names;
+  names.learn_node(kN1, "n1");
+  names.learn_node(kN2, "n2");
+  names.learn_node(kN3, "n3");
+  names.learn_group(kLot, "lot-7");
+  return names;
+}
 
 inline wire::Envelope from(Uid node, GroupId group = {}, const std::string& cluster = kCluster) {
   return {cluster, group, node, Incarnation{kLife.value + group.value}};

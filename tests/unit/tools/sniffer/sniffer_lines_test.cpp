@@ -15,15 +15,6 @@ namespace {
 
 using namespace testing;
 
-Names usual_names() {
-  Names names;
-  names.learn_node(kN1, "n1");
-  names.learn_node(kN2, "n2");
-  names.learn_node(kN3, "n3");
-  names.learn_group(kLot, "lot-7");
-  return names;
-}
-
 std::string words_of(const Capture& capture) { return words_for(seen(capture), usual_names()); }
 
 std::string printed(const std::vector<Seen>& messages, LineOptions options = {}) {
