@@ -1,6 +1,4 @@
 // A backup on disk, read by the services that made its states.
-#include <unistd.h>
-
 #include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
@@ -15,17 +13,13 @@
 #include "node/likes/likes_service.hpp"
 #include "node/rooms/rooms.hpp"
 #include "tests/terminal/scripted_gateway.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace gavel::cli {
 namespace {
 
-struct Place {
-  Place() : path(std::filesystem::temp_directory_path() / ("gavel-archive-" + std::to_string(::getpid()))) {
-    std::filesystem::create_directories(path);
-  }
-  ~Place() { std::filesystem::remove_all(path); }
-  std::string file() const { return (path / "house.gavel").string(); }
-  std::filesystem::path path;
+struct Place : store::Directory {
+  std::string file() const { return path() + "/house.gavel"; }
 };
 
 auction::Terms terms() {
@@ -77,7 +71,7 @@ TEST_CASE("terminal: a backup that was written is read back, bids, chain and dig
   CHECK(parts->auction->bids.front().bidder == "ann");
   AuctionService alike(terms());
   CHECK(parts->digest != order::digest_of_applied(Digest{77}, alike.digest()));
-  CHECK(std::distance(std::filesystem::directory_iterator(place.path), {}) == 1);
+  CHECK(std::distance(std::filesystem::directory_iterator(place.path()), {}) == 1);
 }
 
 TEST_CASE("terminal: a backup of the lobby and of the likes is read by what made it") {

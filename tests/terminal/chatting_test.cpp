@@ -1,6 +1,5 @@
 // What is said in rooms and how it is typed, in words and rows; who one is to the chat.
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <catch2/catch.hpp>
 #include <filesystem>
@@ -11,6 +10,7 @@
 #include "client/remote/chat_rows.hpp"
 #include "client/remote/chat_secret.hpp"
 #include "client/remote/rooms.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -139,20 +139,18 @@ TEST_CASE("terminal: texts are shortened between characters") {
 }
 
 TEST_CASE("terminal: the person is drawn once, kept for the user alone, and the same from then on") {
-  const auto place = std::filesystem::temp_directory_path() / ("gavel-person-" + std::to_string(::getpid()));
-  std::filesystem::create_directories(place);
-  const std::string file = (place / "person").string();
+  const store::Directory place;
+  const std::string file = place.file("person");
   const auto first = need(secret_kept_in(file));
   CHECK(first.bytes.size() == chat::kSecretBytes);
   CHECK(need(secret_kept_in(file)) == first);
   struct stat about {};
   REQUIRE(::stat(file.c_str(), &about) == 0);
   CHECK((about.st_mode & 0777U) == 0600U);
-  CHECK(std::distance(std::filesystem::directory_iterator(place), {}) == 1);
+  CHECK(std::distance(std::filesystem::directory_iterator(place.path()), {}) == 1);
   std::ofstream(file) << "short";
   CHECK(secret_kept_in(file).error().kind == ErrorKind::internal);
   CHECK(draw_secret() != draw_secret());
-  std::filesystem::remove_all(place);
 }
 
 }  // namespace gavel::cli

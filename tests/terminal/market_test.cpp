@@ -18,6 +18,7 @@
 #include "client/remote/shop_rows.hpp"
 #include "client/remote/state_place.hpp"
 #include "tests/terminal/fake_shop.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace {
 int synced_directories = 0;
@@ -36,21 +37,15 @@ namespace {
 /// A state directory of the test's own.
 class Home {
  public:
-  Home() : path_(std::filesystem::temp_directory_path() / ("gavel-market-" + std::to_string(::getpid()))) {
+  Home() {
     if (const char* before = std::getenv("XDG_STATE_HOME")) before_ = before;
-    std::filesystem::create_directories(path_);
-    ::setenv("XDG_STATE_HOME", path_.c_str(), 1);
+    ::setenv("XDG_STATE_HOME", directory_.path().c_str(), 1);
   }
-  ~Home() {
-    before_ ? ::setenv("XDG_STATE_HOME", before_->c_str(), 1) : ::unsetenv("XDG_STATE_HOME");
-    std::filesystem::remove_all(path_);
-  }
-  Home(const Home&) = delete;
-  Home& operator=(const Home&) = delete;
-  std::string place() const { return (path_ / "gavel").string(); }
+  ~Home() { before_ ? ::setenv("XDG_STATE_HOME", before_->c_str(), 1) : ::unsetenv("XDG_STATE_HOME"); }
+  std::string place() const { return directory_.file("gavel"); }
 
  private:
-  std::filesystem::path path_;
+  store::Directory directory_;
   std::optional<std::string> before_;
 };
 

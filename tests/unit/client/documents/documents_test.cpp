@@ -15,6 +15,7 @@
 #include "client/house/office/books/payout_files.hpp"
 #include "client/house/office/invoice.hpp"
 #include "common/house/ledger/totals.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace gavel::office {
 namespace {
@@ -67,11 +68,7 @@ std::string html_of(const Document& document) {
   return page.substr(page.find("</style>"));
 }
 
-Bytes sample_file(const std::string& name) {
-  std::ostringstream contents;
-  contents << std::ifstream(GAVEL_SAMPLES "/" + name).rdbuf();
-  return contents.str();
-}
+Bytes sample_file(const std::string& name) { return store::read_file(GAVEL_SAMPLES "/" + name); }
 
 Result<Bytes> rendered(std::vector<Document> all) {
   // Renderer looks beside this program, and then in the PATH.

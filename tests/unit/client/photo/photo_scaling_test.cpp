@@ -11,6 +11,7 @@
 #include "client/house/photo/colour_spaces.hpp"
 #include "client/house/photo/limited_process.hpp"
 #include "client/house/photo/scaling.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace gavel::photo {
 namespace {
@@ -31,11 +32,6 @@ constexpr int kWide = 1024;
 
 class Studio {
  public:
-  Studio() { fs::create_directories(folder_); }
-  ~Studio() { fs::remove_all(folder_); }
-  Studio(const Studio&) = delete;
-  Studio& operator=(const Studio&) = delete;
-
   fs::path operator/(const std::string& name) const { return folder_ / name; }
   ProcessResult run(const std::string& script, const ProcessLimits& limits = kGenerous) const {
     return run_limited("/bin/sh", {"-c", script}, {std::string("PATH=") + std::getenv("PATH")}, folder_, limits)
@@ -47,14 +43,8 @@ class Studio {
     REQUIRE(result.end == ProcessEnd::succeeded);
     return result.output;
   }
-  void write(const std::string& name, const Bytes& bytes) const {
-    std::ofstream(folder_ / name, std::ios::binary) << bytes;
-  }
-  Bytes read(const std::string& name) const {
-    std::ostringstream bytes;
-    bytes << std::ifstream(folder_ / name, std::ios::binary).rdbuf();
-    return bytes.str();
-  }
+  void write(const std::string& name, const Bytes& bytes) const { store::write_file(folder_ / name, bytes); }
+  Bytes read(const std::string& name) const { return store::read_file(folder_ / name); }
   void paint(int width, int height, const std::string& name = "red.ppm", const Colour& colour = kRed) const {
     Bytes picture = "P6\n" + std::to_string(width) + " " + std::to_string(height) + "\n255\n";
     for (int i = 0; i < width * height; ++i)
@@ -88,7 +78,8 @@ class Studio {
   }
 
  private:
-  fs::path folder_ = fs::temp_directory_path() / ("gavel-scaling-test-" + std::to_string(::getpid()));
+  store::Directory directory_{store::Directory::on_disk()};
+  fs::path folder_ = directory_.path();
 };
 
 bool is_red(const std::vector<int>& colour) {

@@ -1,13 +1,12 @@
 #include <sys/stat.h>
 
 #include <catch2/catch.hpp>
-#include <cstdlib>
-#include <filesystem>
 #include <fstream>
 #include <sstream>
 
 #include "common/keys/key_file.hpp"
 #include "common/keys/key_text.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace gavel::keys {
 
@@ -102,9 +101,8 @@ TEST_CASE("a key that is cut off, changed, of a later version or none at all is 
 }
 
 TEST_CASE("a key's file is its owner's alone, and is never overwritten") {
-  char pattern[] = "/tmp/gavel-keys-XXXXXX";
-  const std::filesystem::path directory = ::mkdtemp(pattern);
-  const std::string path = directory / "house.key";
+  const store::Directory directory;
+  const std::string path = directory.file("house.key");
   const Key house = some_key();
   REQUIRE(write_key(path, house));
   struct stat about {};
@@ -120,17 +118,15 @@ TEST_CASE("a key's file is its owner's alone, and is never overwritten") {
   REQUIRE_FALSE(again);
   CHECK_THAT(again.error().message, Contains("never overwritten"));
   CHECK(read_key(path)->key.secret == house.secret);
-  const auto missing = read_key(directory / "none.key");
+  const auto missing = read_key(directory.file("none.key"));
   REQUIRE_FALSE(missing);
   CHECK_THAT(missing.error().message, Contains("none.key cannot be read: No such file"));
-  CHECK_FALSE(read_key(directory));
-  std::filesystem::remove_all(directory);
+  CHECK_FALSE(read_key(directory.path()));
 }
 
 TEST_CASE("an oversized key file is reported as too large, unless it begins with a whole key") {
-  char pattern[] = "/tmp/gavel-keys-XXXXXX";
-  const std::filesystem::path directory = ::mkdtemp(pattern);
-  const std::string path = directory / "large.key";
+  const store::Directory directory;
+  const std::string path = directory.file("large.key");
   const std::string key = text_of(some_key());
   const std::string comment = std::string(100'000, '#') + "\n";
   const auto second_line = key.find('\n') + 1;
@@ -142,7 +138,6 @@ TEST_CASE("an oversized key file is reported as too large, unless it begins with
   }
   std::ofstream(path) << key << comment;
   CHECK(read_key(path));
-  std::filesystem::remove_all(directory);
 }
 
 }  // namespace gavel::keys

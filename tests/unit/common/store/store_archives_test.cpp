@@ -13,11 +13,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string contents(const fs::path& path) {
-  std::ifstream in(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
-}
-
 std::vector<Operation> some_group(std::uint64_t group) {
   return {{Operation::Kind::meta, {group}, {}, true, share("promise")},
           {Operation::Kind::append, {group}, Slot{1}, true, share("one")}};
@@ -39,7 +34,7 @@ TEST_CASE("a retired group leaves an archive, and nothing else") {
     REQUIRE(store.sync());
     CHECK(store.take_notes().empty());
   }
-  CHECK(contents(fs::path(archive_directory(log)) / "lot-7.2.gavel") == "what it came to");
+  CHECK(read_file(fs::path(archive_directory(log)) / "lot-7.2.gavel") == "what it came to");
   CHECK(archive_directory(log) == scratch.path() + "/archive");
   DurableStore store(log);
   const auto kept = store.recover();
@@ -94,7 +89,7 @@ TEST_CASE("an archive is written anew as a whole, and leaves no scraps") {
   const Directory scratch;
   REQUIRE(write_archive(scratch.path() + "/archive", "lot-7.gavel", std::string(100'000, 'a')));
   REQUIRE(write_archive(scratch.path() + "/archive", "lot-7.gavel", "b"));
-  CHECK(contents(scratch.path() + "/archive/lot-7.gavel") == "b");
+  CHECK(read_file(scratch.path() + "/archive/lot-7.gavel") == "b");
   CHECK(std::distance(fs::directory_iterator(scratch.path() + "/archive"), fs::directory_iterator()) == 1);
 }
 

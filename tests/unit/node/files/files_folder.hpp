@@ -1,26 +1,21 @@
 // A temporary directory for the tests of the file store.
 #pragma once
 
-#include <catch2/catch.hpp>
-#include <cstdlib>
 #include <filesystem>
 #include <string>
+
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace gavel::files {
 
 struct TemporaryFolder {
-  TemporaryFolder() {
-    REQUIRE(::mkdtemp(path.data()) != nullptr);
-    std::filesystem::create_directory(data());
-  }
-  ~TemporaryFolder() { std::filesystem::remove_all(path); }
-  TemporaryFolder(const TemporaryFolder&) = delete;
-  TemporaryFolder& operator=(const TemporaryFolder&) = delete;
+  TemporaryFolder() { std::filesystem::create_directory(data()); }
 
   /// A node's data directory.
   std::string data() const { return path + "/node"; }
 
-  std::string path = std::filesystem::temp_directory_path() / "gavel-files-XXXXXX";
+  store::Directory directory{store::Directory::on_disk()};
+  std::string path = directory.path();
 };
 
 }  // namespace gavel::files

@@ -1,5 +1,6 @@
 // The file store's rules and its directory backend, without a cluster.
 #include <bit>
+#include <catch2/catch.hpp>
 #include <condition_variable>
 #include <fstream>
 #include <map>

@@ -1,13 +1,11 @@
 // What the products' database costs as it grows: `unit_shop "[.million]"` prints the same with a million items. It is
 // the processor's time, and the least of several runs: a machine may be busy with something else.
-#include <unistd.h>
-
 #include <ctime>
-#include <filesystem>
 #include <iomanip>
 #include <iostream>
 
 #include "common/base/random.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 #include "tests/unit/node/shop/shop_driver.hpp"
 
 namespace gavel::shop::cost_test {
@@ -30,9 +28,7 @@ double milliseconds(int runs, Work&& work) {
 /// is far more than in any shop, and so are ten categories.
 class Stock {
  public:
-  explicit Stock(std::uint64_t items)
-      : file_(std::filesystem::temp_directory_path() / ("shop_cost_" + std::to_string(getpid()) + ".db")),
-        shop(file_.string()) {
+  explicit Stock(std::uint64_t items) : shop(directory_.file("products.db")) {
     shop.database.exec("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -262144");
     shop.database.exec("PRAGMA wal_autocheckpoint = 0");  // a host has another thread for that
     for (std::uint64_t i = 0; i < items;) {
@@ -41,11 +37,6 @@ class Stock {
       transaction.commit();
       if (i % 100'000 == 0) shop.database.exec("PRAGMA wal_checkpoint(TRUNCATE)");
     }
-  }
-  Stock(const Stock&) = delete;
-  Stock& operator=(const Stock&) = delete;
-  ~Stock() {
-    for (const char* end : {"", "-wal", "-shm"}) std::filesystem::remove(file_.string() + end);
   }
 
   RegisterItem item() {
@@ -61,7 +52,7 @@ class Stock {
   }
 
  private:
-  std::filesystem::path file_;
+  store::Directory directory_{store::Directory::on_disk()};
   Random random_{1};
 
  public:

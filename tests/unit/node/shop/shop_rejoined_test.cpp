@@ -1,9 +1,8 @@
 // The marketplace's two databases after a backup that copied them one after the other.
-#include <unistd.h>
-
 #include <filesystem>
 
 #include "node/shop/rejoined.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 #include "tests/unit/node/shop/shop_driver.hpp"
 
 namespace gavel::shop::rejoined_test {
@@ -11,19 +10,9 @@ namespace {
 
 using namespace products;
 
-class Files {
- public:
-  Files() : path_(std::filesystem::temp_directory_path() / ("shop_rejoined_" + std::to_string(getpid()))) {
-    std::filesystem::create_directories(path_);
-  }
-  Files(const Files&) = delete;
-  Files& operator=(const Files&) = delete;
-  ~Files() { std::filesystem::remove_all(path_); }
-  std::string products() const { return path_ / "products.db"; }
-  std::string customers() const { return path_ / "customers.db"; }
-
- private:
-  std::filesystem::path path_;
+struct Files : store::Directory {
+  std::string products() const { return file("products.db"); }
+  std::string customers() const { return file("customers.db"); }
 };
 
 /// Buys one of item 1, which is charged.

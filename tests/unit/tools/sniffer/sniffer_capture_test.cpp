@@ -2,13 +2,11 @@
 #include <unistd.h>
 
 #include <catch2/catch.hpp>
-#include <cstdlib>
-#include <filesystem>
-#include <fstream>
 #include <limits>
 #include <sstream>
 
 #include "client/print/rows.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 #include "tests/unit/tools/sniffer/sniffer_frames.hpp"
 #include "tools/sniffer/capture/recording.hpp"
 #include "tools/sniffer/message/filter.hpp"
@@ -20,31 +18,6 @@ namespace gavel::sniffer {
 namespace {
 
 using namespace testing;
-namespace fs = std::filesystem;
-
-class Directory {
- public:
-  Directory() {
-    std::string name = (fs::temp_directory_path() / "gavel-sniffer-XXXXXX").string();
-    REQUIRE(mkdtemp(name.data()) != nullptr);
-    path_ = name;
-  }
-  ~Directory() { fs::remove_all(path_); }
-  Directory(const Directory&) = delete;
-  Directory& operator=(const Directory&) = delete;
-  std::string file(const std::string& name) const { return (path_ / name).string(); }
-
- private:
-  fs::path path_;
-};
-
-std::string bytes_of(const std::string& file) {
-  std::ifstream in(file, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
-}
-void write_bytes(const std::string& file, const std::string& bytes) {
-  std::ofstream(file, std::ios::binary | std::ios::trunc) << bytes;
-}
 
 Capture ack(std::uint64_t number, std::int64_t at = 1'000'000) {
   auto capture = on_lane('a', kN1, kLot, ack_of(number));
@@ -94,7 +67,7 @@ std::size_t lines_in(const std::string& text) {
 }  // namespace
 
 TEST_CASE("a recording is read as it was written") {
-  const Directory directory;
+  const store::Directory directory;
   const auto file = directory.file("bus.gsniff");
   Names names;
   names.learn_node(kN1, "n1");
@@ -114,21 +87,21 @@ TEST_CASE("a recording is read as it was written") {
 }
 
 TEST_CASE("wherever a recording is cut, everything before is read and the cut is told") {
-  const Directory directory;
+  const store::Directory directory;
   const auto file = directory.file("bus.gsniff");
   record(file, {ack(1), ack(2)});
-  const auto whole = bytes_of(file);
+  const auto whole = store::read_file(file);
   record(file, {ack(1)});
-  const auto first = bytes_of(file).size();
+  const auto first = store::read_file(file).size();
   for (std::size_t length = first + 1; length < whole.size(); ++length) {
-    write_bytes(file, whole.substr(0, length));
+    store::write_file(file, whole.substr(0, length));
     auto reader = RecordingReader::open(file);
     REQUIRE(reader);
     CHECK(all_of(*reader).size() == 1);
     CHECK_THAT(reader->torn(), Catch::Contains("cut short"));
     CHECK(reader->damage().empty());
   }
-  write_bytes(file, whole.substr(0, first));
+  store::write_file(file, whole.substr(0, first));
   auto reader = RecordingReader::open(file);
   REQUIRE(reader);
   CHECK(all_of(*reader).size() == 1);
@@ -136,12 +109,12 @@ TEST_CASE("wherever a recording is cut, everything before is read and the cut is
 }
 
 TEST_CASE("a byte that is not as it was written is damage, and nothing behind it is believed") {
-  const Directory directory;
+  const store::Directory directory;
   const auto file = directory.file("bus.gsniff");
   record(file, {ack(1), ack(2), ack(3)});
-  auto bytes = bytes_of(file);
+  auto bytes = store::read_file(file);
   bytes[bytes.size() / 2] = static_cast<char>(bytes[bytes.size() / 2] ^ 1);
-  write_bytes(file, bytes);
+  store::write_file(file, bytes);
   auto reader = RecordingReader::open(file);
   REQUIRE(reader);
   CHECK(all_of(*reader).size() < 3);
@@ -149,17 +122,17 @@ TEST_CASE("a byte that is not as it was written is damage, and nothing behind it
 }
 
 TEST_CASE("a damaged length does not pass for a file that was cut short") {
-  const Directory directory;
+  const store::Directory directory;
   const auto file = directory.file("bus.gsniff");
   record(file, {ack(1)});
-  const auto second = bytes_of(file).size();
+  const auto second = store::read_file(file).size();
   record(file, {ack(1), ack(2), ack(3)});
-  const auto whole = bytes_of(file);
+  const auto whole = store::read_file(file);
   for (unsigned bit = 0; bit < 32; ++bit) {
     auto bytes = whole;
     auto& damaged = bytes[second + bit / 8];
     damaged = static_cast<char>(static_cast<unsigned char>(damaged) ^ (1U << bit % 8));
-    write_bytes(file, bytes);
+    store::write_file(file, bytes);
     auto reader = RecordingReader::open(file);
     REQUIRE(reader);
     CHECK(all_of(*reader).size() == 1);
@@ -169,30 +142,30 @@ TEST_CASE("a damaged length does not pass for a file that was cut short") {
 }
 
 TEST_CASE("what is no recording is told apart from what is not there") {
-  const Directory directory;
+  const store::Directory directory;
   CHECK(RecordingReader::open(directory.file("none")).error().why == Unreadable::missing);
-  write_bytes(directory.file("text"), "just some text");
+  store::write_file(directory.file("text"), "just some text");
   CHECK(RecordingReader::open(directory.file("text")).error().why == Unreadable::other_file);
-  write_bytes(directory.file("empty"), "");
+  store::write_file(directory.file("empty"), "");
   CHECK(RecordingReader::open(directory.file("empty")).error().why == Unreadable::other_file);
   CHECK(RecordingReader::open(directory.file("")).error().why == Unreadable::other_file);
 }
 
 TEST_CASE("a recording replaces another one, and no other file") {
-  const Directory directory;
+  const store::Directory directory;
   const auto file = directory.file("bus.gsniff");
   record(file, {ack(1), ack(2)});
   record(file, {ack(3)});
   auto reader = RecordingReader::open(file);
   REQUIRE(reader);
   CHECK(all_of(*reader).size() == 1);
-  write_bytes(directory.file("notes"), "precious");
+  store::write_file(directory.file("notes"), "precious");
   CHECK_FALSE(Recorder::open(directory.file("notes"), {}));
-  CHECK(bytes_of(directory.file("notes")) == "precious");
+  CHECK(store::read_file(directory.file("notes")) == "precious");
 }
 
 TEST_CASE("two recorders never write to the same file") {
-  const Directory directory;
+  const store::Directory directory;
   const auto file = directory.file("bus.gsniff");
   auto first = Recorder::open(file, {kCluster, WallTime{42}});
   REQUIRE(first);
@@ -213,7 +186,7 @@ TEST_CASE("a disk that is full is an error that names the file") {
 }
 
 TEST_CASE("what was recorded is shown like what was live") {
-  const Directory directory;
+  const store::Directory directory;
   const auto file = directory.file("bus.gsniff");
   Names names;
   names.learn_node(kN1, "n1");
@@ -305,7 +278,7 @@ TEST_CASE("frames of other clusters are counted, and change nothing else") {
 }
 
 TEST_CASE("a recording's clock that stepped back, or tells what none can, stops nothing") {
-  const Directory directory;
+  const store::Directory directory;
   const auto file = directory.file("bus.gsniff");
   record(file, {ack(1, std::numeric_limits<std::int64_t>::max()), ack(2, 5'000'000),
                 ack(3, std::numeric_limits<std::int64_t>::min()), ack(4, 9'000), ack(5, 11'000)});
