@@ -2,16 +2,16 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
+
+#include "common/base/numbers.hpp"
 
 namespace gavel::host {
 
 std::string with_node_names(std::string_view text, const std::function<std::string(Uid)>& lookup) {
   const auto name_for = [&](std::string_view digits) {
     constexpr int kHexadecimal = 16;
-    Uid uid;
-    const auto parsed = std::from_chars(digits.begin(), digits.end(), uid.value, kHexadecimal);
-    return uid && parsed.ptr == digits.end() ? lookup(uid) : std::string();
+    const Uid uid{number_in(digits, kHexadecimal).value_or(0)};
+    return uid ? lookup(uid) : std::string();
   };
   std::string out;
   for (std::size_t at = 0; at < text.size();) {

@@ -1,11 +1,10 @@
 // seller: what is for sale at a fixed price, and what became of it.
-#include <charconv>
-
 #include "client/cli/shop/shopping.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/remote/shop_items.hpp"
 #include "client/remote/shop_purchases.hpp"
 #include "client/remote/shop_rows.hpp"
+#include "common/base/numbers.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -53,15 +52,12 @@ struct Units {
 };
 Units read_units(const std::string& typed) {
   const bool is_difference = typed.starts_with('+') || typed.starts_with('-');
-  const char* const begin = typed.data() + (typed.starts_with('+') ? 1 : 0);
-  const char* const end = typed.data() + typed.size();
-  std::int64_t number = 0;
-  const auto [rest, error] = std::from_chars(begin, end, number);
+  const auto number = number_in<std::int64_t>(typed.substr(typed.starts_with('+') ? 1 : 0));
   const auto most = std::int64_t{shop::kMaxUnits};
-  if (error != std::errc() || rest != end || number > most || number < -most || typed.starts_with("+-"))
+  if (!number || *number > most || *number < -most || typed.starts_with("+-"))
     fail_with(Exit::usage, "'" + harmless(typed.substr(0, 40)) +
                                "' is not a number of units; write 10 for ten, +5 for five more, or -2 for two fewer");
-  return {number, is_difference};
+  return {*number, is_difference};
 }
 
 void change_units(Context& context, std::uint64_t item, const std::string& typed) {

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <iomanip>
 #include <sstream>
 
 #include "client/print/output.hpp"
 #include "common/base/duration_text.hpp"
 #include "common/base/nearest.hpp"
+#include "common/base/numbers.hpp"
 #include "common/unicode/decoding.hpp"
 #include "common/wire/file_setting.hpp"
 
@@ -117,10 +117,8 @@ std::string expectation(Type type, const std::string& value) {
   const auto address = bus::parse_address(type == Type::ip ? bus::to_text({value, 1}) : value);
   switch (type) {
     case Type::number: {
-      std::uint16_t number = 0;
-      const char* end = value.data() + value.size();
-      const bool fits = std::from_chars(value.data(), end, number).ptr == end && number > 0 && number <= 65'500;
-      return fits ? "" : "a number from 1 to 65500";
+      const std::uint16_t number = number_in<std::uint16_t>(value).value_or(0);
+      return number > 0 && number <= 65'500 ? "" : "a number from 1 to 65500";
     }
     case Type::host_name: {
       const bool fits = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") == std::string::npos;

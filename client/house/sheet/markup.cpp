@@ -2,12 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <optional>
-#include <utility>
 
 #include "client/house/sheet/text_file.hpp"
+#include "common/base/numbers.hpp"
 
 namespace gavel::sheet {
 namespace {
@@ -22,17 +21,11 @@ void append_code_point(std::string& out, std::uint32_t point) {
   while (more-- > 0) out += static_cast<char>(0x80U | (point >> (6 * more) & 0x3fU));
 }
 
-std::optional<std::uint32_t> code_in(std::string_view digits, int base) {
-  std::uint32_t code = 0;
-  const auto read = std::from_chars(digits.begin(), digits.end(), code, base);
-  return read.ec == std::errc() && read.ptr == digits.end() ? std::optional(code) : std::nullopt;
-}
-
 constexpr std::size_t kEscapeSize = 7;
 
 std::optional<std::uint32_t> leading_escape(std::string_view text) {
   if (text.size() < kEscapeSize || !text.starts_with("_x") || text[kEscapeSize - 1] != '_') return {};
-  return code_in(text.substr(2, 4), 16);
+  return number_in<std::uint32_t>(text.substr(2, 4), 16);
 }
 
 }  // namespace

@@ -3,9 +3,9 @@
 #include <arpa/inet.h>
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
+#include "common/base/numbers.hpp"
 #include "common/bus/endpoint.hpp"
 
 namespace gavel::web {
@@ -35,17 +35,13 @@ Result<AddressRange> AddressRange::parse(const std::string& text) {
   if (!bits)
     return fail("invalid address '" + text + "': expected an IP address or a range, such as 10.0.0.1 or 10.0.0.0/8");
   const unsigned longest = bus::is_ipv6(host) ? kAddressBits : kIpv4Bits;
-  unsigned length = longest;
-  if (slash < text.size()) {
-    const char* const end = text.data() + text.size();
-    const auto read = std::from_chars(text.data() + slash + 1, end, length);
-    if (read.ec != std::errc() || read.ptr != end || length > longest)
-      return fail("invalid range '" + text + "': expected a prefix length from 0 to " + std::to_string(longest) +
-                  " after the slash");
-  }
+  const auto length = slash < text.size() ? number_in<unsigned>(text.substr(slash + 1)) : longest;
+  if (!length || *length > longest)
+    return fail("invalid range '" + text + "': expected a prefix length from 0 to " + std::to_string(longest) +
+                " after the slash");
   AddressRange range;
   range.bits_ = *bits;
-  range.length_ = length + kAddressBits - longest;
+  range.length_ = *length + kAddressBits - longest;
   return range;
 }
 

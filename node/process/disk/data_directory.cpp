@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "common/base/digest.hpp"
+#include "common/base/numbers.hpp"
 #include "common/base/print.hpp"
 #include "common/order/options.hpp"
 #include "common/store/committed.hpp"
@@ -55,10 +56,9 @@ std::optional<std::vector<Uid>> parse_retired(const std::string& text) {
   std::istringstream in(text);
   std::string line;
   for (std::getline(in, line); std::getline(in, line) && !line.starts_with("checksum ");) {
-    std::uint64_t value = 0;
-    const auto [end, error] = std::from_chars(line.data(), line.data() + line.size(), value, 16);
-    if (error != std::errc() || end != line.data() + line.size()) return {};
-    uids.push_back({value});
+    const auto value = number_in(line, 16);
+    if (!value) return {};
+    uids.push_back({*value});
   }
   if (text != retired_text(uids)) return {};
   return uids;

@@ -1,12 +1,12 @@
 #include "tools/sniffer/message/moments.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <limits>
 #include <optional>
 
 #include "client/print/output.hpp"
+#include "common/base/numbers.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -23,10 +23,9 @@ struct Written {
 
 /// Exactly so many digits.
 std::optional<std::int64_t> take_digits(std::string_view& rest, std::size_t count, std::int64_t most) {
-  std::int64_t value = 0;
   if (rest.size() < count) return std::nullopt;
-  const auto [end, error] = std::from_chars(rest.data(), rest.data() + count, value);
-  if (error != std::errc() || end != rest.data() + count || rest.front() == '-' || value > most) return std::nullopt;
+  const auto value = number_in<std::int64_t>(rest.substr(0, count));
+  if (!value || rest.front() == '-' || *value > most) return std::nullopt;
   rest.remove_prefix(count);
   return value;
 }

@@ -1,5 +1,4 @@
 // ledger bank import.
-#include <charconv>
 #include <iostream>
 
 #include "client/cli/house/ledger/bank_layouts.hpp"
@@ -13,14 +12,15 @@
 #include "client/house/staff/bank_dates.hpp"
 #include "client/house/staff/bank_import.hpp"
 #include "client/house/staff/bank_lines.hpp"
+#include "common/base/numbers.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {
 
 std::size_t typed_bank_line(const std::string& option, std::string_view word) {
-  std::size_t number = 0;
-  if (std::from_chars(word.begin(), word.end(), number).ptr != word.end() || number == 0)
+  const std::size_t number = number_in<std::size_t>(word).value_or(0);
+  if (number == 0)
     fail_with(Exit::usage, option + ": " + gavel::quoted(word) + " is not a line number from the preview");
   return number;
 }

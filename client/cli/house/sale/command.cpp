@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <charconv>
 #include <filesystem>
 #include <sstream>
 
@@ -11,6 +10,7 @@
 #include "client/cli/house/sale/saved_sale.hpp"
 #include "client/remote/account_queries.hpp"
 #include "client/remote/private_file.hpp"
+#include "common/base/numbers.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -52,12 +52,11 @@ Duration TypedWords::duration(const std::string& name) const {
 std::uint64_t TypedWords::number(const std::string& name, std::uint64_t most) const {
   const std::string& text = words.at(name);
   if (text.empty() || text == "none") return 0;
-  std::uint64_t number = 0;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (read.ec != std::errc() || *read.ptr != '\0' || number > most)
+  const auto number = number_in(text);
+  if (!number || *number > most)
     fail_with(Exit::usage,
               name + ": " + gavel::quoted(text) + " is not a whole number from 0 to " + std::to_string(most));
-  return number;
+  return *number;
 }
 
 SaleCommand::SaleCommand(args::Command& under, Context& context, Run run, const char* name, const char* about,

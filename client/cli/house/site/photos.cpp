@@ -1,6 +1,5 @@
 // sale photos, lot photos, shop photos.
 #include <algorithm>
-#include <charconv>
 
 #include "client/cli/house/sale/rows.hpp"
 #include "client/cli/house/site/photo_import.hpp"
@@ -8,6 +7,7 @@
 #include "client/cli/shop/shopping.hpp"
 #include "client/house/sheet/text_file.hpp"
 #include "client/remote/shop_items.hpp"
+#include "common/base/numbers.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -17,9 +17,8 @@ namespace {
 std::vector<std::size_t> positions_in(const TypedWords& typed, const std::string& option, std::size_t count) {
   std::vector<std::size_t> positions;
   for (const std::string& word : sheet::split_at(typed[option], ", ")) {
-    std::size_t number = 0;
-    const auto read = std::from_chars(word.data(), word.data() + word.size(), number);
-    if (*read.ptr != '\0' || number == 0 || number > count)
+    const std::size_t number = number_in<std::size_t>(word).value_or(0);
+    if (number == 0 || number > count)
       fail_with(Exit::usage, option + ": there is no photograph " + gavel::quoted(word) +
                                  (count == 0 ? "" : "; use numbers from 1 to " + std::to_string(count)));
     if (std::ranges::count(positions, number - 1) > 0) fail_with(Exit::usage, option + ": " += word + " appears twice");
