@@ -49,10 +49,6 @@ std::string leader_of(const GroupView& group) {
   return "a node outside the group";
 }
 
-std::string counted(std::size_t n, const std::string& one) {
-  return std::to_string(n) + " " + one + (n == 1 ? "" : "s");
-}
-
 std::string log_entries(std::uint64_t n) { return std::to_string(n) + (n == 1 ? " log entry" : " log entries"); }
 
 bool has_alarm(const NodeAnswer& one, std::string_view code) {
@@ -387,7 +383,7 @@ void Search::look_at(const GroupView& group) {
   const std::size_t possible = members_possible(sight_, group);
   if (group.leader && group.healing.empty() && group.config.voters.size() < possible)
     add(Health::degraded, "smaller", finding::kTooFewReplicas, "", group.title,
-        "has " + counted(group.config.voters.size(), "replica") + ", but the cluster has capacity for " +
+        "has " + plural(group.config.voters.size(), "replica") + ", but the cluster has capacity for " +
             std::to_string(possible) + "; if no replica is added soon, read the log of its leader, " +
             leader_of(group));
   const std::size_t chosen = group.sale || group.auction ? sight_.placement.replicas_of(group.title) : 0;
@@ -434,7 +430,7 @@ void Search::look_at_data_directories() {
 void Search::look_at_count(std::size_t expected) {
   if (sight_.nodes.size() >= expected) return;
   add(Health::degraded, "too_few", finding::kTooFewNodes, "", "",
-      "the cluster has " + counted(sight_.nodes.size(), "node") + " of the " + std::to_string(expected) +
+      "the cluster has " + plural(sight_.nodes.size(), "node") + " of the " + std::to_string(expected) +
           " expected; start the missing nodes, or read their logs to see why they do not join");
 }
 
@@ -448,7 +444,7 @@ void Search::look_at_names() {
     std::vector<std::string> places;
     for (const auto& [uid, address] : nodes) places.push_back(print(uid) + " at " + address);
     add(Health::degraded, "alarm", finding::kDuplicateName, name, "",
-        counted(nodes.size(), "running node") + " have this name (" + joined(places) +
+        plural(nodes.size(), "running node") + " have this name (" + joined(places) +
             "), so commands and messages cannot tell them apart; restart all but one with a different --name");
   }
 }
@@ -592,9 +588,8 @@ std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups,
   if (up == 0) return kNobodyAnswers;
   const std::size_t there = going_on(groups);
   const std::size_t leaderless = without_leader(sight, groups);
-  const std::string nodes = up == sight.nodes.size()
-                                ? counted(up, "node")
-                                : std::to_string(up) + " of " + counted(sight.nodes.size(), "node");
+  const std::string nodes =
+      up == sight.nodes.size() ? plural(up, "node") : std::to_string(up) + " of " + plural(sight.nodes.size(), "node");
   const std::string led = leaderless == 0 ? "" : ", " + std::to_string(leaderless) + " without a leader";
   const std::size_t stalled = led_in_vain(groups);
   const std::string still = stalled == 0 ? "" : ", " + std::to_string(stalled) + " stalled";
@@ -604,10 +599,10 @@ std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups,
   // These leave the exit code at 0, but the operator must still act on them.
   const auto notices = static_cast<std::size_t>(
       std::ranges::count_if(findings, [](const Finding& one) { return wire::finding::is_for_production(one.code); }));
-  const std::string healthy = notices == 0 ? "all healthy" : "healthy except for " + counted(notices, "finding");
-  return nodes + " up, " + counted(there, "group") + led + still + ", " +
+  const std::string healthy = notices == 0 ? "all healthy" : "healthy except for " + plural(notices, "finding");
+  return nodes + " up, " + plural(there, "group") + led + still + ", " +
          (worst == Health::healthy ? healthy
-                                   : word_for(worst) + ": " + counted(static_cast<std::size_t>(troubles), "finding"));
+                                   : word_for(worst) + ": " + plural(static_cast<std::size_t>(troubles), "finding"));
 }
 
 Row summary_row(const Sight& sight, const std::vector<GroupView>& groups, const std::vector<Finding>& findings) {

@@ -42,8 +42,7 @@ const directory::NodeRecord& find_node(const std::vector<directory::NodeRecord>&
   std::vector<std::string> names;
   for (const auto& node : nodes) names.push_back(harmless(node.name));
   std::sort(names.begin(), names.end());
-  std::string all;
-  for (const auto& name : names) all += (all.empty() ? "" : ", ") + name;
+  const std::string all = joined(names);
   fail_with(Exit::not_found,
             "there is no node '" + shown + "'; " + (all.empty() ? "no nodes have joined yet" : "the nodes are " + all));
 }

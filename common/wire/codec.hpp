@@ -231,8 +231,6 @@ template <Fielded T>
 void encode_to(Bytes& out, const T& message) {
   Writer::append(out, [&message](Writer& writer) { put(writer, message); });
 }
-/// Room that most messages never outgrow, for a string that is given to encode_to().
-inline constexpr std::size_t kUsualBytes = 240;
 template <Fielded T>
 Bytes encode(const T& message) {
   Bytes out;

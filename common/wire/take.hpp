@@ -123,11 +123,4 @@ bool take(Cursor& from, std::vector<T>& out) {
   return true;
 }
 
-/// The body of kind `kind`, into whichever alternative of the variant has that kind.
-template <class... T>
-bool take_kind(Cursor& from, std::uint64_t kind, std::optional<std::variant<T...>>& out) {
-  const Erased message = emplace_kind(kind, from.level(), out.emplace()).message;
-  return message.value != nullptr && take(from, message);
-}
-
 }  // namespace gavel::wire

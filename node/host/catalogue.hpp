@@ -43,7 +43,6 @@ class Catalogue {
     add(kind, {[kind](const MachineSetup&) { return std::make_unique<MachineOf<S>>(kind); }, {}, {}});
   }
 
-  bool knows(std::uint16_t kind) const { return entries_.contains(kind); }
   /// Its replicas keep their state in files of their own, which may be larger than what fits into memory.
   bool keeps_files(ServiceKind kind) const;
   /// For who is brought a state. Null if there is no such service.

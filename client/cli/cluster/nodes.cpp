@@ -13,10 +13,6 @@
 namespace gavel::cli {
 namespace {
 
-std::string count_of(std::uint64_t n, const std::string& one) {
-  return std::to_string(n) + " " + one + (n == 1 ? "" : "s");
-}
-
 /// The gateway's own report. Throws if it does not come.
 wire::StatusReport gateways_report(Cluster& cluster) {
   const auto outcome = need(checked(cluster.connection().status()));
@@ -74,7 +70,7 @@ void report(Context& context) {
                      gavel::print(cluster.connection().id());
   if (gateway)
     text += "\ngateway " + harmless(gateway->name) + ", uid " + gavel::print(gateway->node) + ", at " +
-            client.gateway_endpoint() + ", serves " + count_of(gateway->clients, "client") + " of at most " +
+            client.gateway_endpoint() + ", serves " + plural(gateway->clients, "client") + " of at most " +
             std::to_string(gateway->room) + (gateway->draining ? ", and is draining" : "");
   else
     text += ", not connected to a node";

@@ -238,9 +238,7 @@ class LineEditor::Impl {
       el_insertstr(editor, more.c_str());
       return CC_REFRESH;
     }
-    std::string all;
-    for (const std::string& one : found) all += (all.empty() ? "" : "  ") + one;
-    self.print_above(all);
+    self.print_above(joined(found, "  "));
     return CC_REFRESH;
   }
 

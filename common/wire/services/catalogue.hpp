@@ -176,15 +176,4 @@ constexpr void for_each_family(Visit&& visit) {
 /// What stands without a kind: its place says what it is.
 using Record = std::variant<RequestList, FullEntry, PromiseRecord, SnapshotRecord, auction::Terms>;
 
-/// Calls visit(family, form, std::type_identity<Message>{}) for each message; a refusal that is both a reply and an
-/// answer comes twice.
-template <class Visit>
-void for_each_message(Visit&& visit) {
-  const auto each = [&visit]<class... T>(std::string_view family, Form form, std::type_identity<std::variant<T...>>) {
-    (visit(family, form, std::type_identity<T>{}), ...);
-  };
-  for_each_family(each);
-  each("record", Form::record, std::type_identity<Record>{});
-}
-
 }  // namespace gavel::wire

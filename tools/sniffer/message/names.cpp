@@ -57,11 +57,6 @@ std::vector<Key> called(const std::map<Key, std::string>& names, std::string_vie
   return found;
 }
 
-template <class Key>
-std::optional<Key> first_of(const std::vector<Key>& found) {
-  return found.empty() ? std::nullopt : std::optional<Key>(found.front());
-}
-
 }  // namespace
 
 bool Names::learn_node(Uid node, const std::string& name) {
@@ -124,7 +119,6 @@ std::vector<GroupId> Names::groups_called(std::string_view text) const {
   if (text == "directory") return {kDirectoryGroup};
   return called(groups_, text, 10);
 }
-std::optional<Uid> Names::find_node(std::string_view text) const { return first_of(nodes_called(text)); }
 
 Bytes Names::encode_news(const Names& known) const {
   const auto lacks = [](const auto& names, const auto& each) {

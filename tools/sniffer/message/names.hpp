@@ -4,7 +4,6 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -37,11 +36,9 @@ class Names {
   std::string node(Uid node) const;
   /// "directory", an auction's id, "lobby", "likes", "group 9", or "-" for 0.
   std::string group(GroupId group) const;
-  /// By name or hexadecimal uid.
-  std::optional<Uid> find_node(std::string_view text) const;
 
-  /// All that the text may mean; a group by its auction's id, "directory" or number. A node that drew a new uid keeps
-  /// its name, a restored auction its id.
+  /// All that the text may mean; a node by name or hexadecimal uid, a group by its auction's id, "directory" or number.
+  /// A node that drew a new uid keeps its name, a restored auction its id.
   std::vector<Uid> nodes_called(std::string_view text) const;
   std::vector<GroupId> groups_called(std::string_view text) const;
   bool is_sniffer(ClientId client) const { return sniffers_.contains(client); }

@@ -9,6 +9,7 @@
 #include "client/cli/commands.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/ledger/messages.hpp"
+#include "node/survivor/held_group.hpp"
 #include "node/survivor/ledger_copy.hpp"
 
 namespace gavel::cli {
@@ -39,7 +40,7 @@ class SavedLedger {
       fail_with(Exit::not_found, file_ +
                                      " does not contain the ledger, which has this sale's invoices. Use a full "
                                      "backup, or one that names both the sale and house/ledger");
-    if (!std::exchange(is_verified_, true)) check(survivor::verify_ledger_copy(*group_, path()));
+    if (!std::exchange(is_verified_, true)) check(survivor::check_copy(*group_, path()));
     auto response = survivor::query_ledger_copy(path(), question);
     check(response);
     return *std::move(response);
