@@ -5,7 +5,6 @@
 #include <charconv>
 #include <ctime>
 #include <optional>
-#include <string_view>
 #include <utility>
 
 #include "client/print/output.hpp"

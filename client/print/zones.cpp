@@ -4,11 +4,9 @@
 
 #include <array>
 #include <chrono>
-#include <cstring>
 #include <ctime>
 #include <optional>
 #include <stdexcept>
-#include <string_view>
 
 #include "client/print/output.hpp"
 

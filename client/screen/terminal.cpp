@@ -10,7 +10,6 @@
 #include <clocale>
 #include <csignal>
 #include <cstdlib>
-#include <cstring>
 #include <iostream>
 #include <utility>
 

@@ -9,7 +9,6 @@
 #include <filesystem>
 #include <system_error>
 #include <utility>
-#include <vector>
 
 #include "common/base/check.hpp"
 #include "common/store/pacer.hpp"

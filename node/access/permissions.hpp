@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
 #include "common/requests/row.hpp"
 #include "common/wire/services/chat.hpp"

@@ -1,7 +1,6 @@
 #include "node/host/group_recovery.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <variant>
 
 #include "common/base/check.hpp"

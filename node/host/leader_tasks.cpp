@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <vector>
 
 #include "common/base/random.hpp"
 #include "node/host/node_setup.hpp"

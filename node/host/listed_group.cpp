@@ -1,7 +1,6 @@
 #include "node/host/listed_group.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "node/services/mistakes.hpp"
 

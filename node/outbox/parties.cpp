@@ -1,7 +1,6 @@
 #include "node/outbox/parties.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "common/base/features.hpp"
 #include "common/text/house/tax_ids.hpp"

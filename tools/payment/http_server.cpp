@@ -4,7 +4,6 @@
 #include <microhttpd.h>
 #include <netinet/in.h>
 
-#include <cctype>
 #include <cerrno>
 #include <cstring>
 #include <utility>

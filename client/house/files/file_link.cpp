@@ -1,6 +1,5 @@
 #include "client/house/files/file_link.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "client/remote/call.hpp"

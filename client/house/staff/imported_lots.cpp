@@ -1,7 +1,5 @@
 #include "client/house/staff/imported_lots.hpp"
 
-#include <utility>
-
 #include "common/house/ledger/fingerprint.hpp"
 
 namespace gavel::staff {

@@ -2,7 +2,6 @@
 // registered, and polls the others. It never blocks, so a sale without a quorum does not delay the rest.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>

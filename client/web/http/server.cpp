@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
-#include <iostream>
 #include <limits>
 #include <optional>
 

@@ -3,7 +3,6 @@
 #include <sodium.h>
 
 #include <algorithm>
-#include <array>
 #include <initializer_list>
 
 #include "common/base/check.hpp"

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "common/house/ledger/pickup.hpp"
 #include "common/house/ledger/totals.hpp"

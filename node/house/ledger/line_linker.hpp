@@ -2,7 +2,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 
 #include "common/house/ledger/bank_records.hpp"
 #include "node/house/ledger/payout_runs.hpp"

@@ -1,9 +1,7 @@
 #include "node/house/sale/lot.hpp"
 
 #include <algorithm>
-#include <atomic>
 
-#include "common/base/check.hpp"
 #include "common/house/sale/mistakes.hpp"
 #include "common/house/sale/proof.hpp"
 

@@ -6,7 +6,6 @@
 #include <string>
 #include <utility>
 
-#include "common/base/check.hpp"
 #include "common/house/sale/charges.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"

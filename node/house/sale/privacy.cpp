@@ -1,7 +1,6 @@
 #include "node/house/sale/privacy.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "common/house/sale/mistakes.hpp"
 #include "common/house/sale/public_fields.hpp"

@@ -5,7 +5,6 @@
 #include <chrono>
 #include <filesystem>
 #include <map>
-#include <optional>
 #include <utility>
 
 #include "common/base/print.hpp"

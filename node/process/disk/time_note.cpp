@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <charconv>
-#include <memory>
 #include <system_error>
 #include <utility>
 

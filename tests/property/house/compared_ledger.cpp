@@ -5,8 +5,6 @@
 #include <stdexcept>
 #include <string>
 
-#include "common/wire/family.hpp"
-
 namespace gavel::house {
 namespace {
 

@@ -1,7 +1,6 @@
 #include "tests/sim/cluster/cut_off_drill.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <string>
 #include <utility>
 

@@ -4,7 +4,6 @@
 
 #include <cstring>
 #include <optional>
-#include <utility>
 
 #include "common/base/check.hpp"
 #include "common/wire/codec.hpp"

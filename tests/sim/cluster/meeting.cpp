@@ -1,6 +1,5 @@
 #include "tests/sim/cluster/meeting.hpp"
 
-#include "node/directory/directory_service.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/print.hpp"
 

@@ -2,7 +2,6 @@
 // neither shop group, so that each failure affects only one role.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>

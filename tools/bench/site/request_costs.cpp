@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <future>
 #include <nlohmann/json.hpp>
-#include <utility>
 
 #include "common/bus/clock.hpp"
 

@@ -2,7 +2,6 @@
 #include "client/house/office/people/person_import.hpp"
 
 #include <algorithm>
-#include <map>
 
 #include "client/cli/house/person/person_commands.hpp"
 #include "client/cli/house/sale/import_preview.hpp"

@@ -1,10 +1,7 @@
 #include "client/cli/house/sale/blocking.hpp"
 
-#include <iostream>
-
 #include "client/cli/house/ledger/commands.hpp"
 #include "client/cli/house/sale/rows.hpp"
-#include "client/remote/house/remote_sale.hpp"
 
 namespace gavel::cli {
 namespace {

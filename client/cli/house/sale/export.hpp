@@ -1,7 +1,6 @@
 // What other commands use of the documents' commands.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 

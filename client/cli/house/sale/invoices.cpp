@@ -1,6 +1,5 @@
 // sale bill, invoices, pay, paid.
 #include <algorithm>
-#include <cctype>
 #include <iostream>
 
 #include "client/cli/house/ledger/commands.hpp"

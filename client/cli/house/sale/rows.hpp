@@ -2,8 +2,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
-#include <vector>
 
 #include "client/house/office/books/sale_row.hpp"
 #include "client/house/office/invoice.hpp"

@@ -1,7 +1,6 @@
 #include "client/house/office/books/printed_books.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <utility>
 
 #include "client/house/office/books/printed_catalogue.hpp"

@@ -6,9 +6,7 @@
 
 #include <catch2/catch.hpp>
 #include <string>
-#include <utility>
 #include <variant>
-#include <vector>
 
 #include "node/accounts/customers.hpp"
 #include "node/shop/products.hpp"
