@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 
 #include "client/remote/chat_rows.hpp"
 #include "client/remote/like_counts.hpp"

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "common/requests/row.hpp"
 #include "common/wire/services/chat.hpp"

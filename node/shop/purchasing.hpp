@@ -12,6 +12,7 @@
 // paid. So stock is never negative, no buyer is charged without goods, and each step is idempotent.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 

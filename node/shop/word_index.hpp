@@ -7,6 +7,7 @@
 // marks the items in stock, so an item that sells out changes one row however long its description is.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>

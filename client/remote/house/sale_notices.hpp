@@ -2,6 +2,7 @@
 // registered, and polls the others. It never blocks, so a sale without a quorum does not delay the rest.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>

@@ -4,7 +4,9 @@
 #include <sodium.h>
 
 #include <nlohmann/json.hpp>
+#include <optional>
 
+#include "common/base/bytes.hpp"
 #include "common/base/hex.hpp"
 #include "common/base/numbers.hpp"
 #include "common/base/print.hpp"

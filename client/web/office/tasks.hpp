@@ -5,6 +5,7 @@
 #include <optional>
 #include <stdexcept>
 #include <string>
+#include <vector>
 
 #include "client/house/files/file_client.hpp"
 #include "client/house/staff/book_totals.hpp"

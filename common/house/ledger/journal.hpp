@@ -1,6 +1,7 @@
 // The double-entry journal of documents and payments. The rows of each document and each payment add up to zero.
 #pragma once
 
+#include <array>
 #include <string>
 #include <string_view>
 #include <vector>

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "common/house/sale/charges.hpp"
 #include "common/wire/sale/messages.hpp"

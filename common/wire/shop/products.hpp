@@ -2,6 +2,7 @@
 // start at 3500. A kind is never reused. All times are entry times (PROTOCOL.md §3).
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>

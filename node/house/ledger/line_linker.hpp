@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "common/house/ledger/bank_records.hpp"
 #include "node/house/ledger/payout_runs.hpp"

@@ -7,6 +7,7 @@
 
 #include "common/house/ledger/equal_amounts.hpp"
 #include "common/house/ledger/standing_lines.hpp"
+#include "node/house/ledger/line_table.hpp"
 #include "node/house/ledger/payout_runs.hpp"
 
 namespace gavel::ledger {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/rope.hpp"
+#include "common/wire/sale/records.hpp"
 #include "node/house/sale/notice_board.hpp"
 #include "node/services/records.hpp"
 

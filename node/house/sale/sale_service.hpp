@@ -3,6 +3,7 @@
 // bids, and questions.cpp answers queries. The declarations below name the files of the other commands.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <optional>

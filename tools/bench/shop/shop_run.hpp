@@ -2,6 +2,7 @@
 // neither shop group, so that each failure affects only one role.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>

@@ -1,6 +1,7 @@
 // What other commands use of the documents' commands.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "client/house/office/books/sale_row.hpp"
 #include "client/house/office/invoice.hpp"

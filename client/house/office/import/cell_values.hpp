@@ -1,6 +1,7 @@
 // Reads the values of a lot's fields as people write them, in a catalogue's cells and in the options of `gavel lot`.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/digest.hpp"
 #include "common/order/timed_state_machine.hpp"
 #include "common/wire/codec.hpp"
 

@@ -1,6 +1,7 @@
 // A cluster of a few nodes in a small world, and what its users do.
 #pragma once
 
+#include <algorithm>
 #include <catch2/catch.hpp>
 #include <functional>
 #include <string>

@@ -1,6 +1,8 @@
 // Two sales, the shop and the ledger with their real jobs. Each round of jobs has new leaders.
 #pragma once
 
+#include <set>
+
 #include "common/house/ledger/journal.hpp"
 #include "common/house/ledger/totals.hpp"
 #include "common/wire/family.hpp"

@@ -6,7 +6,9 @@
 
 #include <catch2/catch.hpp>
 #include <string>
+#include <utility>
 #include <variant>
+#include <vector>
 
 #include "node/accounts/customers.hpp"
 #include "node/shop/products.hpp"
