@@ -19,8 +19,9 @@ install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
            --output-junit "$(CURDIR)/build/results/$@-$(notdir $(1)).xml"
 
-# Many tests wait for timers, and locks limit how many of those run at once. One more job keeps the cores busy.
-busy = $$(($(JOBS) + 1))
+# Many tests wait for timers, so more jobs than cores keep the machine busy. Locks limit the cluster tests further.
+busy   = $$(($(JOBS) + 1))
+busier = $$(($(JOBS) + 2))
 
 # Only the demo and the lab run in a container. CONTAINER counts only on the command line, because it is common in the environment.
 ifneq ($(shell uname -s),Linux)
@@ -268,7 +269,7 @@ thorough-tests: test-programs
 
 cluster-tests: deps modules build
 	@$(install) webkit
-	@$(call ctest,build/release,$(busy)) -L '^cluster$$'
+	@$(call ctest,build/release,$(busier)) -L '^cluster$$'
 
 sim-tests: deps build
 	@cmake --build --preset release -j $(call compilers,release) --target sim-tests
@@ -280,7 +281,7 @@ slow-tests: test-programs
 	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick,$(busy)) -LE '$(slow)' -R $(call listed,slow)
 
 quick-cluster-tests: deps modules quick
-	@$(call ctest,build/quick,$(busy)) -L '^cluster$$' $(if $(area),-L '^area-$(area)$$') -E $(call listed,speed)
+	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick,$(busier)) -L '^cluster$$' $(if $(area),-L '^area-$(area)$$') -E $(call listed,speed)
 
 quick-sim-tests: deps quick
 	@$(call targets,quick,gavel-sim sim-tests,$(with_tests))

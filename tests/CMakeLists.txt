@@ -149,6 +149,20 @@ function(gavel_add_script_tests prefix label script)
   endforeach()
 endfunction()
 
+# Each cluster or browser test keeps several processes busy, so locks limit how many run at once: one timed and one patient
+# test, and two idle ones (LANE in cluster/harness.py). A browser test counts as half of these. The tests of a lane take the
+# entries of its list in turn. Some patient tests use the timed lock, so that both are busy for equally long.
+set(locks_timed cluster-timed)
+set(locks_patient cluster-patient cluster-patient cluster-patient cluster-timed)
+set(locks_idle cluster-idle cluster-idle-2)
+set(locks_browser cluster-timed,cluster-idle cluster-patient,cluster-idle-2)
+set(locks_alone cluster-timed,cluster-idle,cluster-patient,cluster-idle-2)
+macro(gavel_next_locks lane result)
+  list(POP_FRONT locks_${lane} ${result})
+  list(APPEND locks_${lane} ${${result}})
+  string(REPLACE , ";" ${result} ${${result}})
+endmacro()
+
 # Gives the current folder's tests more time if the programs are unoptimized or run under a sanitizer.
 function(gavel_allow_for_slow_programs)
   if(GAVEL_QUICK OR GAVEL_SANITIZE)

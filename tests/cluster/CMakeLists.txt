@@ -8,12 +8,8 @@ if(TARGET gavel-node AND TARGET gavel)
   foreach(line IN LISTS listed)
     if(line MATCHES "^([^\t]+)\t([^\t]+)\t(.+)$")
       set(name "cluster: ${CMAKE_MATCH_3}")
-      set(locks cluster-${CMAKE_MATCH_2})
-      if(CMAKE_MATCH_2 STREQUAL "alone")
-        set(locks cluster-timed cluster-patient cluster-idle)
-      endif()
+      gavel_next_locks(${CMAKE_MATCH_2} locks)
       add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_MATCH_1})
-      # One of a lane at a time: they have deadlines, and each keeps several processes busy.
       set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 600 RESOURCE_LOCK "${locks}" SKIP_RETURN_CODE 77
                            ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
       if(TARGET threads-tests AND line MATCHES "^(${threaded_cluster_tests})[.\t]")

@@ -6,7 +6,7 @@ import subprocess
 import time
 
 from client import EXIT_NO_QUORUM
-from harness import ClusterTest, no_faults
+from harness import FEWER_CASES, ClusterTest, no_faults
 from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 
@@ -102,11 +102,11 @@ class Full(StayingClients):
 
 class Watching(StayingClients):
     LANE = "patient"
-    ROUNDS = 5
-    SECONDS = 35  # All rounds must fit into the auction, also on a busy machine.
+    ROUNDS = 2 if FEWER_CASES else 5
+    SECONDS = 10 + 5 * ROUNDS  # All rounds must fit into the auction, also on a busy machine.
 
     def test_gateway_killed_again_and_again(self):
-        """a watcher whose gateway is killed five times hears of every bid once and in order, and of the close"""
+        """a watcher whose gateway is killed again and again hears of every bid once and in order, and of the close"""
         item = self.client.add_item("a lamp")
         auction = self.client.start_auction(item, self.SECONDS)["id"]
         self.client.wait_for_leader(auction)

@@ -36,6 +36,7 @@ FAILOVER_LIMIT = 10    # seconds; the figures proper are `measure`'s business
 ARTIFACTS = pathlib.Path(os.environ.get("GAVEL_ARTIFACTS", ROOT / "build" / "artifacts"))
 # What a sniffer does during each test: "record" the bus, "check" it as well (a broken invariant fails the test), or nothing: "off".
 SNIFF = os.environ.get("GAVEL_SNIFF", "check")
+FEWER_CASES = "GAVEL_FEWER_CASES" in os.environ  # CI sets it. `make check` runs all repetitions.
 
 APPROVING = ("--approve", "100")  # The payment simulator approves every charge.
 PACED = ("--pause", "200ms")  # For bidders that merely keep an auction busy.
@@ -51,7 +52,7 @@ class ClusterTest(unittest.TestCase):
     """Five nodes, founded anew for each test. What was done is printed as it is done; the nodes' logs, and a recording of all
     that they said to each other, stay after a failure."""
 
-    # Tests of one lane run one after another, those of different lanes side by side. "timed" ones, the usual, say how long
+    # The lane limits which tests run side by side (tests/CMakeLists.txt). "timed" ones, the usual, say how long
     # something may take; "patient" ones are long, and only wait for what must come at last; "alone" ones need the machine.
     # "idle" ones mostly sleep until a timer expires, and use at most a quarter of a core, so their lane needs no core of its own.
     LANE = "timed"

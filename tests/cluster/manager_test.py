@@ -2,12 +2,12 @@
 
 from account import Account
 from client import EXIT_REJECTED
-from harness import DIRECTORY, ClusterTest
+from harness import DIRECTORY, FEWER_CASES, ClusterTest
 from patient_cluster import PATIENCE
 from processes import wait_until
 from trade import Sale, Trade
 
-ROUNDS = 6
+ROUNDS = 2 if FEWER_CASES else 6
 LANES = 4
 KEEP_AUCTIONS = ("--hold-down", "600000", "--retain-closed", "600")
 

@@ -2,7 +2,7 @@
 
 import json
 
-from harness import SET_UP, ClusterTest
+from harness import FEWER_CASES, SET_UP, ClusterTest
 from load_process import LoadProcess
 from patient_cluster import PATIENCE
 from processes import wait_until
@@ -20,7 +20,8 @@ class Talk(ClusterTest):
         self.client.ask("room", "rules", room, "--burst", 1000, "--pace", "0s", "--keep", 1000, "--as", "the-host")
 
     def talkers(self, room, count=4, seconds=10):
-        load = LoadProcess(self.client, "chat", room, "--talkers", count, "--pause", "10ms", "--listen", "--timeout", 30,
+        pause = "50ms" if FEWER_CASES else "10ms"
+        load = LoadProcess(self.client, "chat", room, "--talkers", count, "--pause", pause, "--listen", "--timeout", 30,
                            seconds=seconds)
         self.loads.append(load)
         wait_until("they talk", lambda: len(self.said(load)) >= 3 * count, PATIENCE)

@@ -201,6 +201,7 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 
 /** The sizes and themes of every check, and those that are added when screenshots are saved. */
 const settings = [['dark', phone.viewport], ['light', laptop.viewport]];
+let looks = 0;
 const forScreenshots = [['light', { width: 390, height: 844 }], ['dark', { width: 390, height: 844 }], ['dark', laptop.viewport]];
 
 /**
@@ -210,10 +211,13 @@ const forScreenshots = [['light', { width: 390, height: 844 }], ['dark', { width
 export async function look(page, name, axeOptions = {}) {
   const before = page.viewportSize();
   if (!await page.evaluate(() => 'axe' in window)) await page.evaluate(axeSource);
+  // In CI, axe-core reads a page in only one of the settings, which take turns. `make check` reads it in both.
+  const skipped = process.env.GAVEL_FEWER_CASES && settings[looks++ % settings.length][1];
   for (const [colorScheme, viewport] of process.env.PICTURES ? [...forScreenshots, ...settings] : settings) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize(viewport);
-    const { violations } = await page.evaluate(options => window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'], ...options }), axeOptions);
+    const { violations } = viewport === skipped ? { violations: [] }
+      : await page.evaluate(options => window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'], ...options }), axeOptions);
     if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${viewport.width}-${colorScheme}.png`, fullPage: ['house', 'home', 'settings', 'documents'].some(long => name.startsWith(long)) });
     assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id} at ${nodes[0].html}`), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), viewport.width, `${name} fits ${viewport.width} pixels`);
