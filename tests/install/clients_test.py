@@ -19,7 +19,7 @@ from members import GROUP, MembersTest, Process, gavel, own_ports
 
 COUNTER = sys.argv.pop(1)
 GAVEL = os.path.join(os.environ["GAVEL_BIN"], "gavel")
-KILLS = 4 if "GAVEL_FEWER_CASES" in os.environ else 20
+FEWER_CASES = "GAVEL_FEWER_CASES" in os.environ
 
 
 def faults_in(events: list[str]) -> list[str]:
@@ -100,7 +100,7 @@ class ClientsTest(MembersTest):
         self.run_cpp("watch")
         writers = [pool.submit(increment, first) for first in range(3)]
         serve()
-        for kill in range(KILLS):
+        for kill in range(4 if FEWER_CASES else 20):
             leader = self.leader()
             victim = leader if kill % 2 == 0 else kill % 3
             self.kill(victim)
@@ -145,7 +145,7 @@ class ClientsTest(MembersTest):
         self.start_group("sequencer", sessions=64)
         self.leader()
         cpp = self.run_cpp("clients", "200")
-        for _ in range(3):
+        for _ in range(1 if FEWER_CASES else 3):
             before = len(self.printed("clients"))
             self.until("the clients are served", lambda: len(self.printed("clients")) > before + 800)
             self.kill(leader := self.leader())
@@ -179,13 +179,16 @@ class ClientsTest(MembersTest):
             self.assertEqual(raised.exception.code, "too_large")
             self.assertEqual(client.query(GROUP, b"count").body, b"1")
 
-    def test_python_learns_of_a_wrong_key_and_of_a_lost_quorum(self) -> None:
+    def test_python_learns_of_a_wrong_key(self) -> None:
         self.start_group("sequencer")
         self.leader()
         for arguments in (["other.key"], ["--from", "other.key", "--client", "other-client.key"]):
             subprocess.run([GAVEL, "cluster", "keygen", *arguments], cwd=self.folder, check=True, capture_output=True)
         with self.python_client(key="other-client.key") as client, self.assertRaisesRegex(gavel.NotAuthorized, "or another one"):
             client.query(GROUP, b"count")
+
+    def test_python_learns_of_a_lost_quorum(self) -> None:
+        self.start_group("sequencer")
         with self.python_client() as client:
             client.query(GROUP, b"count")
             self.kill(1)

@@ -25,7 +25,7 @@ NEEDS_CODE = [
     (r"node/house/(ledger|sale)/|common/(house/ledger/|house/sale/terms|text/house/photo_rules)", r"\bfail\("),
     (r"client/web/", r'\brefusal\(\d+, "(refused|forbidden)"'),
 ]
-HAS_CODE = re.compile(r"_code\b|_code_in\(|\bcode\b|\.refusal\b")
+HAS_CODE = re.compile(r"_code\b|_code_in\(|\bcode\b|\.refusal\b|\bfail\(\w+\.error\(\)\)")
 # These check snapshots, or serve only feature levels that have no codes.
 EXEMPT_FILES = re.compile(r"/legacy/|node/house/sale/(lot|sale_book|notice_board)\.cpp")
 EXEMPT_STATEMENTS = re.compile(r'fail\("the snapshot|fail\(head\.error')
