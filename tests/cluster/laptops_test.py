@@ -17,7 +17,7 @@ from tmux import Tmux
 
 LAPTOPS = {"ann": 1, "ben": 2, "cat": 3, "dan": CLIENT}
 # It skips the build, and its node exits even if the test is killed.
-MAKE = "make --silent --old-file=bus JOBS=1 'cluster=setpriv --pdeathsig KILL tools/cluster/cluster' "
+MAKE = "make --silent --old-file=bus JOBS=1 install=true 'cluster=setpriv --pdeathsig KILL tools/cluster/cluster' "
 
 
 class LaptopsTest(MachinesTest):
