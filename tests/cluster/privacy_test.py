@@ -190,6 +190,6 @@ class Secrets(UsersTest):
         self.assertIn("outbid", self.typed("rival", "bid winter/1 3500", program=old))
         self.close()
         self.assert_no_secret("the released CLI", self.by_cli("rival", old), "3700.00 EUR")
-        self.assertIn("the chain holds", self.typed("office", "audit winter/1", program=old))
+        self.assertIn("the hash chain is intact", self.typed("office", "audit winter/1", program=old))
         self.typed("office", "lot sell winter/5 --paddle 2 --price 10000 --reason Sheet --yes")
         self.assertIn("Upgrade gavel", self.run_as("office", "audit winter/5", None, program=old).stderr)
