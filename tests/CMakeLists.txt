@@ -102,6 +102,8 @@ function(gavel_add_test name)
   if(GAVEL_SANITIZE OR GAVEL_QUICK OR test_LABEL STREQUAL "sim")
     list(APPEND test_PROPERTIES TIMEOUT 900)
   endif()
+  # Otherwise, malloc returns each large buffer to the kernel, which must then clear its pages again.
+  list(APPEND test_PROPERTIES ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.top_pad=16777216)
   catch_discover_tests(${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST EXTRA_ARGS --warn NoTests
                        PROPERTIES LABELS ${test_LABEL} TIMEOUT 120 SKIP_REGULAR_EXPRESSION TEST.skipped ${test_PROPERTIES})
 endfunction()
@@ -125,8 +127,6 @@ function(gavel_add_tests_by_layer label)
       # Tests of real sockets and disks have deadlines, and would meet in them: one at a time.
       if(layer MATCHES "bus|store|database|group|payment")
         set(properties RESOURCE_LOCK ${layer})
-      elseif(layer STREQUAL "wire")  # Otherwise, malloc returns each large message's memory to the kernel.
-        set(properties ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.top_pad=16777216)
       else()
         set(properties)
       endif()
