@@ -5,6 +5,7 @@
 #include <charconv>
 #include <ctime>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include "client/print/output.hpp"

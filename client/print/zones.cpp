@@ -4,9 +4,11 @@
 
 #include <array>
 #include <chrono>
+#include <cstring>
 #include <ctime>
 #include <optional>
 #include <stdexcept>
+#include <string_view>
 
 #include "client/print/output.hpp"
 

@@ -5,6 +5,7 @@
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/expected_answer.hpp"
+#include "client/remote/placement.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/services/auction_words.hpp"
 

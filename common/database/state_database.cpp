@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "common/base/check.hpp"
 #include "common/store/pacer.hpp"

@@ -1,6 +1,7 @@
 // The gateway's rules for single auctions: an account bids in its own name, within its limit, and not on its own item.
 #include <variant>
 
+#include "common/text/text.hpp"
 #include "common/wire/services/auction.hpp"
 #include "node/access/rules.hpp"
 #include "node/services/mistakes.hpp"

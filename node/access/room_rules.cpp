@@ -2,9 +2,11 @@
 // account names, and only admins manage public rooms.
 #include <sodium.h>
 
+#include <algorithm>
 #include <variant>
 
 #include "common/base/ascii.hpp"
+#include "common/base/plain_text.hpp"
 #include "common/base/print.hpp"
 #include "common/house/sale/paddle_name.hpp"
 #include "common/house/sale/proof.hpp"

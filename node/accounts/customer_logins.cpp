@@ -1,5 +1,6 @@
 // The commands and queries of the accounts group that are in common/wire/shop/logins.hpp.
 #include <algorithm>
+#include <utility>
 
 #include "common/base/print.hpp"
 #include "common/text/generated_names.hpp"

@@ -1,6 +1,7 @@
 #include "node/host/cluster_clock.hpp"
 
 #include <utility>
+#include <vector>
 
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"

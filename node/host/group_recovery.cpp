@@ -1,6 +1,7 @@
 #include "node/host/group_recovery.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <variant>
 
 #include "common/base/check.hpp"

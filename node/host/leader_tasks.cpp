@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "common/base/random.hpp"
 #include "node/host/node_setup.hpp"

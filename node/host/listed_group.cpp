@@ -1,6 +1,7 @@
 #include "node/host/listed_group.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "node/services/mistakes.hpp"
 

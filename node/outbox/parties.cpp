@@ -1,6 +1,7 @@
 #include "node/outbox/parties.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/base/features.hpp"
 #include "common/text/house/tax_ids.hpp"

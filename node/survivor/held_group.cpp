@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "common/base/print.hpp"
 #include "common/hosting/records.hpp"
 #include "common/order/applier.hpp"
 #include "common/order/log.hpp"

@@ -9,6 +9,7 @@
 #include "node/directory/directory_service.hpp"
 #include "node/likes/likes_service.hpp"
 #include "node/rooms/rooms.hpp"
+#include "node/services/records.hpp"
 
 namespace gavel::survivor {
 namespace {

@@ -1,4 +1,6 @@
 // What keeps an account reachable by its owner: links, changes of address, security notices and the last admin.
+#include <algorithm>
+
 #include "common/text/house/link_keys.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/mail.hpp"

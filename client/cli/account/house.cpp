@@ -4,6 +4,7 @@
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/account_queries.hpp"
+#include "client/remote/pages.hpp"
 #include "client/remote/placement.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "client/remote/sign_in.hpp"

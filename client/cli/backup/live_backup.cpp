@@ -12,6 +12,7 @@
 #include "client/print/advice.hpp"
 #include "client/print/failure.hpp"
 #include "client/print/times.hpp"
+#include "client/remote/group_view.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {

@@ -1,10 +1,13 @@
 // gavel cluster recover: brings back groups that have permanently lost their quorum, each from its best replica.
 #include <algorithm>
+#include <optional>
 
 #include "client/cli/backup/live_replicas.hpp"
 #include "client/cli/backup/survey.hpp"
 #include "client/cli/commands.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/print/rows.hpp"
+#include "client/remote/group_view.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/recovery.hpp"
 

@@ -1,5 +1,6 @@
 #include "client/house/files/file_link.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "client/remote/call.hpp"

@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "client/house/office/people/person_json.hpp"
 #include "client/house/staff/bank_accounts.hpp"

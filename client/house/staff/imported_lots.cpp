@@ -1,5 +1,7 @@
 #include "client/house/staff/imported_lots.hpp"
 
+#include <utility>
+
 #include "common/house/ledger/fingerprint.hpp"
 
 namespace gavel::staff {

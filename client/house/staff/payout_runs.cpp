@@ -9,6 +9,7 @@
 #include "client/house/staff/open_debits.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/house/ledger_queries.hpp"
+#include "client/remote/pages.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/directory.hpp"
 #include "common/text/house/bank_details.hpp"

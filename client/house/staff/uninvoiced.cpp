@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "client/remote/house/ledger_queries.hpp"
 #include "common/house/ledger/books.hpp"

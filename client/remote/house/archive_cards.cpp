@@ -1,5 +1,6 @@
 #include "client/remote/house/archive_cards.hpp"
 
+#include "client/remote/pages.hpp"
 #include "common/requests/directory.hpp"
 
 namespace gavel::cli {

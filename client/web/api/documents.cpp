@@ -5,6 +5,7 @@
 #include <array>
 
 #include "client/house/office/invoice.hpp"
+#include "client/web/api/json.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/customer/routes.hpp"
 #include "common/wire/ledger/messages.hpp"

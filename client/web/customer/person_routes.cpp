@@ -1,5 +1,6 @@
 // The registration rules, the secrets for a new second factor, and one-click unsubscribe.
 #include <algorithm>
+#include <memory>
 
 #include "client/web/api/calls.hpp"
 #include "client/web/customer/qr_code.hpp"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
+#include <iostream>
 #include <limits>
 #include <optional>
 

@@ -9,6 +9,7 @@
 #include "client/web/http/headers.hpp"
 #include "client/web/office/tasks.hpp"
 #include "client/web/photos/temporary_file.hpp"
+#include "client/web/storefront/html.hpp"
 #include "common/base/escape.hpp"
 
 namespace gavel::web {

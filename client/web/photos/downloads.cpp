@@ -1,5 +1,6 @@
 // Serves photographs from the file store. An address names the photograph's owner, and the cache is consulted only
 // after the owner has confirmed the photograph. So a hash alone never gives access to a file.
+#include "client/web/api/json.hpp"
 #include "client/web/options.hpp"
 #include "client/web/photos/file_cache.hpp"
 #include "client/web/photos/photo_routes.hpp"

@@ -3,6 +3,7 @@
 #include "client/web/gather.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/reader.hpp"
+#include "client/web/storefront/html.hpp"
 #include "client/web/storefront/routes.hpp"
 #include "common/base/escape.hpp"
 

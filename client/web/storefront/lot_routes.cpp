@@ -1,6 +1,7 @@
 // A lot's bid history.
 #include <algorithm>
 
+#include "client/web/api/json.hpp"
 #include "client/web/storefront/bid_history.hpp"
 #include "client/web/storefront/routes.hpp"
 

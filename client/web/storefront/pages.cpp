@@ -2,6 +2,7 @@
 
 #include "client/web/api/json.hpp"
 #include "client/web/http/default_headers.hpp"
+#include "client/web/http/headers.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/html.hpp"
 #include "client/web/storefront/pictures.hpp"

@@ -1,6 +1,7 @@
 // GET /api/sales
 #include <algorithm>
 
+#include "client/web/api/json.hpp"
 #include "client/web/gather.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/list_query.hpp"

@@ -1,6 +1,7 @@
 // GET /api/sales/{sale}/search
 #include <algorithm>
 
+#include "client/web/api/json.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/routes.hpp"
 #include "client/web/storefront/search_index.hpp"

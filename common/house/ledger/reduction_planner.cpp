@@ -7,6 +7,7 @@
 #include "common/house/ledger/lines.hpp"
 #include "common/house/ledger/reductions.hpp"
 #include "common/house/ledger/tax_rounding.hpp"
+#include "common/house/ledger/totals.hpp"
 #include "common/house/sale/mistakes.hpp"
 
 namespace gavel::ledger {

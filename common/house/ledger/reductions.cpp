@@ -6,6 +6,7 @@
 
 #include "common/house/ledger/drafts.hpp"
 #include "common/house/ledger/lines.hpp"
+#include "common/house/ledger/totals.hpp"
 #include "common/house/sale/charges.hpp"
 
 namespace gavel::ledger {

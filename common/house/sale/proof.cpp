@@ -3,6 +3,7 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <array>
 #include <initializer_list>
 
 #include "common/base/check.hpp"

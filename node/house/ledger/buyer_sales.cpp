@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "common/house/ledger/pickup.hpp"
 #include "common/house/ledger/totals.hpp"

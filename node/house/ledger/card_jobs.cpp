@@ -1,6 +1,7 @@
 #include "node/house/ledger/card_jobs.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <utility>
 
 #include "common/base/ascii.hpp"

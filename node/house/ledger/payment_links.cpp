@@ -4,6 +4,7 @@
 
 #include "common/house/ledger/totals.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/services/refusals.hpp"
 
 namespace gavel::ledger {
 namespace {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/house/sale/parties.hpp"
 #include "common/text/text.hpp"
 #include "node/house/sale/participant.hpp"
 #include "node/house/sale/parties.hpp"

@@ -1,7 +1,9 @@
 #include "node/house/sale/lot.hpp"
 
 #include <algorithm>
+#include <atomic>
 
+#include "common/base/check.hpp"
 #include "common/house/sale/mistakes.hpp"
 #include "common/house/sale/proof.hpp"
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "common/base/check.hpp"
 #include "common/house/sale/charges.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/house/sale/parties.hpp"
+#include "common/text/text.hpp"
 #include "node/house/sale/party_keys.hpp"
 #include "node/house/sale/sale_service.hpp"
 

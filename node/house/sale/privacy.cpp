@@ -1,6 +1,7 @@
 #include "node/house/sale/privacy.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/house/sale/mistakes.hpp"
 #include "common/house/sale/public_fields.hpp"

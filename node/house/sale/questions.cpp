@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "common/house/sale/charges.hpp"
 #include "common/house/sale/paddle_name.hpp"
 #include "common/house/sale/picture_metadata.hpp"
 #include "common/house/sale/public_fields.hpp"

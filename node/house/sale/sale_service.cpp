@@ -7,6 +7,7 @@
 
 #include "common/base/digest.hpp"
 #include "common/house/sale/charges.hpp"
+#include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/sale/bid_codec.hpp"
 #include "common/wire/services/refusals.hpp"

@@ -1,8 +1,10 @@
 // Gives each seller of a sale a key when their first lot is entered or arrives.
 #include <algorithm>
+#include <utility>
 
 #include "common/base/ascii.hpp"
 #include "common/house/sale/parties.hpp"
+#include "common/text/text.hpp"
 #include "node/house/sale/parties.hpp"
 #include "node/house/sale/party_keys.hpp"
 #include "node/house/sale/sale_service.hpp"

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <charconv>
+#include <memory>
 #include <system_error>
 #include <utility>
 

@@ -5,6 +5,8 @@
 #include <stdexcept>
 #include <string>
 
+#include "common/wire/family.hpp"
+
 namespace gavel::house {
 namespace {
 

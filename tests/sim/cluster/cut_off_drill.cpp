@@ -1,6 +1,7 @@
 #include "tests/sim/cluster/cut_off_drill.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 

@@ -9,6 +9,7 @@
 #include "common/base/check.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/shop/products.hpp"
+#include "node/directory/directory_service.hpp"
 #include "tests/sim/cluster/cluster_calls.hpp"
 #include "tests/sim/cluster/cluster_operator.hpp"
 #include "tests/sim/cluster/cut_off_drill.hpp"

@@ -4,6 +4,7 @@
 
 #include <cstring>
 #include <optional>
+#include <utility>
 
 #include "common/base/check.hpp"
 #include "common/wire/codec.hpp"

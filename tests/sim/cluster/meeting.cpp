@@ -1,5 +1,6 @@
 #include "tests/sim/cluster/meeting.hpp"
 
+#include "node/directory/directory_service.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/print.hpp"
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "client/print/failure.hpp"
+#include "client/remote/connection.hpp"
 #include "client/remote/shop_purchases.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/bench/cluster/waiting.hpp"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <future>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "common/bus/clock.hpp"
 

@@ -6,6 +6,7 @@
 #include "client/cli/house/sale/rows.hpp"
 #include "client/house/office/books/ledger_rows.hpp"
 #include "client/house/office/import/cell_values.hpp"
+#include "client/remote/house/remote_sale.hpp"
 #include "common/house/ledger/standing_lines.hpp"
 #include "common/house/sale/parties.hpp"
 

@@ -1,4 +1,6 @@
 // ledger settle and payout.
+#include <algorithm>
+
 #include "client/cli/house/ledger/balances.hpp"
 #include "client/cli/house/ledger/bank_lines.hpp"
 #include "client/cli/house/ledger/commands.hpp"

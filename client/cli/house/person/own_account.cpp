@@ -2,7 +2,9 @@
 #include "client/cli/house/person/person_commands.hpp"
 #include "client/cli/shop/shopping.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/house/office/people/person_json.hpp"
 #include "client/remote/house/people_queries.hpp"
+#include "client/remote/sign_in.hpp"
 #include "common/text/house/person_details.hpp"
 
 namespace gavel::cli {

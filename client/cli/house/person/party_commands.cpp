@@ -4,6 +4,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/house/staff/parties.hpp"
 #include "client/remote/house/people_queries.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {

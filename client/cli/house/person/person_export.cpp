@@ -4,8 +4,10 @@
 #include "client/cli/shop/shopping.hpp"
 #include "client/house/staff/person_data.hpp"
 #include "client/remote/account_queries.hpp"
+#include "client/remote/house/people_queries.hpp"
 #include "client/remote/shop_purchases.hpp"
 #include "client/remote/shop_rows.hpp"
+#include "client/remote/sign_in.hpp"
 
 namespace gavel::cli {
 namespace {

@@ -2,6 +2,7 @@
 #include "client/house/office/people/person_import.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "client/cli/house/person/person_commands.hpp"
 #include "client/cli/house/sale/import_preview.hpp"

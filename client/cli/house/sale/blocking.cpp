@@ -1,7 +1,10 @@
 #include "client/cli/house/sale/blocking.hpp"
 
+#include <iostream>
+
 #include "client/cli/house/ledger/commands.hpp"
 #include "client/cli/house/sale/rows.hpp"
+#include "client/remote/house/remote_sale.hpp"
 
 namespace gavel::cli {
 namespace {

@@ -1,5 +1,7 @@
 // sale import; lot add, correct, picture.
+#include <array>
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "client/cli/house/sale/command.hpp"

@@ -1,5 +1,6 @@
 // sale bill, invoices, pay, paid.
 #include <algorithm>
+#include <cctype>
 #include <iostream>
 
 #include "client/cli/house/ledger/commands.hpp"

@@ -10,6 +10,7 @@
 #include "client/remote/private_file.hpp"
 #include "client/remote/state_place.hpp"
 #include "common/base/hex.hpp"
+#include "common/house/sale/lot_number.hpp"
 #include "common/house/sale/receipt.hpp"
 #include "common/text/text.hpp"
 #include "common/unicode/decoding.hpp"

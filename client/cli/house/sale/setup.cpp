@@ -12,6 +12,7 @@
 #include "client/house/staff/new_sale.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/house/archive_cards.hpp"
+#include "client/remote/house/ledger_queries.hpp"
 #include "client/remote/placement.hpp"
 #include "common/bus/clock.hpp"
 #include "common/house/ledger/lines.hpp"

@@ -1,5 +1,8 @@
 // Uploads a single photograph, and checks that the cluster and this machine can handle photographs.
+#include <algorithm>
+
 #include "client/cli/house/site/photo_import.hpp"
+#include "client/cli/house/site/site_commands.hpp"
 #include "client/house/photo/storing.hpp"
 
 namespace gavel::cli {

@@ -4,6 +4,7 @@
 
 #include "client/house/office/bank/csv_labels.hpp"
 #include "client/house/office/bank/misreadings.hpp"
+#include "client/house/office/bank/readers.hpp"
 #include "client/house/office/bank/stored_answers.hpp"
 #include "client/house/office/bank/values.hpp"
 #include "common/base/digest.hpp"

@@ -1,6 +1,7 @@
 #include "client/house/office/books/printed_books.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <utility>
 
 #include "client/house/office/books/printed_catalogue.hpp"

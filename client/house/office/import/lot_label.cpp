@@ -1,5 +1,6 @@
 #include "client/house/office/import/lot_label.hpp"
 
+#include <algorithm>
 #include <string_view>
 
 #include "client/house/office/import/cell_values.hpp"

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <map>
 #include <set>
+#include <span>
 
 #include "client/house/office/import/name_likeness.hpp"
 #include "client/house/office/import/result_columns.hpp"

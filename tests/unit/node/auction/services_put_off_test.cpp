@@ -1,6 +1,7 @@
 // An auction that nobody could bid in for a while: when it ends then, and who hears of it.
 #include <catch2/catch.hpp>
 
+#include "node/auction/auction_book.hpp"
 #include "tests/unit/node/services/services_driver.hpp"
 
 namespace gavel::put_off_test {

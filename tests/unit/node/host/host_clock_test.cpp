@@ -3,6 +3,7 @@
 #include <set>
 
 #include "common/wire/finding_codes.hpp"
+#include "node/auction/auction_service.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::host {

@@ -1,6 +1,7 @@
 // Sleep, wrong clocks and unreadable accounts must not cost bidders their time.
 #include <filesystem>
 
+#include "node/auction/auction_service.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 #include "tests/unit/node/host/host_market.hpp"
 

@@ -6,9 +6,11 @@
 
 #include "common/base/digest.hpp"
 #include "common/order/applier.hpp"
+#include "common/wire/archive_stream.hpp"
 #include "common/wire/codec.hpp"
 #include "node/core/services.hpp"
 #include "node/host/backup_export.hpp"
+#include "node/host/backup_import.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/host/node_setup.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
