@@ -25,8 +25,8 @@ std::string zone_file() { return std::string(__gnu_cxx::zoneinfo_dir_override())
 
 /// Without the file, libstdc++ would silently use its compiled-in copy too.
 bool has_zones() {
-  static const bool exists = ::access(zone_file().c_str(), R_OK) == 0;
-  return exists;
+  static const bool kExists = ::access(zone_file().c_str(), R_OK) == 0;
+  return kExists;
 }
 
 const std::chrono::time_zone* zone_named(const std::string& name) {

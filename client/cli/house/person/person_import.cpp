@@ -18,8 +18,6 @@
 namespace gavel::cli {
 namespace {
 
-using office::Finding;
-
 /// At a terminal, asks the open questions, and plans again after every answer.
 office::PeoplePlan plan_people(Context& context, const TypedWords& typed, office::CatalogueFile file,
                                const std::vector<sale::BidderEntry>* bidders) {
@@ -96,10 +94,11 @@ void import_people(Context& context, const TypedWords& typed) {
   const bool keeps_access = plan_old_access(context, plan, typed.has("--unlink-changed"));
   preview_people(context, plan, registrar.has_value());
   if (!plan.can_be_imported())
-    fail_with(Exit::rejected, why_not_imported(typed["FILE"], plan, plan.count(Finding::bad), plan.lines.size()));
+    fail_with(Exit::rejected,
+              why_not_imported(typed["FILE"], plan, plan.count(office::Finding::bad), plan.lines.size()));
   const std::string sum = import_summary(planned_lines(plan));
   plan.drop_bad_lines();
-  if (plan.count(Finding::same) == plan.lines.size() || typed.has("--dry-run"))
+  if (plan.count(office::Finding::same) == plan.lines.size() || typed.has("--dry-run"))
     return context.output().text(sum + "; nothing was imported");
   // Scripts pass --yes for every import, so it cannot decide who has access.
   const bool asks = !typed.has("--yes") && somebody_is_there(context);
