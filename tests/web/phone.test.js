@@ -21,7 +21,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const row = (/** @type {number | string} */ lot) => `.card[data-lot="${lot}"]`;
   /** Returns the lots for which this part is wholly on the screen. */
   const onScreen = (part = '.card') => page.locator(part).evaluateAll(all => all
-    .filter(one => one.getBoundingClientRect().top >= -1 && one.getBoundingClientRect().bottom <= innerHeight)
+    .filter(one => one.isConnected && one.getBoundingClientRect().top >= -1 && one.getBoundingClientRect().bottom <= innerHeight)
     .map(one => one.closest('.card').dataset.lot));
   const picture = (/** @type {string} */ name) => process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/phone-${name}.png` });
   const formCloses = () => page.locator('.sheet').waitFor({ state: 'detached' });
