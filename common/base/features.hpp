@@ -86,6 +86,8 @@ enum class Feature : Level {
   paged_bids = 10,         ///< Staff read a sale's bids in pages, and its photographs in batches.
   paged_books = 10,        ///< Staff read bank accounts and documents of many people in one request.
   batched_people = 10,     ///< Staff import and invite people, and assign lots, in batches.
+
+  sealed_maximums = 11,  ///< Only an English lot accepts a maximum bid.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

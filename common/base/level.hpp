@@ -14,8 +14,8 @@ using Level = std::uint32_t;
 inline constexpr Level kFirstLevel = 1;
 /// Of this program. 2: identities of sessions and clusters, seats that change hands, outages, rest, sales and the shop.
 /// 3: more lot fields and currencies, disclosure, frozen invoices and their series, reasons for declined payments.
-/// 4 to 10: see features.hpp.
-inline constexpr Level kLevel = 10;
+/// 4 to 11: see features.hpp.
+inline constexpr Level kLevel = 11;
 /// Older data still replays, and its level rises once all nodes run this release. Until then, gateways make commands
 /// wait and leaders run no jobs, so only state machines and reads can meet a lower level.
 inline constexpr Level kOldestServedLevel = 9;
