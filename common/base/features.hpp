@@ -87,7 +87,7 @@ enum class Feature : Level {
   paged_books = 10,        ///< Staff read bank accounts and documents of many people in one request.
   batched_people = 10,     ///< Staff import and invite people, and assign lots, in batches.
 
-  sealed_maximums = 11,  ///< Only an English lot accepts a maximum bid.
+  sealed_maximums = 11,  ///< A first-price sealed lot refuses a maximum bid.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
