@@ -5,6 +5,7 @@
 #include <unicode/unistr.h>
 #include <unicode/ures.h>
 
+#include <array>
 #include <map>
 #include <vector>
 
@@ -99,9 +100,7 @@ CodesByName all_language_names() {
   return codes;
 }
 
-}  // namespace
-
-std::string country_code(const std::string& name) {
+std::string listed_country_code(const std::string& name) {
   static const CodesByName kCountries = all_country_names();
   const std::string key = locale_name_key(name);
   // "N.I." and "n.a." do not mean Nicaragua and Namibia.
@@ -111,11 +110,25 @@ std::string country_code(const std::string& name) {
     if (const auto found = key.starts_with(title) ? kCountries.find(key.substr(title.size())) : kCountries.end();
         found != kCountries.end())
       return found->second;
-  // Both parts of "Germany (DE)" must agree, because "Georgia (US)" is a state.
-  const auto parts = sheet::split_at(name, "()/");
-  if (parts.size() != 2) return {};
-  const std::string code = country_code(parts[0]);
-  return code == country_code(parts[1]) ? code : "";
+  return {};
+}
+
+}  // namespace
+
+std::string country_code(const std::string& name) {
+  if (std::string code = listed_country_code(name); !code.empty()) return code;
+  // Both parts of "Germany (DE)" or "[FR] France" must agree, because "Georgia (US)" is a state.
+  constexpr std::size_t kMaxCountryWords = 12;
+  std::string plain = name;
+  sheet::replace_all(plain, "–", "-");
+  const auto words = sheet::split_at(plain, " ()[]/|:,-");
+  for (std::size_t cut = 1; cut < words.size() && words.size() <= kMaxCountryWords; ++cut) {
+    std::array<std::string, 2> parts;
+    for (std::size_t i = 0; i < words.size(); ++i) parts[i < cut ? 0 : 1] += words[i] + ' ';
+    if (std::string code = listed_country_code(parts[0]); !code.empty() && code == listed_country_code(parts[1]))
+      return code;
+  }
+  return {};
 }
 
 std::string language_code(const std::string& name) {

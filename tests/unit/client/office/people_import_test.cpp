@@ -235,6 +235,15 @@ TEST_CASE("the oddities of address books do not stop an import") {
   CHECK_THAT(people_in("Name,Country\nAnn,Georgia (US)"), Catch::Contains("'Georgia (US)' is not a known country"));
 }
 
+TEST_CASE("a country can have its code and its name, if they agree") {
+  for (const std::string country : {"[FR] Frankreich", "France [FR]", "FR - France", "FR – France", "fr: France",
+                                    "FRA France", "France, FR", "F-Frankreich"})
+    CHECK(people_in("Name;Land\nAnn;" + country) == "Ann|FR|");
+  CHECK(people_in("Name;Land\nAnn;GW - Guinea-Bissau\nBo;[US] United States") == "Ann|GW| // Bo|US|");
+  for (const std::string country : {"[DE] Frankreich", "[FR] Atlantis", "US - Georgia"})
+    CHECK_THAT(people_in("Name;Land\nAnn;" + country), Catch::Contains("is not a known country"));
+}
+
 TEST_CASE("customer numbers, city lines, flats and suburbs are recognized") {
   CHECK(people_in("Kd.-Nr.;Name;PLZ Ort\n7;Gesa;01067 Dresden") == "Gesa|01067|Dresden|7");
   CHECK(people_in("KundenID,Name,Street,Apt,\"City, State Zip\",Exempt\n7,Al,1 Low St,4B,\"Troy, NY 12180\",yes") ==
