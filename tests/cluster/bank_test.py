@@ -115,6 +115,9 @@ class Bank(ManualTest):
         self.assertEqual(self.statuses("future.csv --dry-run"), "suggestion")
 
     def check_questions(self) -> None:
+        (self.directory / "undated.csv").write_text(f"Date,Amount,Name\n{days_ago(1)},0.40,Bank\n,-12.00,Sue Brandt\n")
+        self.assertIn("row 3 has no date: -12.00 Sue Brandt", self.data("ledger bank import undated.csv --yes", 3))
+        self.assertEqual(self.statuses("undated.csv --skip-bad-rows --dry-run"), "unmatched")
         (self.directory / "unclear.csv").write_text(
             f"When,First,Second,Who\n{days_ago(1)},0.50,10.00,buyer2\n{days_ago(1)},0.70,9.00,buyer3\n")
         [answer] = re.findall(r"(--map \S+) .*row 2 is \+10.00", self.data("ledger bank import unclear.csv", 2))

@@ -16,7 +16,7 @@ SALES = {
     "easylive.csv": ("--default-start 10", "1 2", 200),
     "formats.xlsx": ("", "1.10 007 12A 13 14", 10),
     "formulas.xlsx": ("", "1 2 3", 90),
-    "hidden.xlsx": ("", "1 2 3 4", 150),
+    "hidden.xlsx": ("--skip-bad-rows", "1 2 4", 150),
     "invaluable-ext.csv": ("", "1 1A", 100),
     "item-is-stock.csv": ("--map Description=title", "1 2", 100),
     "liveauctioneers.csv": ("--ignore ImageFile.2", "1 2A", 120),
@@ -49,6 +49,9 @@ class Samples(sales_test.SaleTest):
             options, lots, _ = SALES[name]
             self.typed(f"sale add {sale} Sale --premium 25 --currency {'USD' if sale == 'charity' else 'GBP'}")
             lines = self.data(f"sale import {sale} {self.path_of(name)} {options}")
+            if name == "hidden.xlsx":
+                self.assertEqual(lines.pop(2)["finding"], "bad")
+                self.assertIn("struck-through", self.typed(f"sale import {sale} {self.path_of(name)} --yes", REJECTED))
             self.assertEqual([(line["lot"], line["finding"]) for line in lines], [(lot, "new") for lot in lots.split()])
             self.typed(f"sale start {sale} --duration 1h")
             self.typed(f"sale register {sale} --accept --as ann")

@@ -72,6 +72,18 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '.commit', '0 of 0');
   });
 
+  await claim('a row without a date stops the import until the admin skips it', async () => {
+    const csv = `Date,Amount,Name\n${day},0.40,Example Bank\n,-12.00,Sue Brandt\n`;
+    await drop(csv);
+    await shows(page, 'td', '-12.00 Sue Brandt');
+    assert.equal(await page.locator('.commit').count(), 0);
+    await look(page, 'office-bank-undated');
+    const admin = await house.client(url, 'office');
+    await assert.rejects(admin.post('/api/ledger/bank/import', { file: btoa(csv), confirm: '1' }), { code: 'undated_rows' });
+    await page.getByLabel('Skip these rows').click();
+    await shows(page, '.commit', '0 of 1');
+  });
+
   await claim('the reports show the takings of each cashier and the money of each consignor', async () => {
     await page.goto(`${url}/office#/books/reports`);
     await page.getByLabel('First day').fill(day);

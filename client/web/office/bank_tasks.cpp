@@ -27,12 +27,14 @@ struct BankImportRequest {
   std::vector<std::uint32_t> skip = {};
   std::string confirm = {};
   std::vector<std::string> booked_words = {};
-  GAVEL_FIELDS(file, currency, columns, date_order, decimal_mark, encoding, assign, accept, skip, confirm,
-               booked_words);
+  bool skip_bad_rows = false;
+  GAVEL_FIELDS(file, currency, columns, date_order, decimal_mark, encoding, assign, accept, skip, confirm, booked_words,
+               skip_bad_rows);
   static constexpr FieldNote kNotes[]{
       {"file", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, in base64"},
       {"columns", "Corrects the columns of a CSV file, such as 3=amount"},
       {"booked_words", "Words that mean that the money has arrived, such as 4=Final. Booking stores them"},
+      {"skip_bad_rows", "Skips the preview's undated_rows, which otherwise stop the import"},
       {"confirm", "The preview's fingerprint. Without it, nothing is booked"}};
 };
 
@@ -129,8 +131,9 @@ struct BankPreview {
   bool keeps_lines = true;
   std::uint32_t new_lines = 0;
   std::string holder_problem = {};
+  std::vector<bank::UndatedRow> undated_rows = {};
   GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint, warnings, choices, open_invoices, layout,
-               layout_problem, keeps_lines, new_lines, holder_problem);
+               layout_problem, keeps_lines, new_lines, holder_problem, undated_rows);
   static constexpr FieldNote kNotes[]{
       {"keeps_lines", "Always true"},
       {"new_lines", "How many lines a confirmation stores, even if it books nothing"},
@@ -138,6 +141,7 @@ struct BankPreview {
       {"layout", "The stored answers for this bank. The options of the request outrank them"},
       {"layout_problem", "Why the answers were not stored after booking"},
       {"holder_problem", "Why the consignors could not be read. A debit that fits nothing may then be a payout"},
+      {"undated_rows", "The rows with an amount but no date, except labelled totals and pending rows"},
       {"warnings", "About missing days and pages"},
       {"choices", "The readings of an ambiguous file. Add the options of one to the request"}};
 };
@@ -189,10 +193,14 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
                                                     .decimal_mark = request.decimal_mark,
                                                     .encoding = request.encoding,
                                                     .booked_words = request.booked_words,
-                                                    .encoding_input = unicode::EncodingInput::form},
+                                                    .encoding_input = unicode::EncodingInput::form,
+                                                    .skip_bad_rows = request.skip_bad_rows},
                                                    books);
-  BankPreview preview{
-      .problem = file.problem, .remarks = file.remarks, .warnings = file.warnings, .layout = file.stored_layout};
+  BankPreview preview{.problem = file.problem,
+                      .remarks = file.remarks,
+                      .warnings = file.warnings,
+                      .layout = file.stored_layout,
+                      .undated_rows = file.undated};
   for (const bank::ReadingChoice& choice : file.choices) {
     preview.choices.push_back({choice.columns, choice.date_order, choice.decimal_mark});
     for (const auto& [row, value] : choice.examples)
@@ -203,8 +211,9 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
                                std::string(bank::kFieldNames[static_cast<std::size_t>(column.field)]),
                                column.is_mapped});
   if (!file.problem.empty()) {
-    if (!request.confirm.empty()) throw TaskFailure(cli::ErrorKind::misused, file.problem);
-    return preview;
+    if (request.confirm.empty()) return preview;
+    if (file.undated.empty()) throw TaskFailure(cli::ErrorKind::misused, file.problem);
+    throw TaskFailure(cli::ErrorKind::rejected, file.problem, ("undated_rows"_code).name);
   }
   for (const bank::AccountStatement& one : file.statements) {
     preview.statements.push_back({one.account});

@@ -57,6 +57,8 @@ void describe_bank_file(const bank::StatementFile& file) {
                        std::string(bank::kFieldNames[static_cast<std::size_t>(column.field)]));
   if (!mapped.empty()) std::cerr << "gavel: columns (change them with --map): " << joined(mapped) << '\n';
   for (const std::string& remark : file.remarks) std::cerr << "gavel: " << remark << '\n';
+  for (const bank::UndatedRow& one : file.undated)
+    std::cerr << "gavel: row " << one.row << " has no date: " << one.text << '\n';
   for (const std::string& warning : file.warnings) std::cerr << "gavel: warning: " << warning << '\n';
   std::size_t agreeing = 0;
   std::size_t unchecked = 0;
@@ -104,15 +106,20 @@ Bytes read_typed_bank_file(const TypedWords& typed) {
 }
 
 bank::StatementFile read_bank_lines(BytesView bytes, const TypedWords& typed, const bank::LedgerView& books) {
-  bank::StatementFile file =
-      staff::read_bank_file(bytes,
-                            {typed["--currency"], typed_list(typed, "--map"), typed["--date-order"], typed["--decimal"],
-                             typed["--encoding"], typed_list(typed, "--booked-word")},
-                            books);
+  bank::StatementFile file = staff::read_bank_file(bytes,
+                                                   {.currency = typed["--currency"],
+                                                    .columns = typed_list(typed, "--map"),
+                                                    .date_order = typed["--date-order"],
+                                                    .decimal_mark = typed["--decimal"],
+                                                    .encoding = typed["--encoding"],
+                                                    .booked_words = typed_list(typed, "--booked-word"),
+                                                    .skip_bad_rows = typed.has("--skip-bad-rows")},
+                                                   books);
   if (file.stored_layout) report_bank_layout("unless your options replace it, using", *file.stored_layout);
   if (file.choices.empty()) describe_bank_file(file);
   if (file.problem.empty()) return file;
   std::string message = harmless("cannot read " + typed["FILE"] + ": " + file.problem);
+  if (!file.undated.empty()) fail_with(Exit::rejected, message, std::string(("undated_rows"_code).name));
   if (!file.choices.empty()) message += " by adding its options:";
   for (const bank::ReadingChoice& choice : file.choices) message += "\n  " + describe_bank_choice(choice, file.columns);
   fail_with(Exit::usage, message);
@@ -445,13 +452,14 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       "ledger bank import export.csv --currency GBP --map Memo=text --booked-word Status=Final")
       .needs("FILE", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, with at most 50,000 lines and 64 MiB")
       .flag("--dry-run", "Show the preview and change nothing")
-      .flag("--yes", "Book without a prompt. This dismisses no debit")
+      .flag("--yes", "Book without a prompt. This skips no row and dismisses no debit")
       .takes("--accept LINES",
              "Confirm these suggestions and already recorded lines, such as 3,7. name_and_amount confirms all "
              "suggestions in which both agree")
       .takes("--preview CODE", "Book nothing unless the lines are still as the dry run with this code showed them")
       .takes("--assign LINE=INVOICES", "Book a line on these invoices, separated by commas (repeatable)")
       .takes("--skip LINES", "Do not book these lines")
+      .flag("--skip-bad-rows", "Skip the rows that have an amount but no date, and list them")
       .flag("--dismiss-unmatched-debits",
             "Dismiss this file's debits that fit nothing, such as wages, without a prompt")
       .takes("--currency CODE", "Use this currency if the file names none (default: the house's, if it has only one)")

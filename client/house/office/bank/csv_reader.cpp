@@ -83,6 +83,40 @@ std::optional<std::string> account_in_title(const sheet::SheetRow& row) {
   return {};
 }
 
+/// Whether the row has the label of a total or a balance. Outside the column of dates, the label must be its only text,
+/// because a payee can have a name such as "Total Antiques".
+bool is_labelled_total(const sheet::SheetRow& row, std::string_view date) {
+  const auto names_total = [](const std::string& word) {
+    return sheet::is_among(word,
+                           "total totals subtotal sum turnover available summe summen gesamt gesamtsumme gesamtbetrag "
+                           "zwischensumme tagessaldo totaal totale totaux summa");
+  };
+  const auto fits_label = [&](const std::string& word) {
+    return names_total(word) || sign_of_marker(word) != 0 ||
+           sheet::is_among(
+               word,
+               "grand sub net daily page of for the period amount balance money paid debits credits deposits "
+               "withdrawals payments transactions der umsatze buchungen gutschriften belastungen eingange "
+               "ausgange einnahmen ausgaben des mouvements operations");
+  };
+  if (is_account_label(date)) return true;
+  for (const std::string& word : words_in(date))
+    if (names_total(word) || sheet::is_among(word, "balance count number saldo kontostand anzahl solde")) return true;
+  std::vector<std::string> words;
+  for (const std::size_t column : row.cells.filled())
+    if (const std::string_view text = row.cells.text(column); !parse_amount(text) && !Currency::parse(text))
+      words.append_range(words_in(text));
+  return std::ranges::any_of(words, names_total) && std::ranges::all_of(words, fits_label);
+}
+
+/// A cell such as "Pending" or "PENDING - Shop". Other words for that status also start texts, as in "Processing fee".
+bool has_pending_mark(const sheet::SheetRow& row) {
+  return std::ranges::any_of(row.cells.filled(), [&row](std::size_t column) {
+    const std::string_view text = row.cells.text(column);
+    return sheet::is_among(letters_in(text.substr(0, text.find_first_of(":-"))), "pending vorgemerkt umsatzvorgemerkt");
+  });
+}
+
 /// An account's lines, with the balance after each of them.
 struct CsvAccount {
   AccountStatement statement = {};
@@ -183,14 +217,14 @@ class CsvStatementReader {
     for (const sheet::SheetRow& row : titles_) read_balance(row);
     for (const sheet::SheetRow& row : body_) {
       sheet::stop_if_cancelled();
-      if (const auto done = read_row(row, house); !done)
+      if (const auto done = read_row(row); !done)
         return fail("row " + std::to_string(row.number) + ": " + done.error().message);
       if (lines_ > kMaxFileLines) return too_many_lines();
     }
     finish_line();
     if (lines_ == 0 && unread_date_ != nullptr)
       return fail("row " + std::to_string(unread_date_->number) + ": " + not_a_date(*unread_date_));
-    warn_of_doubtful_rows();
+    warn_of_opposite_debits();
     if (continued_ > 0)
       file_.remarks.push_back("added the text of " + cli::plural(continued_, "row") +
                               " without an amount to the transfer above");
@@ -351,7 +385,7 @@ class CsvStatementReader {
     return key_layout_.columns.back().field != Field::text || parse_amount(row.cells.text(layout_.columns.size() - 1));
   }
 
-  Result<void> read_row(const sheet::SheetRow& row, const HouseFacts& house) {
+  Result<void> read_row(const sheet::SheetRow& row) {
     if (row.fault) return fail(*row.fault);
     const std::string_view date = layout_.cell(row, Field::date);
     const auto day = parse_day(date, date_order_);
@@ -378,32 +412,27 @@ class CsvStatementReader {
     if (!day && has_amount && !date.empty() && is_digit(date[0])) return fail(not_a_date(row));
     if (!day && has_amount && has_digit(date) && unread_date_ == nullptr) unread_date_ = &row;
     incomplete_.push_back(row.number);
-    if (has_amount && date.empty() && lines_ > 0) return check_undated(row, house);
+    if (!day) note_if_undated(row);
     return {};
   }
 
   /// Some statements give the date only once a day. A row without one can also be a total, a part of a batch or a
   /// pending transfer, so it does not inherit the date above.
-  Result<void> check_undated(const sheet::SheetRow& row, const HouseFacts& house) {
-    if (!house.recognizes || !house.invoices_named_in) return {};
-    std::string text;
-    for (const std::size_t column : row.cells.filled())
-      if (is_searchable(row.cells.text(column))) append_text(text, row.cells.text(column));
-    if (!house.recognizes(text)) return {};
-    if (amount_of(row, currency_.value_or(Currency())).value_or(0) < 0 &&
-        (mentions_return(text) || !house.invoices_named_in(text).empty()))
-      return fail(
-          "this debit may take back a payment, but has no date. Fill in the date, or download the statement as "
-          "CAMT.053");
-    undated_.push_back(row.number);
-    return {};
+  void note_if_undated(const sheet::SheetRow& row) {
+    const std::string_view label = layout_.cell(row, Field::date);
+    const bool moves_money = std::ranges::any_of(money_columns_, [&](const auto& one) {
+      const std::string_view text = row.cells.text(one.first);
+      // The title of a later table can have a period or an IBAN in this column.
+      return text.find_first_of("123456789") != std::string_view::npos && (label.empty() || parse_amount(text));
+    });
+    if (!moves_money || sections_.undated_pending.contains(row.number) || has_pending_mark(row) ||
+        is_labelled_total(row, label))
+      return;
+    UndatedRow& undated = file_.undated.emplace_back(static_cast<std::uint32_t>(row.number));
+    for (const std::size_t column : row.cells.filled()) append_text(undated.text, row.cells.text(column));
   }
 
-  void warn_of_doubtful_rows() {
-    if (!undated_.empty())
-      file_.warnings.push_back("skipped " + cli::plural(undated_.size(), "row") +
-                               " with a buyer or an invoice but no date, starting with row " +
-                               std::to_string(undated_.front()) + ". If the bank has booked them, fill in their dates");
+  void warn_of_opposite_debits() {
     std::map<bool, std::size_t> first_debits;  // The key is whether the amount is negative.
     for (const auto& [name, account] : accounts_)
       for (const sheet::SheetRow* row : account.rows)
@@ -548,7 +577,6 @@ class CsvStatementReader {
   std::size_t lines_ = 0;
   const sheet::SheetRow* unread_date_ = nullptr;  ///< The first skipped row that may have a date in an unknown form.
   std::vector<std::size_t> incomplete_;           ///< The rows that lack a date or an amount, and continue no transfer.
-  std::vector<std::size_t> undated_;  ///< Those of them that have an amount, and name a buyer or an invoice.
 };
 
 Result<void> check_read_options(const ReadOptions& options) {

@@ -52,6 +52,7 @@ class SectionFinder {
     if (other_header_ != 0 && found_.other_table == 0 && looks_like_transfer(row)) found_.other_table = other_header_;
     if (const std::string_view date = layout_.cell(row, Field::date); is_date(date) || parse_day(date, "ymd")) {
       titled_.clear();
+      has_dated_row_ = true;
       if (status_ == BookingStatus::not_booked) found_.doubtful_headings[row.number] = heading_;
       if (status_ == BookingStatus::unknown && !heading_.empty()) undecided_[row.number] = heading_;
     } else if (is_header(row)) {
@@ -60,6 +61,7 @@ class SectionFinder {
       titled_.clear();
     } else {
       read_title(row);
+      if (status_ == BookingStatus::not_booked && !has_dated_row_) found_.undated_pending.insert(row.number);
     }
   }
 
@@ -108,6 +110,7 @@ class SectionFinder {
     // If the booked transfers only start here, those above are something else.
     if (status == BookingStatus::booked) found_.doubtful_headings.merge(undecided_);
     status_ = status;
+    has_dated_row_ = false;
     heading_.clear();
     append_text(heading_, text);
   }
@@ -118,6 +121,7 @@ class SectionFinder {
   std::size_t other_header_ = 0;
   std::vector<Currency> titled_;  ///< From the titles since the last transfer or header.
   std::string heading_;
+  bool has_dated_row_ = false;  ///< Below that heading.
   BookingStatus status_ = BookingStatus::unknown;
   std::map<std::size_t, std::string> undecided_;  ///< The transfers below headings that Gavel does not know.
 };

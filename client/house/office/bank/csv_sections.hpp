@@ -13,6 +13,8 @@ struct CsvSections {
   std::vector<Currency> currencies = {};
   /// For each transfer whose heading may mean that the bank has not booked it, that heading.
   std::map<std::size_t, std::string> doubtful_headings = {};
+  /// The rows between such a heading and the next date. A later row may belong to the day above it.
+  std::set<std::size_t> undated_pending = {};
 };
 
 CsvSections find_sections(const std::vector<sheet::SheetRow>& rows, const CsvLayout& layout);

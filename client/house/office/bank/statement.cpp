@@ -155,6 +155,15 @@ StatementFile read_statement_file(BytesView bytes, const ReadOptions& options, c
             .problem = read.error().message,
             .choices = std::move(file.choices),
             .stored_layout = std::move(file.stored_layout)};
+  if (!file.undated.empty() && !options.skip_bad_rows)
+    return {.columns = std::move(file.columns),
+            .problem = "found " + cli::plural(file.undated.size(), "row") +
+                       " with an amount but no date, starting with row " + std::to_string(file.undated.front().row) +
+                       ". A payout in a skipped row can be paid again. Fill in the dates, or download the statement as "
+                       "CAMT.053. If the rows are totals, parts of a batch or pending, skip them with " +
+                       (options.encoding_input == unicode::EncodingInput::form ? "skip_bad_rows" : "--skip-bad-rows"),
+            .stored_layout = std::move(file.stored_layout),
+            .undated = std::move(file.undated)};
   merge_statements(file);
   keep_imported_keys(file, house, [&](const Decoder& decode) {
     return lines_with_decoder(bytes, file, options.encoding, house, decode);

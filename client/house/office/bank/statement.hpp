@@ -120,6 +120,7 @@ struct ReadOptions {
       {};  ///< Each is COLUMN=WORD, for a word that means that the money has arrived.
   StoredAnswers stored = {};
   unicode::EncodingInput encoding_input = unicode::EncodingInput::option;
+  bool skip_bad_rows = false;  ///< The undated rows do not stop the import. No layout stores this answer.
 };
 
 struct NamedInvoice {
@@ -148,6 +149,13 @@ struct ReadingChoice {
   std::vector<std::pair<std::size_t, std::string>> examples = {};  ///< Row numbers, and how those rows are read.
 };
 
+/// A row with an amount but no date, which is neither a labelled total nor pending.
+struct UndatedRow {
+  std::uint32_t row = 0;
+  std::string text = {};  ///< All its cells.
+  GAVEL_FIELDS(row, text);
+};
+
 struct StatementFile {
   std::vector<AccountStatement> statements = {};
   std::vector<Line> lines = {};  ///< Of all statements. Where they overlap, each transfer is listed once.
@@ -155,7 +163,7 @@ struct StatementFile {
   std::vector<CsvColumn> columns = {};
   std::vector<std::string> remarks = {};
   std::vector<std::string> warnings = {};  ///< About missing days and pages.
-  /// Why the file cannot be read. Only `columns`, `choices` and `stored_layout` are set then.
+  /// Why the file cannot be read. Only `columns`, `choices`, `stored_layout` and `undated` are set then.
   std::string problem = {};
   std::vector<ReadingChoice> choices = {};
   std::optional<ledger::BankLayout> stored_layout = {};  ///< The one that has completed the options.
@@ -169,6 +177,8 @@ struct StatementFile {
   std::vector<std::string> amount_mappings = {};    ///< They would choose the amounts as they were read.
   std::vector<ledger::BankWord> credit_words = {};  ///< Those that an answer about the signs covers.
   bool may_be_in_cents = false;
+
+  std::vector<UndatedRow> undated = {};  ///< If there are any, they are the `problem`, or staff have skipped them.
 };
 
 StatementFile read_statement_file(BytesView bytes, const ReadOptions& options = {}, const HouseFacts& house = {});

@@ -147,7 +147,6 @@ class CatalogueReader {
                            reading_.currency.code(), column.label(), out_.how_to_choose(column)));
     }
     out_.note_unused_columns();
-    out_.note_struck_rows();
     return {};
   }
 
@@ -285,6 +284,9 @@ class CatalogueReader {
 
   /// What marks the row as withdrawn, with the remedy. Empty if nothing does.
   Phrase withdrawal_mark(const SheetRow& line, const std::string& number) const {
+    if (line.is_struck)
+      return phrase("line {0} has struck-through text; skip the row, or remove the strikethrough in the file",
+                    line.number);
     for (const ImportColumn& column : out_.columns) {
       if (column.field || column.ignored || describes_object(column)) continue;
       const std::string text = text_at(line, &column);
@@ -319,17 +321,34 @@ class CatalogueReader {
     return true;
   }
 
+  /// Also checks the other rows of a mixed lot. A title or a description is no mark if `before` already has it.
+  Phrase withdrawal_mark_of_lot(const SheetRow& line, const sale::LotTerms& lot, const sale::LotEntry* before) const {
+    const auto mixed = rows_of_lot_.find(line.number);
+    for (const SheetRow* row : mixed == rows_of_lot_.end() ? std::vector{&line} : mixed->second)
+      if (Phrase mark = withdrawal_mark(*row, lot.number); !mark.empty()) return mark;
+    for (const auto text : {&sale::LotTerms::title, &sale::LotTerms::description})
+      if (says_withdrawn(lot.*text) && (before == nullptr || !says_withdrawn(before->terms.*text)))
+        return phrase("its text is {0}; skip the row, or reword it", gavel::quoted(lot.*text));
+    return {};
+  }
+
   void check_withdrawal(const SheetRow& line, CatalogueLine& read) {
     const auto stored = present_.find(sale::lot_key(read.lot.number));
-    const bool is_new = stored == present_.end();
-    if (read.finding == Finding::bad || (!is_new && stored->second->view.state == sale::State::withdrawn)) return;
-    const Phrase mark = withdrawal_mark(line, read.lot.number);
-    if (is_new && !mark.empty()) {
+    const sale::LotEntry* before = stored == present_.end() ? nullptr : stored->second;
+    const Phrase mark = withdrawal_mark_of_lot(line, read.lot, before);
+    if (mark.empty()) return;
+    if (before != nullptr && before->view.state == sale::State::withdrawn) {
+      // The file and the sale agree, so it does not matter what else staff have written into the row.
+      if (read.finding != Finding::bad) return;
+      read = {};
+      read.number = line.number;
+      read.lot = before->terms;
+      read.finding = Finding::same;
+    } else if (read.finding != Finding::bad || read.replaces) {
       read.finding = Finding::bad;
+      read.replaces = false;
       read.words = phrase("the lot may be withdrawn, because {0}", mark);
-    } else if (!mark.empty() || says_withdrawn(read.lot.title) || says_withdrawn(read.lot.description)) {
-      reading_.warnings.push_back(
-          phrase("the row is marked as withdrawn, but an import withdraws no lot; withdraw it in the sale"));
+      if (before != nullptr) read.words.append(phrase("the lot stays in the sale until you withdraw it there"));
     }
   }
 
@@ -342,8 +361,8 @@ class CatalogueReader {
       return;
     }
     CatalogueLine& read = out_.lines.emplace_back(read_rows_from(line));
-    read.row = &line;
     check_withdrawal(line, read);
+    read.row = &line;
     all_.add(read.lot);
     section_.add(read.lot);
     for (const Phrase& warning : std::exchange(reading_.warnings, {})) out_.note_line(line.number, warning);

@@ -155,6 +155,8 @@ export default {
     'Eine Losnummer kommt doppelt vor. Geben Sie jedem Los eine eigene Nummer.',
   'A lot is still open at the clerk’s desk. Sell or pass it first.':
     'Am Auktionspult ist noch ein Los aufgerufen. Schlagen Sie es zuerst zu, oder lassen Sie es zurückgehen.',
+  'This sealed lot accepts no maximum bid. Reload the page, and bid the exact amount that you want to pay.':
+    'Dieses Los mit verdeckten Geboten nimmt kein Maximalgebot an. Laden Sie die Seite neu, und bieten Sie genau den Betrag, den Sie zahlen möchten.',
   'A maximum bid can only be raised. Enter a higher amount.':
     'Ein Maximalgebot lässt sich nur erhöhen. Geben Sie einen höheren Betrag ein.',
   'This lot is no longer on offer. Reload the page.': 'Dieses Los wird nicht mehr angeboten. Laden Sie die Seite neu.',
@@ -1945,6 +1947,11 @@ export default {
   'Stored a bank’s layout': 'Bankformat gespeichert',
   'Forgot a bank’s layout': 'Bankformat verworfen',
   'Use this reading': 'Diese Lesart verwenden',
+  'Rows without a date': 'Zeilen ohne Datum',
+  'These rows have an amount but no date. Fill in their dates, or download the statement as CAMT.053. A payout in a skipped row can be paid again.':
+    'Diese Zeilen haben einen Betrag, aber kein Datum. Tragen Sie das Datum ein oder laden Sie den Auszug als CAMT.053 herunter. Eine Auszahlung in einer übersprungenen Zeile kann erneut ausgezahlt werden.',
+  'Skip these rows, because they are totals, parts of a batch or pending':
+    'Diese Zeilen überspringen, weil sie Summen, Teile einer Sammelbuchung oder vorgemerkt sind',
   'Use this treatment instead': 'Stattdessen diese Besteuerung',
   'Use {0}': '{0} übernehmen',
   'User name': 'Benutzername',
@@ -2615,8 +2622,12 @@ export default {
   'the row is below {0}; move or skip the row':
     'die Zeile steht unter {0}; verschieben oder überspringen Sie die Zeile',
   'the lot may be withdrawn, because {0}': 'das Los ist vielleicht zurückgezogen, denn {0}',
-  'the row is marked as withdrawn, but an import withdraws no lot; withdraw it in the sale':
-    'die Zeile ist als zurückgezogen markiert, aber ein Import zieht kein Los zurück; ziehen Sie es in der Auktion zurück',
+  'the lot stays in the sale until you withdraw it there':
+    'das Los bleibt in der Auktion, bis Sie es dort zurückziehen',
+  'its text is {0}; skip the row, or reword it':
+    'sein Text lautet {0}; überspringen Sie die Zeile oder ändern Sie den Text',
+  'line {0} has struck-through text; skip the row, or remove the strikethrough in the file':
+    'Zeile {0} enthält durchgestrichenen Text; überspringen Sie die Zeile oder entfernen Sie die Durchstreichung in der Datei',
   'line {0} is a heading, a total or a note, and is skipped':
     'Zeile {0} ist eine Überschrift, Summe oder Notiz und wird übersprungen',
   'the lot number is displayed as {0} but imported as {1}':

@@ -137,6 +137,7 @@ const noOptions = () => ({
   encoding: '',
   columns: /** @type {string[]} */ ([]),
   booked_words: /** @type {string[]} */ ([]),
+  skip_bad_rows: false,
 });
 
 /** What a tick refers to. A line loses its tick when its proposal changes. @param {Line} line */
@@ -209,6 +210,7 @@ class BankImport {
   /** @type {Api['BankPreview'] | undefined} */
   preview;
   list = new ListState();
+  undatedList = new ListState();
   /** The length of each group of suggestions. @type {Record<string, ListState>} */
   groupLists = {};
   isBusy = false;
@@ -231,7 +233,7 @@ class BankImport {
   async update(options = this.options, assign = this.assign) {
     const preview = await this.send({ ...options, assign });
     Object.assign(this, { preview, options, assign });
-    this.showsColumns ||= Boolean(preview.problem) && !preview.choices.length;
+    this.showsColumns ||= Boolean(preview.problem) && !preview.choices.length && !preview.undated_rows.length;
     screen.draw();
     return preview;
   }
@@ -420,6 +422,35 @@ class BankImport {
             ),
         ],
       ]),
+    );
+  }
+
+  /** Skipping rows moves no line, so the assignments stay valid. @param {Api['BankPreview']} preview */
+  undatedRows({ undated_rows }) {
+    const checked = this.options.skip_bad_rows;
+    const onChange = () => this.update({ ...this.options, skip_bad_rows: !checked }).catch(report);
+    return section(
+      t('Rows without a date'),
+      null,
+      h(
+        checked ? 'p' : 'p.wrong',
+        { role: 'alert' },
+        t(
+          'These rows have an amount but no date. Fill in their dates, or download the statement as CAMT.053. A payout in a skipped row can be paid again.',
+        ),
+      ),
+      this.undatedList.paged(undated_rows, some =>
+        table(t('Rows without a date'), some, [
+          [t('Row'), one => one.row, 'fig'],
+          [t('Details'), one => one.text],
+        ]),
+      ),
+      h(
+        'label.check',
+        null,
+        h('input', { type: 'checkbox', checked, onChange }),
+        t('Skip these rows, because they are totals, parts of a batch or pending'),
+      ),
     );
   }
 
@@ -646,7 +677,9 @@ class BankImport {
         preview && [
           preview.choices.length
             ? this.question(preview)
-            : preview.problem && h('p.wrong', { role: 'alert' }, preview.problem),
+            : preview.undated_rows.length
+              ? this.undatedRows(preview)
+              : preview.problem && h('p.wrong', { role: 'alert' }, preview.problem),
           this.refused.map(line => h('p.wrong', null, `${line.name} ${money(line.amount, true)}: ${line.refusal}`)),
           this.layoutProblem && h('p.wrong', { role: 'alert' }, this.layoutProblem),
           preview.holder_problem && h('p.wrong', { role: 'alert' }, preview.holder_problem),

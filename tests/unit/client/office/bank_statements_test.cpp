@@ -250,7 +250,7 @@ TEST_CASE("bank: a file that cannot be read completely is refused") {
   for (const std::string row : {"2026-02-30,1,a", "2026-12-01,1e3,a", "2026-12-01,1.005,a", "2026-12-01,12,50,a",
                                 "2026-12-01", "2026-12-01,99999999999999999999,a"})
     CHECK_THAT(outline("Date,Amount,Text\n2026-12-01,1.00,a\n" + row), Catch::StartsWith("row 3: "));
-  CHECK(read_statement_file("Date,Amount\n2026-12-01,\n,5\n").remarks ==
+  CHECK(read_statement_file("Date,Amount\n2026-12-01,\n,5\n", {.skip_bad_rows = true}).remarks ==
         Texts{"skipped 2 rows without a date or an amount, starting with row 2"});
   std::string large;
   for (std::size_t i = 0; i < kMaxFileLines + 100; ++i) large += "1\n";
@@ -484,16 +484,39 @@ TEST_CASE_METHOD(BankDesk, "bank: a credit with a future date is not a match") {
         Texts{"match winter-0002", "suggestion future_date winter-0003"});
 }
 
-TEST_CASE_METHOD(BankDesk, "bank: a transfer without a date and a debit with the opposite sign are reported") {
-  const auto ending_with = [this](const std::string& rows) {
-    return read_statement_file("Date,Text,Debit,Credit\n2026-12-01,winter-0002,,650.00\n" + rows, {},
-                               facts_of(books, noon));
-  };
-  CHECK_THAT(ending_with(",winter-0002,650.00,\n").problem, Catch::Contains("may take back a payment"));
-  CHECK_THAT(ending_with(",winter-0003,,250.00\n").warnings.at(0), Catch::Contains("no date, starting with row 3"));
-  CHECK(ending_with(",Total,,650.00\n").warnings.empty());
-  CHECK_THAT(ending_with("2026-12-01,Fee,9.00,\n2026-12-01,Fee,-9.00,\n").warnings.at(0),
-             Catch::Contains("rows 3 and 4"));
+TEST_CASE("bank: a row with an amount but no date stops the import until staff skip it") {
+  const std::string top = "Date,Name,Text,Amount\n2026-12-01,Bank,Interest,12.40\n";
+  for (const char* row : {",Hanna Horn,Proceeds,-1250.00", ",,winter-0003,250.00", ",,,12.40",
+                          "ditto,Hanna Horn,,-5.00", "Mon 28 Dec 2026,,,-5.00", ",Total Antiques,,-5.00",
+                          ",Hanna Horn,Total,-5.00", ",,Balance,-5.00", ",,Processing fee,-5.00", ",,,-5.0.0"}) {
+    CAPTURE(row);
+    const StatementFile stopped = read_statement_file(top + row, {"EUR"});
+    CHECK_THAT(stopped.problem, Catch::Contains("1 row with an amount but no date, starting with row 3"));
+    CHECK(stopped.lines.empty());
+    CHECK(outline(top + row, {.currency = "EUR", .skip_bad_rows = true}) == "12-01 12.40, ?");
+  }
+  for (const char* csv : {"Date,Amount\n,-5.00\n2026-12-01,1.00\n", ",-5.00\n2026-12-01,1.00\n",
+                          "Date,Amount\nPending\n2026-12-02,1.00\nOlder\n2026-12-01,1.00\n,-5.00\n"})
+    CHECK_THAT(outline(csv), Catch::Contains("no date"));
+  const StatementFile batch = read_statement_file(top + ",Ann,,6.00\n,Bo,,6.40\n", {"EUR"});
+  REQUIRE(batch.undated.size() == 2);
+  CHECK(batch.undated[1].row == 4);
+  CHECK(batch.undated[1].text == "Bo 6.40");
+}
+
+TEST_CASE("bank: labelled totals and pending rows need no date") {
+  for (const char* row :
+       {"Total for December,,,12.40", ",,Total credits,12.40 EUR", ",Summe Umsätze,,12.40", ",,Closing balance,12.40",
+        "Number of transactions,,,1", "Account number,,,12345678", ",,Fee waived,0.00", "Pending,Ann,,-5.00",
+        ",Ann,PENDING - card,-5.00", "Pending transactions\n,Ann,,-5.00\n,Bo,,7.00"})
+    CHECK(outline(std::string("Date,Name,Text,Amount\n2026-12-01,Bank,Interest,12.40\n") + row) == "12-01 12.40, ?");
+  CHECK(outline("Date,Amount,Status\n,-5.00,Reserved\n2026-12-01,1.00,Booked\n") == "12-01 1.00, ?");
+}
+
+TEST_CASE("bank: a debit with the opposite sign is reported") {
+  const auto file = read_statement_file(
+      "Date,Text,Debit,Credit\n2026-12-01,Lot,,650.00\n2026-12-01,Fee,9.00,\n2026-12-01,Fee,-9.00,\n", {"EUR"});
+  CHECK_THAT(file.warnings.at(0), Catch::Contains("rows 3 and 4"));
 }
 
 TEST_CASE("bank: a status is found under a longer or unknown header") {

@@ -231,13 +231,29 @@ TEST_CASE("a doubtful title column is questioned, and a mapping corrects it") {
           Texts{"1 Oak chest with three drawers start=10000", "2 Brass lamp start=4000"});
 }
 
-TEST_CASE("hidden and struck-through rows are imported with a warning") {
-  CHECK(imported(sample("hidden.xlsx")).size() == 4);
-  CHECK_THAT(remarks_on(sample("hidden.xlsx")),
-             Contains("line 3 is hidden") && Contains("line 4 has struck-through") && !Contains("line 5"));
-  CHECK_THAT(remarks_on(with_rows(
-                 "<row><c><v>1</v></c><c t='inlineStr'><is><r><rPr><strike/></rPr><t>a</t></r></is></c></row>")),
-             Contains("line 2 has struck-through"));
+TEST_CASE("a hidden row is imported, and a struck-through one stops the import until staff skip it") {
+  CatalogueFile file = sample("hidden.xlsx");
+  const Comparison stopped = plan(file);
+  CHECK_FALSE(stopped.can_be_imported());
+  CHECK_THAT(stopped.lines.at(2).words.text(), Contains("line 4 has struck-through"));
+  CHECK_THAT(remarks_on(file), Contains("line 3 is hidden") && !Contains("line 5"));
+  sale::LotEntry stored;
+  stored.terms = stopped.lines.at(2).lot;
+  CHECK_FALSE(plan(file, "GBP", {stored}).can_be_imported());
+  stored.view.state = sale::State::withdrawn;
+  CHECK(plan(file, "GBP", {stored}).can_be_imported());
+  file.skip_bad = true;
+  CHECK(imported(file).at(2) == "bad 3");
+  CHECK(plan(file).lots_to_send().size() == 3);
+}
+
+TEST_CASE("struck-through text in any row of a mixed lot stops the import") {
+  CatalogueFile file = with_rows(
+      "<row><c><v>1</v></c><c t='inlineStr'><is><t>Jug</t></is></c></row>"
+      "<row><c><v>1</v></c><c t='inlineStr'><is><r><rPr><strike/></rPr><t>Rug</t></r></is></c></row>");
+  file.join_rows = true;
+  file.default_start = 500;
+  CHECK_THAT(plan(file).lines.at(0).words.text(), Contains("line 3 has struck-through"));
 }
 
 TEST_CASE("a lot number is read as its format displays it") {
@@ -433,17 +449,33 @@ TEST_CASE("a row that is marked as withdrawn does not become a lot") {
        {"Status\n1,Jug,5,Passed\n2,Rug,5,Withdrawn", "Status\n1,Jug,5,\n2,Rug,5,Cancelled",
         "Withdrawn\n1,Jug,5,N\n2,Rug,5,Y", "X\n1,Jug,5,Withdrawn from circulation\n2,Rug,5,Lot withdrawn by the seller",
         "X\n1,Jug,5,\nWithdrawn lots,,,\n2,Rug,5,", "X\n1,Jug,5,\nWithdrawn: lot 2,,,\n2,Rug,5,",
-        "X\n1,Jug,5,\nWithdrawn: lots 1a-9,,,\n2,Rug,5,"})
+        "X\n1,Jug,5,\nWithdrawn: lots 1a-9,,,\n2,Rug,5,", "X\n1,Jug,5,\n2,WITHDRAWN - Rug,5,"})
     CHECK(lines_of(plan({std::string("Lot,Title,Start,") + rest})) == Texts{"1 Jug start=500", "bad 2"});
   for (const char* rest : {"Versand\n1,Jug,5,entfällt", "History\n1,Sign,5,Withdrawn by the railway",
                            "X\n1,Jug,5,\nWithdrawn: lot 2,,,\n3,Rug,5,"})
     CHECK(plan({std::string("Lot,Title,Start,") + rest}).can_be_imported());
   CatalogueFile file{"Lot,Title,Start,Status\n1,Jug,5,Withdrawn"};
-  sale::LotEntry stored;
-  stored.terms = plan(file).lines.at(0).lot;
-  CHECK_THAT(plan(file, "GBP", {stored}).remarks.back().text(), Contains("withdraws no lot"));
   file.choices.push_back({"Status"});
   CHECK(plan(file).can_be_imported());
+}
+
+TEST_CASE("a stored lot that is newly marked as withdrawn stops the import, unless the sale has withdrawn it") {
+  const std::string header = "Lot,Title,Start,Status\n";
+  for (const char* row : {"1,Jug,5,Withdrawn", "1,Withdrawn,5,", "1,Jug,-5,Withdrawn"}) {
+    CAPTURE(row);
+    sale::LotEntry stored;
+    stored.terms = plan({header + "1,Jug,5,"}).lines.at(0).lot;
+    CatalogueFile file{header + row};
+    file.replace = true;
+    CHECK_FALSE(plan(file, "GBP", {stored}).can_be_imported());
+    stored.view.state = sale::State::withdrawn;
+    file.replace = false;
+    CHECK(plan(file, "GBP", {stored}).can_be_imported());
+  }
+  const CatalogueFile painting{header + "1,Withdrawn (a portrait),5,"};
+  sale::LotEntry typed;
+  typed.terms = plan(painting).lines.at(0).lot;
+  CHECK(plan(painting, "GBP", {typed}).can_be_imported());
 }
 
 }  // namespace
