@@ -96,6 +96,7 @@ user = "{USER}"
 password = "{SMTP_PASSWORD}"
 options = ["--smtp-ca", "{inbox.certificate}"]
 [payment]
+provider = "stripe-test"
 stripe-key = "{KEY}"
 webhook-secret = "{SECRET}"
 options = ["--stripe-api", "{stripe.url}", "--poll", "1h"]
@@ -119,11 +120,12 @@ keep = 2
         checkout = until("the checkout opens", lambda: stripe.do("state")["sessions"])[0]["url"]
 
         north.ask(f"cluster invite {north.folder}")
-        south.start(f"--join {self.directory}/house.invite --set payment.stripe-key= --set payment.webhook-secret=")
+        south.start(f"--join {self.directory}/house.invite --set payment.stripe-key= --set payment.webhook-secret= "
+                    "--set payment.provider=")
         north.refuses("cluster move-payment south", 3, "south uses none")
         north.refuses("cluster move-payment east", 4, "no node is named east")
         south.stop()
-        south.start(f"--set payment.stripe-key={KEY} --set payment.webhook-secret={SECRET}")
+        south.start(f"--set payment.stripe-key={KEY} --set payment.webhook-secret={SECRET} --set payment.provider=stripe-test")
         self.assertEqual(north.ask("cluster move-payment south")["node"], "south")
         self.assertNotIn("gavel-payment", north.children())
         until("an unsigned webhook reaches the service", lambda: north.http("/stripe/webhook", {})[0] == 400)

@@ -27,7 +27,7 @@ class Stripe:
         test.assertRegex(self.url, r"^http://127\.0\.0\.1:\d+$", "the mock did not start; run: npm ci --prefix tests/web")
         (directory / "stripe.key").write_text(KEY + "\n")
         (directory / "webhook.secret").write_text(f"whsec_former\r\n{SECRET}\r\n")
-        self.options = ["--provider", "stripe", "--stripe-api", self.url, "--stripe-key", str(directory / "stripe.key"),
+        self.options = ["--provider", "stripe-test", "--stripe-api", self.url, "--stripe-key", str(directory / "stripe.key"),
                         "--http", "127.0.0.1", "--site-url", "https://auctions.example/",
                         "--stripe-webhook-secret", str(directory / "webhook.secret"), *options]
         self.service = PatientPayment(directory)

@@ -273,6 +273,8 @@ class Adapter(unittest.TestCase):
             status, said = refusal(*options)
             self.assertIn(message, said)
             self.assertEqual(status, code)
+        status, said = refusal("--provider", "stripe", *self.stripe.options[2:])
+        self.assertEqual((status, "choose the provider stripe-test" in said, "sk_test_wrong" in said), (1, True, False))
         key.write_text("pk_test_public")
         status, said = refusal(*self.stripe.options)
         self.assertEqual((status, "starts with sk_" in said, "pk_test_public" in said), (1, True, False))

@@ -21,7 +21,8 @@ PACKAGES = ("gavel", "gavel-node")
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
 PLAINTEXT = "GAVEL_ALLOW_PLAINTEXT=1"
 SITE = "--site http://127.0.0.1:7480"
-EXIT_USAGE = 2
+STRIPE = "--site-url https://bid.example --stripe-key"
+EXIT_FILE, EXIT_USAGE = 1, 2
 
 # Each case has a service, its settings, a variable, and the words of the refusal, which are empty if it starts.
 # The settings are a TOML file for the node and for serve, and options for the others.
@@ -49,6 +50,10 @@ CASES = (
     ("payment", "--provider none", "GAVEL_PAYMENT_LISTEN=0.0.0.0:7430", "GAVEL_PAYMENT_KEY"),
     ("payment", "--provider none --listen 0.0.0.0:7430 --key pay.key", "", ""),
     ("payment", "--checkout --http 0.0.0.0:7431", "", "plain HTTP"),
+    ("payment", f"--provider stripe {STRIPE} live.stripe", "", ""),
+    ("payment", f"--provider stripe {STRIPE} test.stripe", "", "needs the provider stripe-test"),
+    ("payment", f"{STRIPE} test.stripe", "GAVEL_PAYMENT_PROVIDER=stripe-test", ""),
+    ("payment", f"--provider=stripe-test {STRIPE} live.stripe", "", "stripe-test needs a test key"),
     ("mail", SITE, "", "--folder"),
     ("mail", f"{SITE} --folder mail", "", ""),
     ("mail", f"{SITE} --from bids@example.org", "GAVEL_MAIL_SMTP=smtp://127.0.0.1:587", ""),
@@ -56,6 +61,10 @@ CASES = (
     ("serve", '[site]\nlisten = "0.0.0.0:7480"\nurl = "http://127.0.0.1:7480"', "", "without TLS"),
     ("serve", '[site]\nlisten = "0.0.0.0:7480"\nurl = "http://127.0.0.1:7480"', PLAINTEXT, ""),
     ("serve", '[site]\nlisten = "0.0.0.0:7480"\nurl = "https://bid.example"\noptions = [\n"--proxy",\n"127.0.0.1"]', "", ""),
+    ("serve", '[payment]\nstripe-key = "sk_live_1"', "", ""),
+    ("serve", '[payment]\nstripe-key = "sk_test_1"', "", "needs the provider stripe-test"),
+    ("serve", '[payment]\nstripe-key = "sk_test_1"\nprovider = "stripe-test"', "", ""),
+    ("serve", '[payment]\nstripe-key = "sk_live_1"\nprovider = "stripe-test"', "", "stripe-test needs a test key"),
 )
 
 
@@ -117,6 +126,8 @@ class Upgrade(unittest.TestCase):
     def test_an_upgrade_stops_exactly_if_the_new_program_would_not_start(self) -> None:
         self.folder.chmod(0o755)  # As root, gavel serve checks that its other users can reach the house.
         self.run_program(["gavel", "cluster", "keygen", "cluster.key", "--payment", "pay.key"]).check_returncode()
+        for mode in ("live", "test"):
+            shutil.copy(self.write(f"{mode}.stripe", f"rk_{mode}_1\n"), self.folder)
         for service, settings, variable, words in CASES:
             with self.subTest(service=service, settings=settings, variable=variable):
                 shutil.rmtree(self.root / "etc", ignore_errors=True)
@@ -129,7 +140,10 @@ class Upgrade(unittest.TestCase):
                 self.assertEqual(upgrade.returncode != 0, bool(words))
                 self.assertIn(words, upgrade.stderr)
                 checked = self.run_program(command, variable)
-                if service == "serve":  # Its check only warns, because a shell lacks the service's environment.
+                if "stripe-test" in words:
+                    self.assertEqual(checked.returncode, EXIT_USAGE if service == "serve" else EXIT_FILE, checked.stderr)
+                    self.assertIn("provider stripe-test", checked.stderr)
+                elif service == "serve":  # Its check only warns, because a shell lacks the service's environment.
                     self.assertEqual((checked.returncode, PLAINTEXT in checked.stderr), (0, bool(words)), checked.stderr)
                 else:
                     self.assertEqual(checked.returncode, EXIT_USAGE if words else 0, checked.stderr)

@@ -19,7 +19,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   house.payment.kill('SIGKILL');
   await once(house.payment, 'close');
   writeFileSync(`${house.directory}/stripe.key`, 'sk_test_mock\n');
-  house.start('gavel-payment', '--data-dir', 'stripe', '--listen', house.paymentAddress, ...house.key('pay.key'), '--provider', 'stripe',
+  house.start('gavel-payment', '--data-dir', 'stripe', '--listen', house.paymentAddress, ...house.key('pay.key'), '--provider', 'stripe-test',
     '--stripe-api', stripeUrl, '--stripe-key', 'stripe.key', '--site-url', url, '--poll', '200ms');
 
   const nextMail = await mailboxFor(house, url);

@@ -48,7 +48,7 @@ Result<void> write_card(const std::string& directory, const Service& service) {
 Result<void> check_key_files(const Settings& settings) {
   if (!settings.key.empty())
     if (const auto key = payment_key(settings.key); !key) return fail(key.error().message);
-  if (settings.provider == "stripe")
+  if (is_stripe_provider(settings.provider))
     if (const auto secrets = stripe::read_secrets(settings); !secrets) return fail(secrets.error().message);
   return {};
 }

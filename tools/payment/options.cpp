@@ -110,14 +110,14 @@ void add_time(args::Command& app, const std::string& name, Duration& time, const
 }
 
 void add_provider(args::Command& app, Settings& settings) {
-  app.add_option(
-         "--provider", settings.provider,
-         "Take payments through this provider: stripe or simulator. With none, decline every payment (required)")
+  app.add_option("--provider", settings.provider,
+                 "Take payments through this provider: stripe, stripe-test (for a test key) or simulator. With none, "
+                 "decline every payment (required)")
       ->envname("GAVEL_PAYMENT_PROVIDER")
       ->check([](const std::string& name) -> std::string {
-        return name == "simulator" || name == "stripe" || name == "none"
+        return name == "simulator" || is_stripe_provider(name) || name == "none"
                    ? ""
-                   : "unknown provider; use simulator or stripe, or none";
+                   : "unknown provider; use stripe, stripe-test, simulator or none";
       })
       ->type_name("NAME");
   app.add_flag("--checkout", settings.checkout, "Make the simulator send buyers to a checkout page of its own");
@@ -151,7 +151,8 @@ bool has_simulator_option(const args::Command& app) {
 /// Why the options do not fit together, or an empty string.
 std::string conflict_in(const Settings& settings) {
   const bool means_stripe = !settings.stripe_key.empty() || !settings.webhook_secret.empty();
-  if (means_stripe && settings.provider != "stripe") return "the --stripe options require --provider stripe";
+  if (means_stripe && !is_stripe_provider(settings.provider))
+    return "the --stripe options require --provider stripe or stripe-test";
   if (settings.provider.empty())
     return "--provider is required. Use stripe to take card payments, none to decline them, or simulator to mark "
            "invoices as paid without money";
@@ -159,9 +160,10 @@ std::string conflict_in(const Settings& settings) {
     return "--checkout-time and --poll must be more than 0";
   if (settings.provider == "none" && (settings.checkout || settings.allow_faults))
     return "--checkout and --allow-faults require the simulator";
-  if (settings.provider != "stripe") return {};
-  if (settings.stripe_key.empty()) return "--provider stripe requires --stripe-key";
-  if (settings.site_url.empty()) return "--provider stripe requires --site-url, the address to which buyers return";
+  if (!is_stripe_provider(settings.provider)) return {};
+  if (settings.stripe_key.empty()) return "--provider " + settings.provider + " requires --stripe-key";
+  if (settings.site_url.empty())
+    return "--provider " + settings.provider + " requires --site-url, the address to which buyers return";
   if (settings.checkout_time < 30min) return "Stripe requires a --checkout-time of at least 30m";
   if (settings.allow_faults || settings.faults.outage != Outage::none || settings.faults.delay > Duration{})
     return "only the simulator can inject faults; remove --allow-faults, --outage and --delay";

@@ -48,7 +48,7 @@ Result<std::unique_ptr<Service>> Service::open(const Settings& settings) {
     method.objection = [](Money /*amount*/) { return "this auction house takes no card payments"; };
   }
   std::optional<stripe::Secrets> secrets;
-  if (settings.provider == "stripe") {
+  if (is_stripe_provider(settings.provider)) {
     auto read = stripe::read_secrets(settings);
     if (!read) return tl::unexpected<Error>(read.error());
     method = stripe::method_for(secrets.emplace(*std::move(read)));

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "common/keys/stripe_key.hpp"
 #include "common/wire/payment.hpp"
 #include "tools/payment/chances.hpp"
 
@@ -19,7 +20,7 @@ struct Settings {
   bool allow_faults = false;  ///< Any client that can connect may inject faults.
   bool verbose = false;       ///< Logs each response.
 
-  std::string provider;   ///< "simulator", "stripe" or "none".
+  std::string provider;   ///< "simulator", "stripe", "stripe-test" or "none".
   bool checkout = false;  ///< The simulator sends buyers to a page of its own.
   Duration checkout_time = std::chrono::minutes(30);
   std::string http = "127.0.0.1:7431";  ///< For that page, or for Stripe's webhooks.

@@ -11,6 +11,7 @@
 #include "common/base/duration_text.hpp"
 #include "common/base/nearest.hpp"
 #include "common/base/numbers.hpp"
+#include "common/keys/stripe_key.hpp"
 #include "common/unicode/decoding.hpp"
 #include "common/wire/file_setting.hpp"
 
@@ -60,7 +61,8 @@ constexpr auto kSettings = std::to_array<Setting>({
      "Take card payments through Stripe. Send its webhooks to /stripe/webhook on your site.", "sk_live_..."},
     {"payment.webhook-secret", Type::text, "", "whsec_..."},
     {"payment.provider", Type::text,
-     "Without Stripe, the default is \"none\". For tests, \"simulator\" marks invoices as paid without moving money.",
+     "The default is \"stripe\" with a key, and \"none\" without one. For trials, \"stripe-test\" with a test key and "
+     "\"simulator\" mark invoices as paid without moving money.",
      "simulator"},
     {"payment.options", Type::list, "More options for gavel-payment.", "--checkout-time 1h"},
     {"files.store", Type::text,
@@ -408,8 +410,12 @@ void Config::validate(const std::string& section) const {
           "payment.stripe-key must start with sk_ or rk_");
   require(!has("payment.webhook-secret") || self["payment.webhook-secret"].starts_with("whsec_"),
           "payment.webhook-secret must start with whsec_");
-  require(provider.empty() || (key.empty() ? provider == "simulator" || provider == "none" : provider == "stripe"),
-          R"(payment.provider must be "stripe" with payment.stripe-key, and "simulator" or "none" without it)");
+  require(
+      provider.empty() || (key.empty() ? provider == "simulator" || provider == "none" : is_stripe_provider(provider)),
+      R"(payment.provider must be "stripe" or "stripe-test" with payment.stripe-key, and "simulator" or "none" )"
+      "without it");
+  if (const auto fits = check_stripe_mode(provider, key); !fits)
+    fail_with(Exit::usage, "payment.stripe-key does not match payment.provider: " + fits.error().message);
 }
 
 void Config::validate() const {
@@ -470,7 +476,7 @@ std::string Config::site_url() const {
 std::string Config::payment_mode() const {
   if (!failure_of([this] { validate("payment"); }).empty()) return "none";
   if (has("payment.stripe-key"))
-    return (*this)["payment.stripe-key"].find("_test_") == 2 ? "stripe-test" : "stripe-live";
+    return is_stripe_test_key((*this)["payment.stripe-key"]) ? "stripe-test" : "stripe-live";
   if (has("payment.provider")) return (*this)["payment.provider"];
   for (const char* option : {"--approve", "--checkout", "--allow-faults"})
     if (has_option("payment.options", option)) return "simulator";

@@ -234,10 +234,8 @@ Program payment_program(const House& house) {
   payment.add({"--data-dir", journal_file(live_journals(house), mode == "none" ? "simulator" : mode).parent_path()});
   payment.add({"--key", house.run() / "payment.key", "--listen", bus::to_text(config.address(Port::payment))});
   payment.add({"--http", bus::to_text(config.address(Port::payment_http)), "--site-url", config.site_url()});
-  if (mode.starts_with("stripe"))
-    payment.add({"--provider", "stripe", "--stripe-key", house.run() / "stripe.key"});
-  else
-    payment.add({"--provider", mode});
+  payment.add({"--provider", mode == "stripe-live" ? "stripe" : mode});
+  if (mode.starts_with("stripe")) payment.add({"--stripe-key", house.run() / "stripe.key"});
   if (mode == "simulator" && !config.has_option("payment.options", "--approve")) payment.add({"--approve", "100"});
   if (config.has("payment.webhook-secret")) payment.add({"--stripe-webhook-secret", house.run() / "webhook.secret"});
   payment.add(config.list("payment.options"));

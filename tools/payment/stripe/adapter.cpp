@@ -79,6 +79,7 @@ Result<Secrets> read_secrets(const Settings& settings) {
   const auto keys = read_words("--stripe-key", settings.stripe_key, {"sk_", "rk_"});
   if (!keys) return tl::unexpected<Error>(keys.error());
   if (keys->size() > 1) return fail("--stripe-key " + settings.stripe_key + ": the file must contain only one key");
+  if (const auto fits = check_stripe_mode(settings.provider, keys->front()); !fits) return fail(fits.error());
   if (settings.webhook_secret.empty()) return Secrets{keys->front(), {}};
   const auto webhook = read_words("--stripe-webhook-secret", settings.webhook_secret, {"whsec_"});
   if (!webhook) return tl::unexpected<Error>(webhook.error());
@@ -86,7 +87,7 @@ Result<Secrets> read_secrets(const Settings& settings) {
 }
 
 Method method_for(const Secrets& secrets) {
-  Method method{{"stripe", secrets.key.substr(2).starts_with("_test_"), true}, true};
+  Method method{{"stripe", is_stripe_test_key(secrets.key), true}, true};
   method.objection = [](Money amount) {
     const auto converted = to_stripe(amount);
     return converted ? std::string() : converted.error().message;
