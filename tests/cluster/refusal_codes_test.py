@@ -14,6 +14,7 @@ REFUSALS = [
     ("office", "sale resume gala --reason test", REJECTED, "sale_not_paused", "not paused"),
     ("office", "lot resume gala/2 --reason test", REJECTED, "lot_not_paused", "not paused"),
     ("ann", "bid gala/2 --max 200", REJECTED, "maximum_not_raised", "only be raised"),
+    ("ann", "bid gala/3 --max 200", REJECTED, "maximum_not_allowed", "Bid the exact amount"),
     ("ann", "bid gala/1 200", REJECTED, "closed", "closed"),
     ("ann", "auction history gala/9", NOT_FOUND, "unknown_lot", "no lot"),
     ("ann", "sale pause gala --reason test", NOT_AUTHORISED, "staff_required", "admin"),
@@ -35,7 +36,8 @@ class RefusalCodes(CliTest):
             self.errors_of("office", f"account add {name} --role {role}")
             self.errors_of(name, f"login {name}")
         for line in ("cluster settings --accounts required", "sale add gala Gala", "lot add gala/1 --title Basket --start 100",
-                     "lot add gala/2 --title Vase --start 100", "sale start gala --duration 1h"):
+                     "lot add gala/2 --title Vase --start 100", "lot add gala/3 --title Letter --start 100 --kind sealed",
+                     "sale start gala --duration 1h"):
             self.errors_of("office", line)
         for line in ("sale register gala --accept", "bid gala/1 100", "bid gala/2 --max 300"):
             self.errors_of("ann", line)
@@ -55,6 +57,8 @@ class RefusalCodes(CliTest):
             self.assertEqual((reply["verdict"], reply["code"]), ("refused", code))
         reply = ann.command("sales/gala", "lots/2/bids", amount={"minor": 20000, "currency": "EUR"}, maximum=True)
         self.assertEqual((reply["verdict"], reply["code"]), ("too_low", "maximum_not_raised"))
+        reply = ann.command("sales/gala", "lots/3/bids", amount={"minor": 20000, "currency": "EUR"}, maximum=True)
+        self.assertEqual((reply["verdict"], reply["code"]), ("refused", "maximum_not_allowed"))
 
         program = released.programs(self.directory / "released", released.FORMAT_3) / "gavel"
         for who, line, exit_code, _, words in REFUSALS:

@@ -69,7 +69,12 @@ class RandomSale {
   }
 
   Bid any_bid(const std::string& lot, const std::string& bidder) {
-    return {.lot = lot, .bidder = bidder, .amount = {any_amount(), {}}, .maximum = below(4) != 0, .meant = true};
+    const bool is_exact = kLotKinds.at(std::stoul(lot) - 1) == Kind::sealed;
+    return {.lot = lot,
+            .bidder = bidder,
+            .amount = {any_amount(), {}},
+            .maximum = below(4) != 0 && !is_exact,
+            .meant = true};
   }
 
   void bid_before_merge() {

@@ -171,6 +171,7 @@ class World {
     if (lot.state == State::paused) return Verdict::paused;
     if (lot.state == State::planned && !(is_english && bid.maximum)) return Verdict::not_open;
     if (lot.state == State::open && paused_ != WallTime{}) return Verdict::paused;
+    if (lot.terms.kind == Kind::sealed && bid.maximum) return Verdict::refused;
     if (bid.bidder == "sam") return Verdict::own_item;
     if (bid.amount.minor > kMaxAmount) return Verdict::limit_exceeded;
     if (lot.state == State::planned && bid.amount.minor <= left_on_paper(lot, bidder)) return Verdict::too_low;

@@ -98,7 +98,8 @@ void bid_in_sale(const Settings& settings, const BiddersOptions& options, std::s
     const auto lot = lots.begin() + random.between(0, std::ssize(lots) - 1);
     const Currency currency = lot->view.price.currency;
     const sale::Amount more = random.between(0, lot->view.enough / currency.scale() / 2 + 1) * currency.scale();
-    const sale::Bid bid{lot->terms.number, settings.as, {lot->view.enough + more, currency}, random.chance(0.3)};
+    const bool maximum = random.chance(0.3) && lot->terms.kind != sale::Kind::sealed;
+    const sale::Bid bid{lot->terms.number, settings.as, {lot->view.enough + more, currency}, maximum};
     const TimePoint sent = bus::steady_now();
     const auto reply = remote.call(bid);
     const std::string verdict(reply ? words_for(reply->verdict) : client::print(remote.outcome().kind));

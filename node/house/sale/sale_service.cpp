@@ -77,6 +77,12 @@ Judged judge(const SaleBook& book, const Lot& lot, const Participant& person, co
              Level level) {
   const auto money = [&](Amount amount) { return format({amount, book.terms().limit.currency}); };
   if (const Verdict verdict = check_state(book, lot, bid); verdict != Verdict::accepted) return {verdict, {}};
+  // Dutch and second-price lots accept a maximum bid, because there the amount does not set the price.
+  if (bid.maximum && lot.terms().kind == Kind::sealed && has(level, Feature::sealed_maximums))
+    return {Verdict::refused,
+            "this sealed lot accepts no maximum bid, because the winner pays their whole bid. Bid the exact amount "
+            "that you want to pay",
+            "maximum_not_allowed"_code};
   if (bid.bidder.empty() && (!lot.record().live || bid.maximum))
     return {Verdict::not_registered,
             worded(released::kFloorBidNotLive,

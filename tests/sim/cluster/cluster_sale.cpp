@@ -49,6 +49,7 @@ ClusterSale::ClusterSale(ClusterWorld& world, ClusterCalls& calls)
   for (const bool last : {false, true}) {
     sale::Import part{1, last ? 1U : 0U, {}, last, 0, {}};
     for (int number = last ? 2 : 1; number <= kLotsOfSale; number += 2) part.lots.push_back(drawn_lot(number, random_));
+    for (const sale::LotTerms& lot : part.lots) kinds_[lot.number] = lot.kind;
     steps_.emplace_back(part);
   }
   for (int i = 1; i <= kBiddersOfSale; ++i) steps_.emplace_back(sale::Enrol{sale_bidder(i)});
@@ -112,7 +113,7 @@ void ClusterSale::bid(ClusterClient& client) {
   const sale::Bid bid{lot,
                       sale_bidder(random_.between(1, kBiddersOfSale)),
                       {enough + 100 * random_.between(-1, 4), {}},
-                      random_.chance(0.4)};
+                      random_.chance(0.4) && kinds_.at(lot) != sale::Kind::sealed};
   send(client, bid, [this, bid](const client::Outcome& outcome) {
     const auto reply = std::get<sale::BidReply>(reply_in<sale::Reply>(outcome));
     if (!reply.lot) throw Violation(Invariant::durability, "lot " + bid.lot + " was imported, and is not there");

@@ -52,6 +52,7 @@ class ClusterSale {
   int left_ = 300;
   int under_way_ = 0;
   bool closes_ = false;
+  std::map<std::string, sale::Kind> kinds_;
   std::map<std::string, sale::Amount> enough_;
   std::vector<AnsweredBid> answered_;
   /// The payments less the refunds that were accepted. Empty once the outcome of one is unknown.

@@ -125,6 +125,7 @@ std::string why_refused(const OpenedSale& opened, const sale::Bid& bid, const sa
     why += ". To register, run: gavel sale register " + opened.id() +
            (bid.via == sale::Via::online ? "" : " --bidder NAME");
   if (reply.verdict == Verdict::far_above) why += "; to bid " + format(bid.amount) + " anyway, add --yes";
+  if (reply.code == "maximum_not_allowed"_code) why += ", without --max";
   if (reply.verdict == Verdict::own_item) why = "a seller cannot bid for their own lot";
   if (reply.verdict == Verdict::paused) why = "try again after an admin has resumed bidding";
   if (reply.verdict == Verdict::not_open)

@@ -163,6 +163,9 @@ const meanings = {
   lot_number_invalid: phrase('That is not a valid lot number. Use one such as 12 or 12A.'),
   lot_number_repeated: phrase('A lot number occurs twice. Give each lot its own number.'),
   lot_on_desk: phrase('A lot is still open at the clerk’s desk. Sell or pass it first.'),
+  maximum_not_allowed: phrase(
+    'This sealed lot accepts no maximum bid. Reload the page, and bid the exact amount that you want to pay.',
+  ),
   maximum_not_raised: phrase('A maximum bid can only be raised. Enter a higher amount.'),
   not_offered: phrase('This lot is no longer on offer. Reload the page.'),
   not_open: phrase('The lot is not open. Reload the page, and check its status.'),

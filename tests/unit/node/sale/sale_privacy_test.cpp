@@ -82,7 +82,7 @@ TEST_CASE("nothing public depends on the secrets of a lot that was not sold") {
   check_that_nothing_depends_on([&](Saleroom& room, Amount more) {
     room.put_up(lot_with_reserve(kind, 9000 + more));
     room.bid("1", "bob", 200);
-    room.maximum("1", "ann", 4000 + more);
+    room.bid("1", "ann", 4000 + more, kind != Kind::sealed);
     if (kind != Kind::english) room.bid("1", "cleo", 3000 + more);
     room.pass(1h);
     if (ending == 1) room.done(Intervene{"1", Action::withdraw, {}, "not genuine"});

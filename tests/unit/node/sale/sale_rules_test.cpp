@@ -171,6 +171,33 @@ TEST_CASE("sealed bids show to nobody before the end, and each bidder's last one
   CHECK(room.lead("1") == Lead{"ann", lot.kind == Kind::sealed ? 400 : 150});
 }
 
+TEST_CASE("an open lot refuses a maximum bid only if the bidder would pay all of it") {
+  Saleroom room;
+  auto lot = lot_from("1", 100);
+  lot.kind = GENERATE(Kind::english, Kind::dutch, Kind::sealed, Kind::vickrey);
+  if (lot.kind == Kind::dutch) {
+    lot.floor = lot.fall = euros(10).minor;
+    lot.every = minutes(1);
+  }
+  room.put_up(lot);
+  const BidReply reply = room.maximum("1", "ann", 400);
+  CHECK(reply.code == (lot.kind == Kind::sealed ? "maximum_not_allowed" : ""));
+  if (lot.kind == Kind::sealed) CHECK(room.bid("1", "bob", 100).verdict == Verdict::accepted);
+  room.pass(minutes(20));
+  CHECK(room.lead("1") == Lead{lot.kind == Kind::sealed ? "bob" : "ann", 100});
+}
+
+TEST_CASE("below level 11, a maximum bid on a sealed lot replays as an exact bid") {
+  Saleroom room;
+  room.level = level_of(Feature::sealed_maximums) - 1;
+  auto lot = lot_from("1", 100);
+  lot.kind = Kind::sealed;
+  room.put_up(lot);
+  CHECK(room.maximum("1", "ann", 400).verdict == Verdict::accepted);
+  room.pass(minutes(20));
+  CHECK(room.lead("1") == Lead{"ann", 400});
+}
+
 TEST_CASE("a limit covers the lots won and the full maxima of those led") {
   Saleroom room;
   room.done(PutLot{lot_from("1", 100), {}});
