@@ -1,6 +1,7 @@
 """Default and standing terms, bank accounts, drafts and rescheduling, from the CLI."""
 
 import shlex
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import mail_test
@@ -22,6 +23,22 @@ class Preparation(mail_test.MailTest):
 
     def warnings(self, line: str) -> str:
         return self.run_as("office", line).stderr
+
+    def test_simultaneous_edits(self) -> None:
+        """of simultaneous commands, only one adds a number, and no other addition or correction is refused or lost"""
+        def exit_codes(lines: list[str]) -> list[int]:
+            with ThreadPoolExecutor(len(lines)) as pool:
+                return [done.returncode for done in pool.map(lambda line: self.run_as("office", line, None), lines)]
+
+        self.office("sale add winter Winter")
+        codes = exit_codes([f"lot add winter/1 --title Clock{i} --start 10" for i in range(8)])
+        self.assertEqual(sorted(codes), [0] + [REJECTED] * 7)
+        corrections = [f"lot correct winter/1 {option}" for option in ("--start 20", "--maker Breguet", "--category Clocks")]
+        self.assertEqual(exit_codes([f"lot add winter/{i} --title Jug --start 10" for i in range(2, 14)] + corrections), [0] * 15)
+        self.assertEqual(len(self.office("lot list winter")), 13)
+        shown = str(self.office("lot show winter/1"))
+        for value in (f"Clock{codes.index(0)}", "20.00", "Breguet", "Clocks"):
+            self.assertIn(value, shown)
 
     def test_from_stock_to_settlement(self) -> None:
         """lots go from stock to a sale, bidders and consignors get e-mail about changes, and a standing commission survives a merge"""

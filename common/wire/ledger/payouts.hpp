@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -165,7 +166,9 @@ struct SetPayerAddress {
   static constexpr std::uint64_t kKind = 7175;
   static constexpr Level kSince = kChecksLevel;
   PayerAddress address = {};
-  GAVEL_FIELDS(address);
+  std::optional<PayerAddress> seen = {};  ///< If set, the command fails unless this is still the address.
+  GAVEL_FIELDS(address, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_sepa_address) ? 2 : 1; }
 };
 
 using Command = std::variant<SetHouseAccount, CreatePayoutRun, ConfirmPayoutRun, CancelPayoutRun, ReturnPayout,

@@ -80,6 +80,9 @@ class PayoutBook::Runs {
 
   Result<payouts::PayerAddressNow> on(const Context& /*context*/, const payouts::SetPayerAddress& set) {
     const payouts::PayerAddress& next = set.address;
+    if (set.seen && address_of(0) != *set.seen && address_of(0) != next)
+      return fail("edit_conflict"_code,
+                  "another user has just changed the address for SEPA files. Check it, and try again");
     if (next != payouts::PayerAddress{}) {
       if (!is_user_text(next.street, 1, 70) || !is_user_text(next.postcode, 0, 16) || !is_user_text(next.town, 1, 35))
         return fail(

@@ -250,7 +250,9 @@ void edit_payer_address(Context& context, const TypedWords& typed) {
   if (typed.has("--postcode")) address.postcode = typed["--postcode"];
   if (typed.has("--town")) address.town = typed["--town"];
   if (typed.has("--country")) address.country = compact_bank_code(typed["--country"]);
-  if (address != before) need(context.cluster().call(payouts::SetPayerAddress{address}));
+  payouts::SetPayerAddress set{.address = address};
+  if (has(need(context.cluster().level()), Feature::checked_sepa_address)) set.seen = before;
+  if (address != before) need(context.cluster().call(set));
   context.output().record(SaleRow()
                               .text("street", address.street)
                               .text("postcode", address.postcode)

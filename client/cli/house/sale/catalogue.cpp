@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <map>
 #include <set>
+#include <thread>
 
 #include "client/cli/house/sale/command.hpp"
 #include "client/cli/house/sale/import_preview.hpp"
@@ -14,6 +15,8 @@
 #include "client/house/staff/imported_lots.hpp"
 #include "client/house/staff/imports.hpp"
 #include "client/house/staff/seller_links.hpp"
+#include "common/base/random.hpp"
+#include "common/bus/clock.hpp"
 #include "common/house/sale/picture_type.hpp"
 #include "common/house/sale/terms.hpp"
 
@@ -201,47 +204,85 @@ std::optional<sale::SetPhotos> picture_as_photo(Context& context, const TypedWor
   fail_with(is_corrupt ? Exit::rejected : Exit::usage, "--picture: " + harmless(photo.error().message));
 }
 
-void put_lot(Context& context, const TypedWords& typed, bool adds) {
-  const LotAddress address = lot_named(typed["LOT"]);
-  auto opened = open_sale(context, address.sale);
-  const auto known = opened.sale.call(sale::AskCatalogue{address.lot, true});
-  if (adds && known)
-    fail_with(Exit::rejected, "lot " + typed["LOT"] + " already exists; to change it, use gavel lot correct");
-  sale::LotTerms lot;
-  lot.number = address.lot;
-  lot.start_price.currency = opened.currency();
-  if (!adds || known.error().kind != ErrorKind::not_found) lot = need(known).lots.at(0).terms;
-  office::Reading reading{opened.currency()};
-  const bool had_picture = !lot.picture.empty();
-  auto photos = picture_as_photo(context, typed, lot.number);
+/// Applies the typed options to the lot. Returns false if there are none.
+bool read_lot_options(const TypedWords& typed, bool has_photo, sale::LotTerms& lot, office::Reading& reading) {
   bool any = false;
   for (const auto& field : office::lot_fields()) {
     const std::string option = option_for(field);
     if (field.help.empty() || !typed.has(option)) continue;
-    const bool clears = typed[option] == "none" || (photos && option == "--picture");
+    const bool clears = typed[option] == "none" || (has_photo && option == "--picture");
     typed_right(option, office::read_field(field, {clears ? "" : typed[option]}, lot, reading));
     any = true;
   }
-  for (const auto& warning : reading.warnings) std::cerr << "gavel: " << harmless(warning.text()) << '\n';
-  if (adds) typed_right({}, office::complete_new(lot, typed.has("--start")));
-  if (!any) fail_with(Exit::usage, "no change was given; for the options, see gavel lot correct --help");
-  if (!adds && !typed.has("--reason") && (known->lots[0].has_bids || known->lots[0].view.state != sale::State::planned))
-    fail_with(Exit::usage, "the lot has opened or has bids, so a change requires --reason; the reason is public");
-  typed_right({}, sale::check_lot(lot, opened.view.terms));
-  const auto now = need(opened.sale.call(sale::PutLot{lot, adds ? "" : typed["--reason"],
-                                                      adds ? std::nullopt : std::optional(opened.view.edition)}))
-                       .lot.value();
+  return any;
+}
+
+/// A lot before and after `lot add` or `lot correct`.
+struct SavedLot {
+  sale::Catalogue before = {};  ///< Has no lot if the command added it.
+  sale::LotTerms terms = {};
+  sale::LotView view = {};
+  std::optional<sale::SetPhotos> photos = {};  ///< The file of --picture, which the lot does not show yet.
+};
+
+/// The edition covers the whole catalogue, so a change to any other lot is a conflict too. Each attempt therefore reads
+/// the lot again, and applies the options to what it finds.
+SavedLot save_typed_lot(Context& context, const TypedWords& typed, OpenedSale& opened, const std::string& number,
+                        bool adds) {
+  constexpr int kMostAttempts = 100;
+  SavedLot saved;
+  for (int attempt = 1;; ++attempt) {
+    const auto known = opened.sale.call(sale::AskCatalogue{number, true});
+    if (adds && known)
+      fail_with(Exit::rejected, "lot " + typed["LOT"] + " already exists; to change it, use gavel lot correct");
+    sale::LotTerms& lot = saved.terms = {};
+    lot.number = number;
+    lot.start_price.currency = opened.currency();
+    if (!adds || known.error().kind != ErrorKind::not_found) {
+      lot = need(known).lots.at(0).terms;
+      if (attempt > 1 && known->ids != saved.before.ids)
+        fail_with(Exit::rejected,
+                  "another user has just given this number to another lot; check the catalogue, and try again",
+                  std::string("edit_conflict"_code));
+      saved.before = *known;
+    }
+    if (attempt == 1) saved.photos = picture_as_photo(context, typed, lot.number);
+    office::Reading reading{opened.currency()};
+    const bool any = read_lot_options(typed, saved.photos.has_value(), lot, reading);
+    if (attempt == 1)
+      for (const auto& warning : reading.warnings) std::cerr << "gavel: " << harmless(warning.text()) << '\n';
+    if (adds) typed_right({}, office::complete_new(lot, typed.has("--start")));
+    if (!any) fail_with(Exit::usage, "no change was given; for the options, see gavel lot correct --help");
+    if (!adds && !typed.has("--reason") &&
+        (known->lots[0].has_bids || known->lots[0].view.state != sale::State::planned))
+      fail_with(Exit::usage, "the lot has opened or has bids, so a change requires --reason; the reason is public");
+    typed_right({}, sale::check_lot(lot, opened.view.terms));
+    const auto done = opened.sale.call(sale::PutLot{lot, adds ? "" : typed["--reason"], opened.view.edition});
+    if (done || done.error().code != "edit_conflict"_code || attempt == kMostAttempts) {
+      saved.view = need(done).lot.value();
+      return saved;
+    }
+    // A random pause keeps the commands that lost from colliding again.
+    std::this_thread::sleep_for(1ms * Random(bus::random_seed()).between(0, 10 * attempt));
+    opened.view = need(opened.sale.view());
+  }
+}
+
+void put_lot(Context& context, const TypedWords& typed, bool adds) {
+  const LotAddress address = lot_named(typed["LOT"]);
+  auto opened = open_sale(context, address.sale);
+  auto [before, lot, now, photos] = save_typed_lot(context, typed, opened, address.lot, adds);
   if (typed.has("--picture")) {
     // The option replaces the picture that the lot shows first, which may be a photograph.
-    const Photos present = adds ? Photos() : known->lots[0].photos;
-    const bool drops_first = !had_picture && !present.empty();
+    const Photos present = adds ? Photos() : before.lots[0].photos;
+    const bool drops_first = !present.empty() && before.lots[0].terms.picture.empty();
     if (!photos && drops_first) photos = sale::SetPhotos{lot.number};
     if (photos) {
       Photos wanted = photos->photos;
       for (auto kept = present.begin() + (drops_first ? 1 : 0); kept != present.end(); ++kept)
         if (photos->photos.empty() || !is_same_original(kept->hash, wanted.front().hash)) wanted.push_back(*kept);
       need(save_lot_photos(opened.sale, lot.number, photo_changes(present, wanted, photos->receipts),
-                           adds ? "" : typed["--reason"], adds || known->ids.empty() ? "" : known->ids[0]));
+                           adds ? "" : typed["--reason"], before.ids.empty() ? "" : before.ids[0]));
     }
   }
   context.output().record(lot_row(opened.id(), now, lot.title).row,

@@ -123,6 +123,20 @@ TEST_CASE("a payout run of a closed day moves to the first open day, unless staf
   CHECK(wire::decode_any<payouts::Reply>(reply, 6).has_value());
 }
 
+TEST_CASE("a change of the address for SEPA files does not undo a colleague's change") {
+  DatedRoom room;
+  const auto set = [&room](const payouts::PayerAddress& address, const std::optional<payouts::PayerAddress>& seen) {
+    return room.submit<payouts::Command>(payouts::SetPayerAddress{.address = address, .seen = seen});
+  };
+  const payouts::PayerAddress first{"Kai 1", "20457", "Hamburg", "DE"};
+  const payouts::PayerAddress moved{"Kai 2", "20457", "Hamburg", "DE"};
+  const payouts::PayerAddress corrected{"Kai 1", "20459", "Hamburg", "DE"};
+  REQUIRE(set(first, std::nullopt) == "");
+  CHECK(set(moved, first) == "");
+  CHECK(set(corrected, first) == "edit_conflict");
+  CHECK(set(corrected, moved) == "");
+}
+
 TEST_CASE("an automatic entry has the date of its payment, but does not precede its documents or its money") {
   DatedRoom room(GENERATE(Level{6}, kLevel));
   const auto from_level_7 = [&room](WallTime time) { return room.level == 6 ? room.now : time; };
