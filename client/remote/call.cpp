@@ -138,6 +138,7 @@ ClusterResult<void> read_reply(const requests::Row& row, const client::Outcome& 
   if (const auto error = error_in(outcome, shows_in)) return fail(*error);
   if (auto refusal = refusal_in(row, outcome.body)) {
     refusal->code = wire::refusal_code_in(outcome.body);
+    if (refusal->code == "name_reserved"_code) refusal->kind = ErrorKind::not_allowed;
     if (refusal->code == "sale_archived"_code && row.permission.role == requests::Role::house)
       refusal->message +=
           ". To restore the sale, an operator runs gavel cluster backup SALE --to FILE, then gavel cluster restore "

@@ -21,9 +21,10 @@ bool is_filled_in(const requests::Row& row, std::string_view field) {
   if (field == "room" || field == "who") return row.group == requests::Group::room;
   if (field == "recorded_by") return true;
   if (field == "account") return row.subject.type == requests::Subject::Type::name;
-  constexpr std::array<std::string_view, 14> kFilled{
-      "by",          "by_clerk",     "copies_sale", "cover",    "cover_known",     "from_level_2", "identified",
-      "keeps_email", "keeps_emails", "logo",        "receipts", "seller_accounts", "session",      "vouched"};
+  constexpr std::array<std::string_view, 15> kFilled{"by",           "by_clerk",     "copies_sale", "cover",
+                                                     "cover_known",  "from_level_2", "identified",  "keeps_email",
+                                                     "keeps_emails", "logo",         "receipts",    "seller_accounts",
+                                                     "session",      "trust",        "vouched"};
   return std::ranges::find(kFilled, field) != kFilled.end();
 }
 

@@ -55,8 +55,16 @@ std::string name_auction_sender(const Request& request) {
   return {};
 }
 
+Ruling check_auction_name(const Request& request) {
+  if (const auto bidder = bidder_in(request.body)) return check_name(request, *bidder);
+  auto command = wire::decode_any<auction::Command>(request.body);
+  return command ? check_name(request, *std::visit([](auto& one) { return name_in(one); }, *command)) : Ruling();
+}
+
 Ruling attribute_auction_request(const Request& request) {
   if (!request.has_name()) return {};
+  if (request.claimant != nullptr)
+    if (auto denial = check_auction_name(request)) return denial;
   return forbid_if("sender_not_allowed"_code, name_auction_sender(request));
 }
 

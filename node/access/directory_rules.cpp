@@ -29,6 +29,15 @@ std::string name_seller(const Request& request, const customers::SessionNow& log
   return {};
 }
 
+/// The shop pays the account whose name looks like the seller's.
+Ruling check_seller_name(const Request& request) {
+  auto command = wire::decode_any<directory::Command>(request.body);
+  if (!command) return {};
+  if (const auto* add = std::get_if<directory::AddItem>(&*command))
+    return check_name(request, add->seller, likeness_of(add->seller));
+  return check_name(request, std::get<directory::StartAuction>(*command).starter);
+}
+
 void give_secret(const Request& request, const Bytes& secret) {
   auto command = wire::decode_any<directory::Command>(request.body);
   if (!command) return;
@@ -44,6 +53,7 @@ void give_secret(const Request& request, const Bytes& secret) {
 Ruling attribute_directory_request(const Request& request) {
   if (request.kind == directory::AddSale::kKind)
     if (const auto secret = request.node.new_secret()) give_secret(request, *secret);
+  if (request.claimant != nullptr) return check_seller_name(request);
   if (!request.has_name() || !request.log_in) return {};
   return forbid_if("sender_not_allowed"_code, name_seller(request, *request.log_in));
 }

@@ -60,10 +60,22 @@ std::string shown_name(const chat::Speaker& who, const customers::SessionNow* lo
   return name_in_sale(who, account ? &*account : nullptr, paddle_in(local, who.name, log_in != nullptr), local.terms());
 }
 
+/// A name admits its user to private rooms, and a sale's room shows it as its paddle.
+Ruling check_speaker(const Request& request, const std::string& name, const std::optional<LocalSale>& local) {
+  if (request.claimant != nullptr && local && is_reserved_in(*local, name, name == request.claimant->login.account))
+    return refuse_name(request, name);
+  return check_name(request, name);
+}
+
 template <class Family>
 Ruling name_speaker(const Request& request, const std::optional<LocalSale>& local) {
   auto message = wire::decode_any<Family>(request.body);
   if (!message) return {};
+  if (auto* who = std::visit([](auto& one) { return speaker_in(one); }, *message))
+    if (auto denial = check_speaker(request, who->name, local)) {
+      if (request.row.mode == requests::Mode::command || denial->type == Denial::Type::busy) return denial;
+      *who = {};  // Everybody may read the public rooms.
+    }
   std::string objection;
   std::visit(
       [&]<class One>(One& one) {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
+#include "common/text/text.hpp"
 #include "common/wire/kind_ranges.hpp"
 
 namespace gavel::access {
@@ -42,6 +44,23 @@ Ruling wait_for_sale() {
   return Denial{Denial::Type::busy,
                 {},
                 "this node has not received the sale's state yet. Check the sale's quorum with gavel health"};
+}
+
+Ruling check_name(const Request& request, std::string_view name, shop::Likeness likeness) {
+  if (request.claimant == nullptr || name.empty() || name == request.claimant->login.account) return {};
+  const auto [holder, doubt] = request.node.holder_of({std::string(name), std::move(likeness)});
+  if (!doubt.empty()) return Denial{Denial::Type::busy, {}, std::string(doubt)};
+  if (holder.empty() || holder == request.claimant->login.account) return {};
+  return refuse_name(request, name);
+}
+
+Ruling refuse_name(const Request& request, std::string_view name) {
+  if (const auto doubt = request.claimant->login.doubt; !doubt.empty())
+    return Denial{Denial::Type::busy, {}, std::string(doubt)};
+  return forbid_if("name_reserved"_code,
+                   "cannot use the name " + gavel::quoted(name) +
+                       ": it belongs to an account, or staff have registered it. Log in with gavel "
+                       "login, choose another name, or ask the auction house to act for you");
 }
 
 }  // namespace gavel::access

@@ -20,10 +20,27 @@ struct LocalSale {
   bool has_state = false;
   std::function<Bytes(BytesView)> query = {};
   std::function<Bytes()> terms = {};
+  Level level = kFirstLevel;
 };
 
 /// Returns 0 if the bidder is not registered.
 std::uint32_t paddle_in(const LocalSale& local, const std::string& bidder, bool logged_in);
+
+/// Whether the sale has reserved the name for an account, or for a bidder whom staff registered.
+bool is_reserved_in(const LocalSale& local, const std::string& name, bool is_own_account);
+
+/// The result of looking up an account.
+struct FoundAccount {
+  std::string_view account = {};  ///< Empty if there is none, or if `doubt` is set.
+  std::string_view doubt = {};    ///< Why this node cannot tell yet.
+};
+
+/// A client that has the public key and is not staff, where accounts are not required. It types the name that it uses.
+struct Claimant {
+  FoundAccount login = {};
+  bool cluster_reserves_names = false;  ///< Every node knows Feature::reserved_names.
+  bool names_own_account = false;       ///< Set by the rules of a sale.
+};
 
 /// What a rule can ask the node. These are functions, so that a request pays only for the facts that it needs. The
 /// target is the group that the request is sent to.
@@ -36,6 +53,8 @@ class NodeFacts {
   virtual std::optional<LocalSale> target_sale() const = 0;
   /// Returns an empty response if this node has no working replica of the accounts.
   virtual Bytes query_accounts(BytesView question) const = 0;
+  /// The account that has this name or alias. The result is valid until the next call.
+  virtual FoundAccount holder_of(const customers::AskHolder& ask) const = 0;
   /// Whether the sender's key makes them a moderator of every room.
   virtual bool sender_moderates() const = 0;
   virtual bool takes_payments() const = 0;
@@ -52,6 +71,7 @@ struct Request {
   Bytes& body;  ///< Rules may rewrite it. Most leave a malformed body for the service to refuse.
   GroupId group;
   const customers::SessionNow* log_in;  ///< Null without a login, and if the cluster ignores the login.
+  Claimant* claimant;                   ///< Null if the sender may use any name, or must use their login's.
   BytesView client_key;                 ///< Empty if the client has none.
   Level client_level;
   bool from_visitor;
@@ -84,6 +104,10 @@ inline Ruling forbid_if(RefusalCode code, std::string why) {
 }
 Ruling require_payment_service(const Request& request);
 Ruling wait_for_sale();
+/// Refuses a claimant the name of an account that they are not logged in to. It passes every other sender.
+Ruling check_name(const Request& request, std::string_view name, shop::Likeness likeness = {});
+/// Tells the request's claimant to log in, or to wait if their login cannot be checked yet.
+Ruling refuse_name(const Request& request, std::string_view name);
 
 /// The gateway calls these in order. Each may be null.
 struct ServiceRules {

@@ -78,6 +78,7 @@ access::Sender Guard::sender_of(const Client& client) const {
 
 void Guard::run(Now now, const Clients& clients, host::NodeEffects& effects) {
   knows_rules(now.at);
+  log_ins_.has_caught_up(now.at);
   if (now.at < round_at_) return;
   round_at_ = now.at + kRound;
   for (const auto& [routing_id, client] : clients.all())

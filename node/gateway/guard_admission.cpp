@@ -7,6 +7,7 @@
 #include "node/access/house/clerk_limits.hpp"
 #include "node/access/house/cross_group_rules.hpp"
 #include "node/access/house/people_rules.hpp"
+#include "node/access/house/sale_rules.hpp"
 #include "node/access/rules.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/host/node_setup.hpp"
@@ -30,6 +31,7 @@ class Guard::Admission final : public access::NodeFacts {
     if (carries_own_login()) return {};
     if (auto response = authenticate()) return response;
     if (auto response = authorize()) return response;
+    find_claimant();
     if (auto response = apply_service_rules()) return response;
     if (auto response = consult_other_groups()) return response;
     return wrap_sale_query();
@@ -97,6 +99,22 @@ class Guard::Admission final : public access::NodeFacts {
     return guard_.forbid(call_, denial.refusal, denial.message, lacks_log_in);
   }
 
+  /// The login does not replace the typed name. It only proves a claim to it, so a doubt about it makes no call wait
+  /// yet.
+  void find_claimant() {
+    const bool types_name = row_.subject.name != nullptr || row_.subject.speaker != nullptr;
+    if (!types_name || sender_.operates || sender_.needs_account || sender_.log_in ||
+        metadata().rules.accounts_required)
+      return;
+    const auto [session, doubt] =
+        client_.log_in ? guard_.log_ins_.find(now_, *client_.log_in, effects_) : LogIns::Found{};
+    if (session != nullptr && (access::is_admin(*session) || session->profile.clerk)) return;
+    const auto* cluster = guard_.replicas_.find(kDirectoryGroup);
+    claimant_ = {
+        .login = {session != nullptr ? std::string_view(session->account) : std::string_view(), doubt},
+        .cluster_reserves_names = cluster != nullptr && has(cluster->replica->level(), Feature::reserved_names)};
+  }
+
   Response apply_service_rules() {
     const access::ServiceRules& rules = access::rules_for(kind_);
     const access::Request request{.kind = kind_,
@@ -104,6 +122,7 @@ class Guard::Admission final : public access::NodeFacts {
                                   .body = call_.body,
                                   .group = call_.group,
                                   .log_in = sender_.log_in,
+                                  .claimant = claimant_ ? &*claimant_ : nullptr,
                                   .client_key = client_.key,
                                   .client_level = client_.level,
                                   .from_visitor = client_.visitor.has_value(),
@@ -149,8 +168,10 @@ class Guard::Admission final : public access::NodeFacts {
     const bool audits = asks_bids && client_.last_kind == sale::AskStory::kKind && !client_.for_visitors;
     const bool is_older = !has(client_.level, Feature::sale_day);
     const bool as_admin = access::objection_to({access::Role::house, {}}, sender_, metadata().rules).empty();
-    call_.body = wire::encode_any(
-        sale::Question(sale::Query{std::move(call_.body), client_.level, as_admin, audits && is_older, is_clerk()}));
+    sale::Query query{std::move(call_.body), client_.level, as_admin, audits && is_older, is_clerk()};
+    // Another node may answer the query, and an older one does not know this field.
+    if (claimant_ && claimant_->cluster_reserves_names) query.trust = access::trust_in(*claimant_);
+    call_.body = wire::encode_any(sale::Question(std::move(query)));
     if (!sender_.log_in || row_.subject.type != requests::Subject::Type::name) return {};
     return guard_.add_account_if_archived(now_, sender_.log_in->account, call_, effects_);
   }
@@ -194,13 +215,17 @@ class Guard::Admission final : public access::NodeFacts {
     const host::Hosted* hosted = guard_.replicas_.find(call_.group);
     if (!hosted->serves()) return access::LocalSale{};
     return access::LocalSale{true, [hosted](BytesView question) { return hosted->machine().query(question); },
-                             [hosted] { return hosted->machine().terms(); }};
+                             [hosted] { return hosted->machine().terms(); }, hosted->replica->level()};
   }
 
   Bytes query_accounts(BytesView question) const override {
     const auto listed = metadata().standing.find("shop/customers");
     const auto* hosted = listed == metadata().standing.end() ? nullptr : guard_.replicas_.find(listed->second.group);
     return hosted != nullptr && hosted->serves() ? hosted->machine().query(question) : Bytes();
+  }
+
+  access::FoundAccount holder_of(const customers::AskHolder& ask) const override {
+    return guard_.log_ins_.find_holder(now_, ask, effects_);
   }
 
   bool sender_moderates() const override { return client_.is_operator && !client_.visitor; }
@@ -226,6 +251,7 @@ class Guard::Admission final : public access::NodeFacts {
   const bool depends_on_settings_ = row_.permission.depends_on_rules() || access::depends_on_log_in(call_.body) ||
                                     (is_sale_query_ && (!client_.for_visitors || client_.visitor));
   access::Sender sender_ = guard_.sender_of(client_);
+  std::optional<access::Claimant> claimant_;
 };
 
 std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {

@@ -7,10 +7,13 @@
 #include <variant>
 
 #include "common/base/check.hpp"
+#include "common/wire/family.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::gateway {
 namespace {
+
+constexpr std::size_t kLongestName = 256;
 
 Bytes question_about(const shop::Caller& by) {
   return wire::encode_any(customers::Question(customers::AskSession{by}));
@@ -103,7 +106,61 @@ void LogIns::expect(Now now, const shop::Caller& by, host::NodeEffects& effects)
   find(now, by, effects);
 }
 
+bool LogIns::KnownHolder::read(BytesView response) {
+  const wire::Decoded<customers::Answer> answer(response);
+  const auto* holder = answer.get_if<customers::Holder>();
+  if (holder != nullptr) account = holder->account.value_or("");
+  return holder != nullptr;
+}
+
+bool LogIns::has_caught_up(TimePoint at) {
+  const auto* directory = has_caught_up_ ? nullptr : placement_.directory();
+  if (directory == nullptr) return has_caught_up_;
+  const auto listed = directory->state().standing.find("shop/customers");
+  const auto* hosted = listed == directory->state().standing.end() ? nullptr : replicas_.find(listed->second.group);
+  has_caught_up_ = hosted != nullptr && hosted->serves() && hosted->replica->leader(at) &&
+                   hosted->replica->commit() >= hosted->replica->heard_of();
+  return has_caught_up_;
+}
+
+access::FoundAccount LogIns::find_holder(Now now, const customers::AskHolder& ask, host::NodeEffects& effects) {
+  const auto* directory = placement_.directory();
+  if (directory == nullptr) return {.doubt = kNoAccountsYet};
+  const auto listed = directory->state().standing.find("shop/customers");
+  // Every service refuses a longer name.
+  if (listed == directory->state().standing.end() || ask.name.size() > kLongestName) return {};
+  const GroupId group = listed->second.group;
+  if (holders_.size() >= kMost) holders_.clear();
+  auto& [query, known] = *holders_.try_emplace(wire::encode_as<customers::Question>(ask)).first;
+
+  const auto reach = placement_.reach(now, group, effects);
+  const auto* hosted = reach == host::Placement::Reach::here ? replicas_.find(group) : nullptr;
+  if (hosted != nullptr && hosted->serves() && has_caught_up(now.at)) {
+    if (known.slot != hosted->replica->commit() && !known.read(hosted->machine().query(query)))
+      return {.doubt = kNoAccountsYet};
+    known.slot = hosted->replica->commit();
+    return {known.account};
+  }
+  const bool asks_peer = reach == host::Placement::Reach::elsewhere || (hosted != nullptr && hosted->defers_to_peers());
+  if (asks_peer && known.asked == kNever && now.at >= known.said + kBelieved / 2 && passing_.has_room()) {
+    const auto id = ids_.next();
+    known.asked = now.at;
+    holder_queries_[id] = query;
+    passing_.take(now.at, id, {0, group, wire::CallKind::local, {}, {}, query}, {});
+  }
+  if (now.at >= known.said + kBelieved) return {.doubt = kNoAccountsYet};
+  return {known.account};
+}
+
 void LogIns::on_answer(order::SubmitId id, const wire::Answer& answer) {
+  if (const auto query = holder_queries_.extract(id)) {
+    const auto known = holders_.find(query.mapped());
+    if (known == holders_.end() || known->second.asked == kNever) return;
+    const TimePoint asked = std::exchange(known->second.asked, kNever);
+    known->second.slot.reset();
+    if (answer.status == wire::AnswerStatus::ok && known->second.read(answer.body)) known->second.said = asked;
+    return;
+  }
   const auto question = questions_.extract(id);
   if (!question) return;
   const auto found = known_.find(question.mapped().session);

@@ -1,14 +1,16 @@
 // The gateway's cache of logins. It reads the local replica of the customers group. Without one, it queries another
 // node and trusts the response for kBelieved. Each lookup counts as activity, and keeps the session alive. The cache is
-// bounded (PROTOCOL.md, invariant 10).
+// bounded (PROTOCOL.md, invariant 10). It also finds the account that has a name, in the same way.
 #pragma once
 
 #include <map>
 #include <optional>
 #include <string_view>
+#include <unordered_map>
 
 #include "common/hosting/gathered.hpp"
 #include "common/wire/shop/customers.hpp"
+#include "node/access/rules.hpp"
 #include "node/gateway/passing.hpp"
 #include "node/gateway/request_ids.hpp"
 
@@ -45,6 +47,11 @@ class LogIns {
   Found find(Now now, const shop::Caller& by, host::NodeEffects& effects);
   /// Call it when a client presents a login. It discards any cached response from another node, and checks again.
   void expect(Now now, const shop::Caller& by, host::NodeEffects& effects);
+  /// Needs no quorum of the accounts. Call it only after this node has received the cluster settings.
+  access::FoundAccount find_holder(Now now, const customers::AskHolder& ask, host::NodeEffects& effects);
+  /// After a restart, this node's replica lacks the latest accounts until it has reached a leader. Call it
+  /// periodically.
+  bool has_caught_up(TimePoint at);
   void on_answer(order::SubmitId id, const wire::Answer& answer);
   /// Call it periodically to evict logins that are no longer looked up.
   void forget_idle(TimePoint at);
@@ -63,6 +70,13 @@ class LogIns {
     TimePoint kept_alive = kLongAgo;
     TimePoint used;
   };
+  struct KnownHolder {
+    std::string account;        ///< Empty if the name is free.
+    std::optional<Slot> slot;   ///< The local replica's commit index when `account` was read.
+    TimePoint said = kLongAgo;  ///< As in Known.
+    TimePoint asked = kNever;
+    bool read(BytesView response);
+  };
   Found find_here(Now now, const host::Hosted& hosted, const shop::Caller& by, Known& known);
   Found find_elsewhere(Now now, GroupId group, const shop::Caller& by, Known& known);
 
@@ -76,6 +90,9 @@ class LogIns {
     TimePoint at;
   };
   std::map<order::SubmitId, Question> questions_;
+  std::unordered_map<Bytes, KnownHolder> holders_;  ///< By the encoded query.
+  std::map<order::SubmitId, Bytes> holder_queries_;
+  bool has_caught_up_ = false;
   RequestIds<Requester::logins> ids_;
 };
 

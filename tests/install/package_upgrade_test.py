@@ -32,7 +32,7 @@ CASES = (
     ("node", 'listen = "localhost:7400"', "", ""),
     ("node", 'listen = "[::1]:7400"', "", ""),
     ("node", 'listen = "0.0.0.0:7400"\n#key = "cluster.key"', "", "key-optional"),
-    ("node", "listen='[::]:7400'", "", "without a key"),
+    ("node", "listen='[::]:7400'", "", "--accounts required"),
     ("node", 'listen = "127.0.0.1"', "GAVEL_LISTEN=0.0.0.0:7400", "without a key"),
     ("node", 'listen = "0.0.0.0:7400"\nkey = "cluster.key"\nkey-optional = true', "", ""),
     ("node", 'listen = "0.0.0.0:7400"', "GAVEL_KEY=cluster.key", ""),

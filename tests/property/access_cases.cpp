@@ -1,7 +1,11 @@
 // Who may do what at a gateway, case by case.
+#include "common/wire/family.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/access/likeness.hpp"
 #include "node/access/permissions.hpp"
+#include "node/gateway/log_ins.hpp"
 #include "tests/property/access_house.hpp"
+#include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::access {
 namespace {
@@ -17,7 +21,129 @@ chat::Verdict room_verdict(const wire::Answer& answer) { return GuardedHouse::re
 chat::Speaker claiming(const std::string& name) { return {name, {Bytes(chat::kSecretBytes, 'p')}, true}; }
 bool alike(const char* one, const char* other) { return look_alike(likeness_of(one), likeness_of(other)); }
 
+/// The code of the gateway's or the service's refusal. Empty if the request succeeded.
+std::string code_of(const wire::Answer& answer) {
+  REQUIRE(answer.status != wire::AnswerStatus::busy);
+  return answer.status == wire::AnswerStatus::ok ? wire::refusal_code_in(answer.body) : answer.code;
+}
+
+/// An open sale in a cluster that has a key, but does not require accounts. Ann has an account and a paddle. Staff have
+/// registered Jones. Bob has registered himself with the public key.
+struct OpenSaleHouse : GuardedHouse {
+  OpenSaleHouse(std::uint64_t nodes, Level level) : GuardedHouse(nodes, true, 0, 1, level) {
+    ann = visit(nodes, 'a', account("ann"));
+    stranger = visit(nodes, 'e');
+    winter = reply<directory::Sales>(tell(ops, kDirectoryGroup, directory::AddSale{wire::encode(sale::winter_sale())}))
+                 .sales.at(0)
+                 .group;
+    world.run(2s);
+    REQUIRE(code_of(tell(ops, winter, sale::PutLot{sale::lot_from("1", 100), {}})) == "");
+    REQUIRE(code_of(tell(ops, winter, sale::Schedule{{}, {}, {}, 1h})) == "");
+    REQUIRE(code_of(tell(ops, winter, sale::Register{"Jones"})) == "");
+    REQUIRE(code_of(tell(ann, winter, sale::Enrol{"ann"})) == "");
+    REQUIRE(code_of(tell(stranger, winter, sale::Enrol{"bob"})) == "");
+    world.run(1s);
+  }
+
+  sale::Bid next_bid(const std::string& name) { return {"1", name, sale::euros(euros += 10)}; }
+  std::string bid_in_sale(Visitor& who, const std::string& name) { return code_of(tell(who, winter, next_bid(name))); }
+  std::string read(const Visitor& who, const sale::Question& question) {
+    send(who, wire::Ping{});  // This selects the visitor's key.
+    return code_of(
+        world.call(who.node, who.routing_id, host::asking(winter, wire::CallKind::query, wire::encode_any(question))));
+  }
+
+  Visitor ann, stranger;
+  GroupId winter;
+  sale::Amount euros = 100;
+};
+
 }  // namespace
+
+TEST_CASE("in a sale, the public key alone cannot use the name of an account or of a bidder whom staff registered") {
+  const auto [nodes, level] = GENERATE(std::pair(1U, Level{10}), std::pair(1U, kLevel), std::pair(8U, kLevel));
+  CAPTURE(nodes, level);
+  OpenSaleHouse house(nodes, level);
+  Visitor& stranger = house.stranger;
+  for (const std::string name : {"ann", "Jones", "person:1"}) {
+    CAPTURE(name);
+    CHECK(house.bid_in_sale(stranger, name) == "name_reserved");
+    CHECK(code_of(house.tell(stranger, house.winter, sale::Enrol{name})) == "name_reserved");
+    CHECK(code_of(house.tell(stranger, house.winter, sale::Respond{"1", name})) == "name_reserved");
+    CHECK(code_of(house.tell(stranger, house.winter, chat::Enter{"winter", claiming(name)})) == "name_reserved");
+    for (const sale::Question& question : std::vector<sale::Question>{
+             sale::AskMine{name}, sale::AskNotices{name}, sale::AskInvoices{name}, sale::AskReceipt{"1", 0, name, {}}})
+      CHECK(house.read(stranger, question) == "name_reserved");
+  }
+  CHECK(house.read(stranger, sale::AskInvoices{}) == "staff_required");
+  CHECK(house.read(stranger, sale::AskNotices{}) == "staff_required");
+
+  Visitor namesake = house.visit(nodes, 'n', house.account("Jones"));
+  CHECK(house.bid_in_sale(namesake, "Jones") == "name_reserved");
+  CHECK(house.read(namesake, sale::AskMine{"Jones"}) == "name_reserved");
+  CHECK(house.bid_in_sale(namesake, "ann") == "name_reserved");
+
+  Visitor admin = house.visit(nodes, 'b', house.account("boss", AccountRole::house));
+  CHECK(code_of(house.tell(admin, house.winter, sale::Register{"bob", 900'000})) == "");
+  for (const auto& [who, name] :
+       {std::pair(&stranger, "bob"), {&house.ann, "ann"}, {&admin, "Jones"}, {&house.ops, "ann"}}) {
+    CAPTURE(name);
+    CHECK(house.bid_in_sale(*who, name) == "");
+    CHECK(house.read(*who, sale::AskMine{name}) == "");
+  }
+}
+
+TEST_CASE("a name that staff registered stays reserved after the operator has accepted the terms under it") {
+  OpenSaleHouse house(1, kLevel);
+  REQUIRE(code_of(house.tell(house.ops, house.winter, sale::Enrol{"Jones"})) == "");
+  CHECK(house.bid_in_sale(house.stranger, "Jones") == "name_reserved");
+}
+
+TEST_CASE("a node without the accounts decides a bid in a sale without waiting for them") {
+  OpenSaleHouse house(8, kLevel);
+  house.world.run(2 * gateway::LogIns::kBelieved);
+  for (const auto& [name, code] : {std::pair("bob", ""), {"ann", "name_reserved"}}) {
+    const auto busy = house.world.node(8).counters().calls_busy;
+    CHECK(house.bid_in_sale(house.stranger, name) == code);
+    CHECK(house.world.node(8).counters().calls_busy == busy);
+  }
+}
+
+TEST_CASE("outside sales, the public key alone cannot use an account's name or alias") {
+  const std::uint64_t nodes = GENERATE(1U, 8U);
+  GuardedHouse house(nodes);
+  auto stranger = house.visit(nodes, 'e');
+  CHECK(code_of(house.bid(stranger, "ann")) == "");
+  const auto login = house.account("ann");
+  auto ann = house.visit(nodes, 'a', login);
+  house.tell(ann, house.people, customers::TakeAlias{login, "magpie"});
+  house.world.run(gateway::LogIns::kBelieved);
+  for (const std::string name : {"ann", "ANN", "magpie"}) {
+    CAPTURE(name);
+    CHECK(code_of(house.bid(stranger, name)) == "name_reserved");
+    CHECK(code_of(house.tell(stranger, house.lot, auction::Leave{name})) == "name_reserved");
+    CHECK(code_of(house.tell(stranger, house.lobby, chat::Enter{"lobby", claiming(name)})) == "name_reserved");
+    CHECK(code_of(house.tell(stranger, kDirectoryGroup,
+                             directory::AddItem{"vase", "A vase", name, {100, {}}, {1, {}}})) == "name_reserved");
+    CHECK(code_of(house.bid(ann, name)) == "");
+  }
+  CHECK(code_of(house.bid(stranger, "anna")) == "");
+  CHECK(code_of(house.bid(house.ops, "ann")) == "");
+
+  const chat::Speaker owner = claiming("bob");
+  REQUIRE(code_of(house.tell(stranger, house.lobby, chat::OpenRoom{"@den", owner, {Bytes(chat::kSecretBytes, 'k')}})) ==
+          "");
+  REQUIRE(code_of(house.tell(stranger, house.lobby, chat::Invite{"@den", owner, "ann"})) == "");
+  const auto sees_invitation = [&house](const Visitor& who) {
+    house.send(who, wire::Ping{});
+    const Bytes question = wire::encode_as<chat::Question>(chat::AskRooms{claiming("ann"), {}});
+    const auto response =
+        house.world.call(who.node, who.routing_id, host::asking(house.lobby, wire::CallKind::query, question));
+    return std::ranges::any_of(house.reply<chat::Rooms>(response).rooms, &chat::RoomBrief::invited);
+  };
+  CHECK(sees_invitation(ann));
+  CHECK_FALSE(sees_invitation(house.visit(nodes, 'm')));
+}
 
 TEST_CASE("the gateway finds the subject field of a request") {
   sale::Bid bid;

@@ -25,8 +25,9 @@ struct Visitor {
 class GuardedHouse {
  public:
   /// Of more than seven nodes the last has no replica of the customers.
-  explicit GuardedHouse(std::uint64_t nodes = 1, bool keyed = true, std::uint32_t rate = 0, int slowdown = 1)
-      : keyed_(keyed), rate_(rate), slowdown_(slowdown) {
+  explicit GuardedHouse(std::uint64_t nodes = 1, bool keyed = true, std::uint32_t rate = 0, int slowdown = 1,
+                        Level level = kLevel)
+      : keyed_(keyed), rate_(rate), slowdown_(slowdown), level_(level) {
     shown_ = key_of('o');
     host::found(world, nodes, [this](host::NodeSetup& setup) { set_up(setup); });
     lot = host::start_auction(world, 1, 24h).group;
@@ -102,6 +103,7 @@ class GuardedHouse {
     setup.options.heartbeat *= slowdown_;
     setup.options.suspicion *= slowdown_;
     setup.client_rate = rate_;
+    setup.level = level_;
     setup.key_required = keyed_;
     if (!keyed_) return;
     setup.client_key = [this] { return shown_; };
@@ -112,6 +114,7 @@ class GuardedHouse {
   bool keyed_;
   std::uint32_t rate_;
   int slowdown_;
+  Level level_;
   Bytes shown_;
   std::uint64_t count_ = 0;
 };

@@ -158,8 +158,10 @@ struct Bid {
   bool by_clerk = false;     ///< The gateway sets it, so that the bidding limit reveals no sealed bid to a clerk.
   std::string lot_id = {};   ///< If set, the command fails unless `lot` has this ID (see Catalogue).
   bool cover_known = false;  ///< The gateway has looked up `cover` for a bid that staff enter.
-  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk, lot_id, cover_known);
+  Trust trust = Trust::full;
+  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk, lot_id, cover_known, trust);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::reserved_names)) return 12;
     if (has(level, Feature::cluster_rules)) return 11;
     if (has(level, Feature::checked_edits)) return 10;
     return has(level, Feature::party_ids) ? 9 : 8;
@@ -207,7 +209,9 @@ struct Respond {
   std::string bidder;
   bool takes = false;
   bool vouched = false;
-  GAVEL_FIELDS(lot, bidder, takes, vouched);
+  Trust trust = Trust::full;
+  GAVEL_FIELDS(lot, bidder, takes, vouched, trust);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::reserved_names) ? 5 : 4; }
 };
 enum class Call : std::uint8_t {
   here = 0,    ///< The clerk's heartbeat (see Terms::patience).
@@ -300,8 +304,12 @@ struct Enrol {
   bool vouched = false;
   std::uint64_t person = 0;  ///< The account's person, which the gateway fills in.
   Identified identified = {};
-  GAVEL_FIELDS(bidder, revision, cover, vouched, person, identified);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 6 : 5; }
+  Trust trust = Trust::full;
+  GAVEL_FIELDS(bidder, revision, cover, vouched, person, identified, trust);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::reserved_names)) return 7;
+    return level < 3 ? 4 : has(level, Feature::party_ids) ? 6 : 5;
+  }
 };
 /// Issues invoices for sold lots that are not billed yet, and credit notes for billed results that have changed.
 struct IssueInvoices {
@@ -338,7 +346,9 @@ struct Pay {
   std::uint32_t invoice = 0;
   std::string bidder;
   bool vouched = false;
-  GAVEL_FIELDS(invoice, bidder, vouched);
+  Trust trust = Trust::full;
+  GAVEL_FIELDS(invoice, bidder, vouched, trust);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::reserved_names) ? 4 : 3; }
 };
 /// The leader records the payment service's response.
 struct Charged {
@@ -639,8 +649,12 @@ struct Query {
   bool released_audit = false;
   bool clerk = false;                        ///< The client has the role clerk.
   std::optional<AccountLinks> account = {};  ///< The client's login, if the sale is archived.
-  GAVEL_FIELDS(question, level, house, released_audit, clerk, account);
-  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::stored_archives) ? 6 : 5; }
+  Trust trust = Trust::full;
+  GAVEL_FIELDS(question, level, house, released_audit, clerk, account, trust);
+  static constexpr std::size_t fields_at(Level at) {
+    if (has(at, Feature::reserved_names)) return 7;
+    return has(at, Feature::stored_archives) ? 6 : 5;
+  }
 };
 using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
                               AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots,

@@ -30,6 +30,15 @@ struct Identified {
   bool operator==(const Identified&) const = default;
 };
 
+/// Which paddles a request's sender may use. The gateway lowers it for a client that has only the public key, where
+/// accounts are not required.
+enum class Trust : std::uint8_t {
+  full = 0,
+  account = 1,  ///< The sender is logged in to the account that has the bidder's name.
+  none = 2      ///< Only the paddle of a bidder who has no account, and whom staff did not register.
+};
+constexpr bool is_known(Trust trust) { return trust <= Trust::none; }
+
 /// Staff confirm who a paddle or a seller is. Without a person or an account, it is a typed name.
 struct ConfirmParty {
   static constexpr std::uint64_t kKind = 6300;

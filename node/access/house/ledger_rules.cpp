@@ -9,6 +9,7 @@
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "common/wire/ledger/transfers.hpp"
+#include "common/wire/people/messages.hpp"
 #include "node/access/house/people_rules.hpp"
 #include "node/access/rules.hpp"
 
@@ -43,6 +44,12 @@ Ruling attribute_ledger_request(const Request& request) {
   const auto* log_in = request.log_in;
   if (is_own_person_message(request.kind))
     return forbid_if("sender_not_allowed"_code, attribute_to_account(request.kind, request.body, log_in));
+  if (request.claimant != nullptr) {
+    const wire::Decoded<ledger::TransferCommand> command(request.body);
+    if (const auto* pay = command.get_if<ledger::PayOwnInvoice>())
+      return pay->account.empty() || people::id_in(pay->account) != 0 ? refuse_name(request, pay->account)
+                                                                      : check_name(request, pay->account);
+  }
   if (log_in && request.kind == ledger::PayOwnInvoice::kKind) name_payer(request.body, log_in->account);
   name_cashier(request.body, log_in ? log_in->account : "");
   return {};

@@ -6,6 +6,7 @@
 
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/access/rules.hpp"
 
@@ -92,8 +93,62 @@ Ruling check_requirements(const Request& request) {
   return forbid_if("sender_not_allowed"_code, std::move(missing));
 }
 
+/// The sale knows whose each paddle is, so only a request for a new paddle waits for the accounts.
+Ruling check_bidder_name(const Request& request, const std::string& name) {
+  request.claimant->names_own_account = !name.empty() && name == request.claimant->login.account;
+  if (name.empty() && request.row.mode == requests::Mode::query)
+    return forbid_if("staff_required"_code,
+                     "reading for all bidders needs the operator key (--key ops.key) or a staff account. To use an "
+                     "account, run: gavel login NAME");
+  if (people::id_in(name) != 0) return refuse_name(request, name);
+  Ruling denial = check_name(request, name);
+  const bool leaves_to_sale = denial && denial->type == Denial::Type::busy && request.kind != sale::Enrol::kKind;
+  return leaves_to_sale ? Ruling() : denial;
+}
+
+/// The sale checks the paddle in the same step that uses it. This node's replica does so earlier if the sale's level is
+/// too low, or if a refusal must wait for the login. The guard puts the trust into a query when it wraps it.
+template <class Message>
+Ruling limit_trust(const Request& request, Message& message) {
+  constexpr bool kIsCommand = requires { message.trust; };
+  const Claimant& claimant = *request.claimant;
+  if (!kIsCommand && claimant.cluster_reserves_names) return {};
+  const auto local = request.node.target_sale();
+  if (!local) return {};
+  if (!local->has_state) return wait_for_sale();
+  if constexpr (kIsCommand) {
+    if (has(local->level, Feature::reserved_names)) {
+      message.trust = trust_in(claimant);
+      request.body = wire::encode_as<sale::Command>(message);
+      if (claimant.login.doubt.empty()) return {};
+    }
+  }
+  return is_reserved_in(*local, message.bidder, claimant.names_own_account) ? refuse_name(request, message.bidder)
+                                                                            : Ruling();
+}
+
+template <class Family>
+Ruling check_claimant(const Request& request) {
+  auto message = wire::decode_any<Family>(request.body);
+  if (!message) return {};
+  return std::visit(
+      [&request](auto& one) -> Ruling {
+        if constexpr (requires { one.vouched; }) {
+          if (auto denial = check_bidder_name(request, one.bidder)) return denial;
+          return limit_trust(request, one);
+        } else {
+          return {};
+        }
+      },
+      *message);
+}
+
 Ruling attribute_sale_request(const Request& request) {
   const std::uint64_t kind = request.kind;
+  if (request.claimant != nullptr)
+    if (auto denial = request.row.mode == requests::Mode::query ? check_claimant<sale::Question>(request)
+                                                                : check_claimant<sale::Command>(request))
+      return denial;
   if (kind == sale::Enrol::kKind)
     if (auto denial = check_requirements(request)) return denial;
   if (request.has_name())
@@ -117,6 +172,17 @@ sale::Paddle paddle_in(const LocalSale& local, const std::string& bidder, bool l
   const auto answer = wire::decode_any<sale::Answer>(local.query(wire::encode_any(question)));
   const auto* notices = answer ? std::get_if<sale::Notices>(&*answer) : nullptr;
   return notices ? notices->paddle : 0;
+}
+
+bool is_reserved_in(const LocalSale& local, const std::string& name, bool is_own_account) {
+  const sale::Query query{
+      .question = wire::encode_as<sale::Question>(sale::AskNotices{name, std::numeric_limits<std::uint64_t>::max()}),
+      .trust = trust_in({.names_own_account = is_own_account})};
+  return wire::claimed_kind(local.query(wire::encode_as<sale::Question>(query))) != sale::Notices::kKind;
+}
+
+sale::Trust trust_in(const Claimant& claimant) {
+  return claimant.names_own_account ? sale::Trust::account : sale::Trust::none;
 }
 
 std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules) {

@@ -41,6 +41,18 @@ void share_block(SaleBook& book, Paddle paddle) {
     set_blocked(book, paddles, true);
 }
 
+Result<void> check_trust(const SaleBook& book, const std::string& name, Trust trust) {
+  const Paddle paddle = trust == Trust::full ? 0 : book.paddle_of(name);
+  if (paddle == 0) return {};
+  const Bidder& bidder = book.bidder(paddle);
+  if (trust == Trust::account && !bidder.without_account) return {};
+  const bool is_typed_name = bidder.holder() == 0 && bidder.key.kind != PartyKind::account;
+  if (is_typed_name && bidder.accepted != WallTime{} && !bidder.from_staff) return {};
+  return fail("name_reserved"_code, "cannot use the name " + gavel::quoted(name) +
+                                        ": it belongs to an account, or staff have registered it. Log in with gavel "
+                                        "login, choose another name, or ask the auction house to act for you");
+}
+
 Result<Admission> admission_for(SaleBook& book, const Register& registration, Level level) {
   const auto& [entered, links, by_clerk] = registration.identified;
   if (!entered.is_set()) return Admission{registration.bidder, registration.person};

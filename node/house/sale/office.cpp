@@ -158,6 +158,8 @@ Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*
                                                 "the sale's terms have just changed; read them and register again"));
   return admit(*book_, admission_for(*book_, enrolment), 0, [&](Bidder& bidder) {
     bidder.cover = book_->cover_of(enrolment.cover);
+    if (has(context.level, Feature::reserved_names) && bidder.accepted == WallTime{})
+      bidder.from_staff = book_->paddle_of(bidder.name) != 0;
     bidder.accepted = context.time;
   });
 }

@@ -22,6 +22,9 @@ Parties page_of_parties(const SaleBook& book, const AskParties& ask);
 /// Whether the bidder is the seller's person, or has the seller's name. A gift is no longer its donor's own.
 bool is_own_lot(const SaleBook& book, Paddle paddle, const LotTerms& lot, Level level);
 
+/// Fails if the name stands for a paddle that a sender with this trust may not use.
+Result<void> check_trust(const SaleBook& book, const std::string& name, Trust trust);
+
 /// Gives a key to each seller that is new to the sale. Call it before storing the lots.
 void enter_sellers(SaleBook& book, const std::vector<LotTerms>& lots, const SellerAccounts& accounts);
 /// For a lot that arrives from elsewhere with its consignor's key. Returns the seller's name in this sale, which

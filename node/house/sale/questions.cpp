@@ -538,9 +538,15 @@ Answer answer_to(const SaleBook& book, const Query& reader) {
                      Refused{"sale " + book.terms().sale + " is in " + std::string(currency.code()) +
                              ", which this client does not know. Upgrade the client"});
   return std::visit(
-      [&](auto& ask) {
-        if constexpr (requires { ask.vouched; })
+      [&]<class Ask>(Ask& ask) -> Answer {
+        if constexpr (requires { ask.vouched; }) {
+          if (const auto allowed = check_trust(book, ask.bidder, reader.trust); !allowed)
+            return with_code(allowed.error().refusal, Refused{allowed.error().message});
+          // An invoice keeps the name that its paddle had, so a name without a paddle could find another bidder's.
+          if (std::same_as<Ask, AskInvoices> && reader.trust == Trust::none && book.paddle_of(ask.bidder) == 0)
+            return Invoices{};
           if (ask.vouched) name_own_paddle(book, reader, ask);
+        }
         return answer(book, reader, ask);
       },
       *asked);

@@ -42,11 +42,15 @@ struct Bidder {
   PartyKey key = {};             ///< Not set for a registration from before level 4. Read it with holder_of().
   std::vector<PartyKey> former = {};
   bool blocked = false;
-  GAVEL_FIELDS(name, limit, cover, accepted, without_account, person, key, former, blocked);
+  bool from_staff = false;  ///< Staff had registered the bidder before `accepted` was set.
+  GAVEL_FIELDS(name, limit, cover, accepted, without_account, person, key, former, blocked, from_staff);
 
   /// The person who holds the paddle, without following merges. 0 if it is not a person.
   std::uint64_t holder() const { return key.is_set() ? key.person : person; }
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : has(level, Feature::party_ids) ? 9 : 6; }
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::reserved_names)) return 10;
+    return level < 3 ? 5 : has(level, Feature::party_ids) ? 9 : 6;
+  }
 };
 
 /// A step that the clerk can undo. Call::ask without `old_ask` stands for a floor or telephone bid.

@@ -14,6 +14,7 @@
 #include "node/house/sale/legacy/own_rival.hpp"
 #include "node/house/sale/legacy/released_words.hpp"
 #include "node/house/sale/participant.hpp"
+#include "node/house/sale/parties.hpp"
 #include "node/house/sale/privacy.hpp"
 #include "node/services/serving.hpp"
 
@@ -179,7 +180,8 @@ void SaleService::prefetch(BytesView command) const {
 
 Bytes SaleService::respond(const Context& context, BytesView command, Events& events) {
   if (take_bid(command, context.level, bid_) && bid_.lot_id.empty() &&
-      !(bid_.vouched && book_->has_no_account(bid_.bidder))) {
+      !(bid_.vouched && book_->has_no_account(bid_.bidder)) &&
+      (bid_.trust == Trust::full || check_trust(*book_, bid_.bidder, bid_.trust))) {
     const bool announces = place_bid(context, bid_, events);
     return encode_bid_reply(bid_reply_, announces ? &events.emplace_back().body : nullptr);
   }
@@ -207,6 +209,9 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
                                   "a bidder with your name has a paddle but no account; if that is you, ask the "
                                   "auction house to link the paddle to your account"),
                            Verdict::not_registered);
+        if constexpr (requires { one.trust; })
+          if (const auto allowed = check_trust(*book_, one.bidder, one.trust); !allowed)
+            return refused(allowed.error());
         using Message = std::decay_t<decltype(one)>;
         if constexpr (requires { one.lot_id; })
           if (const auto same = check_identity(*book_, one.lot, one.lot_id); !same) return refused(same.error());
