@@ -187,6 +187,17 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     }
   });
 
+  await claim('a request that staff send for a bidder never defaults to their own name', async () => {
+    const sale = await newSale();
+    await withGuest(sale);
+    const [{ person }] = (await office.get(`${api(sale)}/bidders`)).bidders.slice(-1);
+    for (const fields of [{ paddle: 12 }, { person, limit: 50000 }])
+      await assert.rejects(office.post(`${api(sale)}/bidders`, fields), { code: 'bad_name' });
+    assert.deepEqual(await limits(sale), [700]);
+    await office.post(`${api(sale)}/register`, {});
+    await assert.rejects(office.post(`${api(sale)}/lots/1/bids`, { via: 'absentee', amount: eur(100) }), { status: 400, message: /bidder/ });
+  });
+
   await claim('an outdated edit changes nothing, and one without a condition still works', async () => {
     const sale = await newSale();
     await prepare(`sale end ${sale} --reason over --yes`);

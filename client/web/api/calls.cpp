@@ -55,8 +55,9 @@ std::string path_value(const Fields& named, std::string_view name) {
 
 /// The value that this server puts into a field that the visitor has left out. It is null for most fields.
 Json own_value(const Route& route, std::string_view field, const Fields& named, const LogIn& log_in) {
-  // Staff may name another bidder, so the login is only the default for that field.
-  if (field == "bidder" || (field == "account" && !route.accepts(field))) return log_in.account;
+  // Staff may name another bidder, so the login is only the default, and only in a request that bidders send too.
+  if (field == "bidder" && route.row->permission.role <= requests::Role::seller) return log_in.account;
+  if (field == "account" && !route.accepts(field)) return log_in.account;
   if (field == "by" && !route.accepts(field)) return {{"account", log_in.account}, {"session", in_hex(log_in.id)}};
   if (field == "session" && !route.accepts(field)) return in_hex(log_in.id);
   if (field == "thing" && !route.accepts(field)) return path_value(named, "sale") + "/" + path_value(named, "lot");
@@ -77,6 +78,10 @@ Result<Bytes> message_for(const Route& route, const Fields& named, const Request
   auto json = fields_given(route, request);
   if (!json) return tl::unexpected(json.error());
   if (auto known = check_given_zone(*json); !known) return tl::unexpected(known.error());
+  // The login is no default for a bid that staff enter for someone else.
+  if (const auto via = json->find("via");
+      via != json->end() && !via->is_null() && *via != "online" && json->value("bidder", Json()).is_null())
+    return fail("a bid that is not online needs the field bidder; give the bidder's name, or \"\" for a floor bid");
   // An object copies all its values when it grows.
   json->get_ref<Json::object_t&>().reserve(route.request.shape->parts.size());
   for (const Shape& part : route.request.shape->parts) {
