@@ -50,7 +50,7 @@ class Samples(sales_test.SaleTest):
             self.typed(f"sale add {sale} Sale --premium 25 --currency {'USD' if sale == 'charity' else 'GBP'}")
             lines = self.data(f"sale import {sale} {self.path_of(name)} {options}")
             if name == "hidden.xlsx":
-                self.assertEqual(lines.pop(2)["finding"], "bad")
+                self.assertEqual(lines.pop()["finding"], "bad")
                 self.assertIn("struck-through", self.typed(f"sale import {sale} {self.path_of(name)} --yes", REJECTED))
             self.assertEqual([(line["lot"], line["finding"]) for line in lines], [(lot, "new") for lot in lots.split()])
             self.typed(f"sale start {sale} --duration 1h")
