@@ -70,11 +70,12 @@ TEST_CASE("in a sale, the public key alone cannot use the name of an account or 
     CHECK(house.bid_in_sale(stranger, name) == "name_reserved");
     CHECK(code_of(house.tell(stranger, house.winter, sale::Enrol{name})) == "name_reserved");
     CHECK(code_of(house.tell(stranger, house.winter, sale::Respond{"1", name})) == "name_reserved");
-    CHECK(code_of(house.tell(stranger, house.winter, chat::Enter{"winter", claiming(name)})) == "name_reserved");
     for (const sale::Question& question : std::vector<sale::Question>{
              sale::AskMine{name}, sale::AskNotices{name}, sale::AskInvoices{name}, sale::AskReceipt{"1", 0, name, {}}})
       CHECK(house.read(stranger, question) == "name_reserved");
   }
+  for (const char* name : {"ann", "Jones"})
+    CHECK(code_of(house.tell(stranger, house.winter, chat::Enter{"winter", claiming(name)})) == "name_reserved");
   CHECK(house.read(stranger, sale::AskInvoices{}) == "staff_required");
   CHECK(house.read(stranger, sale::AskNotices{}) == "staff_required");
 
