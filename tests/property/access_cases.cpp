@@ -110,6 +110,13 @@ TEST_CASE("a node without the accounts decides a bid in a sale without waiting f
   }
 }
 
+TEST_CASE("a node without the accounts hides a paddle once its bidder has created an account of that name") {
+  OpenSaleHouse house(8, kLevel);
+  house.account("bob");
+  house.world.run(2 * gateway::LogIns::kBelieved);
+  CHECK(house.read(house.stranger, sale::AskMine{"bob"}) == "name_reserved");
+}
+
 TEST_CASE("outside sales, the public key alone cannot use an account's name or alias") {
   const std::uint64_t nodes = GENERATE(1U, 8U);
   GuardedHouse house(nodes);

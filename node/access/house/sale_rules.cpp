@@ -93,7 +93,8 @@ Ruling check_requirements(const Request& request) {
   return forbid_if("sender_not_allowed"_code, std::move(missing));
 }
 
-/// The sale knows whose each paddle is, so only a request for a new paddle waits for the accounts.
+/// A bid does not wait for a lookup of the name, because the sale knows which paddles accounts and staff have
+/// registered.
 Ruling check_bidder_name(const Request& request, const std::string& name) {
   request.claimant->names_own_account = !name.empty() && name == request.claimant->login.account;
   if (name.empty() && request.row.mode == requests::Mode::query)
@@ -102,7 +103,8 @@ Ruling check_bidder_name(const Request& request, const std::string& name) {
                      "account, run: gavel login NAME");
   if (people::id_in(name) != 0) return refuse_name(request, name);
   Ruling denial = check_name(request, name);
-  const bool leaves_to_sale = denial && denial->type == Denial::Type::busy && request.kind != sale::Enrol::kKind;
+  const bool leaves_to_sale = denial && denial->type == Denial::Type::busy && request.kind == sale::Bid::kKind &&
+                              request.claimant->login.doubt.empty();
   return leaves_to_sale ? Ruling() : denial;
 }
 

@@ -216,9 +216,12 @@ void show_mine(Context& context, const TypedWords& typed) {
   };
   Section sums = sale_section("sales", "sale paddle limit committed won paid owed",
                               harmless(bidder) + " is not registered. To register, run: gavel sale register SALE");
+  std::size_t reserved = 0;  // The sales in which the name belongs to another bidder. The command fails if all do.
   for (const std::string& id : ids) {
     auto opened = open_sale(context, id);
-    if (auto mine = need(opened.sale.mine(bidder)); mine.paddle != 0)
+    auto found = opened.sale.mine(bidder);
+    if (!found && !typed.has("SALE") && found.error().code == "name_reserved" && ++reserved < ids.size()) continue;
+    if (auto mine = need(std::move(found)); mine.paddle != 0)
       add_standing(context, opened, bidder, std::move(mine), lots, sums);
   }
   context.output().lists({lots, sums});
