@@ -151,6 +151,8 @@ export interface components {
             new_lines: number;
             /** @description Why the consignors could not be read. A debit that fits nothing may then be a payout */
             holder_problem: string;
+            /** @description The rows with an amount but no date, except labelled totals and pending rows */
+            undated_rows: components["schemas"]["UndatedRow"][];
         };
         BankPreviewLine: {
             line: number;
@@ -2336,6 +2338,10 @@ export interface components {
             name: string;
             tax: components["schemas"]["Money"];
             omitted: boolean;
+        };
+        UndatedRow: {
+            row: number;
+            text: string;
         };
         UninvoicedSale: {
             sale: string;

@@ -158,7 +158,7 @@ export interface PostRoutes {
     "/api/ledger/agreements": { request: { agreement?: Api["Agreement"]; seen?: string }; reply: Api["OfficeDone"] };
     "/api/ledger/assignments": { request: { payment?: string; document?: string }; reply: Api["CardNow"] };
     "/api/ledger/automatic-mail": { request: { on?: boolean }; reply: Api["DocumentsSent"] };
-    "/api/ledger/bank/import": { request: { file?: string; currency?: string; columns?: Array<string>; date_order?: string; decimal_mark?: string; encoding?: string; assign?: Array<Api["BankAssignment"]>; accept?: Array<number>; skip?: Array<number>; confirm?: string; booked_words?: Array<string> }; reply: Api["BankPreview"] };
+    "/api/ledger/bank/import": { request: { file?: string; currency?: string; columns?: Array<string>; date_order?: string; decimal_mark?: string; encoding?: string; assign?: Array<Api["BankAssignment"]>; accept?: Array<number>; skip?: Array<number>; confirm?: string; booked_words?: Array<string>; skip_bad_rows?: boolean }; reply: Api["BankPreview"] };
     "/api/ledger/bank/layouts/forget": { request: { id?: number }; reply: Api["LedgerDone"] };
     "/api/ledger/bank/lines/advance": { request: { line?: number; person?: number }; reply: Api["BankAdvance"] };
     "/api/ledger/bank/lines/book": { request: { line?: number; book_as?: string; documents?: Array<string>; confirm?: string }; reply: Api["OpenBankLine"] };
@@ -177,7 +177,7 @@ export interface PostRoutes {
     "/api/ledger/link/pay": { request: { token?: string; amount?: number }; reply: Api["LinkedInvoice"] };
     "/api/ledger/offsets": { request: { document?: string; against?: Array<Api["TransferPart"]>; idempotency_key?: string; date?: Api["Time"] }; reply: Api["TransferBooked"] };
     "/api/ledger/pay": { request: { document?: string }; reply: Api["LedgerDone"] };
-    "/api/ledger/payer-address": { request: { address?: Api["PayerAddress"] }; reply: Api["PayerAddressNow"] };
+    "/api/ledger/payer-address": { request: { address?: Api["PayerAddress"]; seen?: Api["PayerAddress"] | null }; reply: Api["PayerAddressNow"] };
     "/api/ledger/payments": { request: { document?: string; amount?: number; refund?: boolean; method?: "bank" | "cash" | "service" | "offset" | "terminal" | "cheque" | "netting"; reference?: string; allow_excess?: boolean; idempotency_key?: string; date?: Api["Time"]; force?: boolean }; reply: Api["LedgerDone"] };
     "/api/ledger/payout-runs": { request: { chosen?: Array<Api["ChosenPayout"]>; day?: string; csv?: boolean }; reply: Api["PayoutRun"] };
     "/api/ledger/payout-runs/{}/cancel": { request: {}; reply: Api["PayoutRun"] };
