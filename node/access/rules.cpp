@@ -60,7 +60,7 @@ Ruling refuse_name(const Request& request, std::string_view name) {
   return forbid_if("name_reserved"_code,
                    "cannot use the name " + gavel::quoted(name) +
                        ": it belongs to an account, or staff have registered it. Log in with gavel "
-                       "login, choose another name, or ask the auction house to act for you");
+                       "login, choose another name, or ask the auction house to link the paddle to your account");
 }
 
 }  // namespace gavel::access

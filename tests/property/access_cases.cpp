@@ -117,6 +117,14 @@ TEST_CASE("a node without the accounts hides a paddle once its bidder has create
   CHECK(house.read(house.stranger, sale::AskMine{"bob"}) == "name_reserved");
 }
 
+TEST_CASE("an account whose name differs in case keeps no bidder from their paddle, and allows no new one") {
+  OpenSaleHouse house(1, kLevel);
+  house.account("Bob");
+  CHECK(house.bid_in_sale(house.stranger, "bob") == "");
+  CHECK(house.read(house.stranger, sale::AskMine{"bob"}) == "");
+  CHECK(code_of(house.tell(house.stranger, house.winter, sale::Enrol{"BOB"})) == "name_reserved");
+}
+
 TEST_CASE("outside sales, the public key alone cannot use an account's name or alias") {
   const std::uint64_t nodes = GENERATE(1U, 8U);
   GuardedHouse house(nodes);

@@ -93,6 +93,13 @@ Ruling check_requirements(const Request& request) {
   return forbid_if("sender_not_allowed"_code, std::move(missing));
 }
 
+/// A sale tells spellings apart, so a new account "Bob" must not take away the paddle that "bob" already has.
+bool has_own_paddle(const Request& request, const std::string& name) {
+  const auto [holder, doubt] = request.node.holder_of({name, {}});
+  const auto local = request.node.target_sale();
+  return doubt.empty() && holder != name && local && local->has_state && paddle_in(*local, name, false) != 0;
+}
+
 /// A bid does not wait for a lookup of the name, because the sale knows which paddles accounts and staff have
 /// registered.
 Ruling check_bidder_name(const Request& request, const std::string& name) {
@@ -103,6 +110,7 @@ Ruling check_bidder_name(const Request& request, const std::string& name) {
                      "account, run: gavel login NAME");
   if (people::id_in(name) != 0) return refuse_name(request, name);
   Ruling denial = check_name(request, name);
+  if (denial && has_own_paddle(request, name)) return {};
   const bool leaves_to_sale = denial && denial->type == Denial::Type::busy && request.kind == sale::Bid::kKind &&
                               request.claimant->login.doubt.empty();
   return leaves_to_sale ? Ruling() : denial;

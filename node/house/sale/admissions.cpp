@@ -48,9 +48,10 @@ Result<void> check_trust(const SaleBook& book, const std::string& name, Trust tr
   if (trust == Trust::account && !bidder.without_account) return {};
   const bool is_typed_name = bidder.holder() == 0 && bidder.key.kind != PartyKind::account;
   if (is_typed_name && bidder.accepted != WallTime{} && !bidder.from_staff) return {};
-  return fail("name_reserved"_code, "cannot use the name " + gavel::quoted(name) +
-                                        ": it belongs to an account, or staff have registered it. Log in with gavel "
-                                        "login, choose another name, or ask the auction house to act for you");
+  return fail("name_reserved"_code,
+              "cannot use the name " + gavel::quoted(name) +
+                  ": it belongs to an account, or staff have registered it. Log in with gavel "
+                  "login, choose another name, or ask the auction house to link the paddle to your account");
 }
 
 Result<Admission> admission_for(SaleBook& book, const Register& registration, Level level) {

@@ -220,7 +220,10 @@ void show_mine(Context& context, const TypedWords& typed) {
   for (const std::string& id : ids) {
     auto opened = open_sale(context, id);
     auto found = opened.sale.mine(bidder);
-    if (!found && !typed.has("SALE") && found.error().code == "name_reserved" && ++reserved < ids.size()) continue;
+    if (!found && !typed.has("SALE") && found.error().code == "name_reserved" && ++reserved < ids.size()) {
+      std::cerr << "gavel: sale " << harmless(id) << " is not shown: " << harmless(found.error().message) << '\n';
+      continue;
+    }
     if (auto mine = need(std::move(found)); mine.paddle != 0)
       add_standing(context, opened, bidder, std::move(mine), lots, sums);
   }
