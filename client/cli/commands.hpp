@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "client/print/advice.hpp"
 #include "client/print/options.hpp"
@@ -29,6 +30,8 @@ struct Context {
   std::function<void()> action;
   /// The command was given `--yes`.
   bool assume_yes = false;
+  /// The values of `--despite`.
+  std::vector<std::string> despite;
   /// Made when first needed, kept for the next line of a shell.
   std::unique_ptr<Cluster> made;
   /// In a shell: what is joined, bid for or watched is followed from then on, and the command does not wait for events.

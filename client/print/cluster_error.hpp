@@ -10,6 +10,7 @@
 
 #include "common/base/ids.hpp"
 #include "common/base/result.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::cli {
 
@@ -84,6 +85,8 @@ struct ClusterError {
   RequestNumber number = {};
   /// The stable code of a refusal (refusal_code.hpp). Empty if `kind` is all that is known.
   std::string code = {};
+  /// All doubts of a request that is refused because some have no answer.
+  wire::Doubts doubts = {};
 };
 
 /// What fail() returns. It converts to any ClusterResult.

@@ -1,6 +1,12 @@
 #include "client/remote/call.hpp"
 
+#include <array>
+#include <memory>
+
 #include "client/remote/cluster.hpp"
+#include "common/base/check.hpp"
+#include "common/base/print.hpp"
+#include "common/bus/clock.hpp"
 #include "common/requests/layouts.hpp"
 #include "common/wire/ledger/cards.hpp"
 #include "common/wire/ledger/files.hpp"
@@ -115,6 +121,23 @@ ClusterResult<std::optional<GroupId>> group_for(Cluster& cluster, const requests
   return open->group;
 }
 
+/// Sets the fields `despite` and `idempotency_key` of any encoded request that has them.
+Bytes with_answers(BytesView request, const wire::Despite& despite) {
+  const std::uint64_t kind = wire::claimed_kind(request).value_or(0);
+  const wire::FamilyTable& family = requests::row_of(kind).family();
+  const std::unique_ptr<void, void (*)(void*)> variant(family.create(), family.destroy);
+  const wire::Erased message = family.emplace(kind, kLevel, variant.get()).message;
+  GAVEL_CHECK(!decode_into(message, request), "the client has encoded this request");
+  std::array<wire::Erased, wire::kMostFields> fields{};
+  for (std::size_t i = 0, count = message.layout->fields(message.value, fields.data()); i < count; ++i) {
+    const std::string_view name = wire::field_name(message.layout->names, i);
+    if (name == "despite") *static_cast<wire::Despite*>(fields[i].value) = despite;
+    if (name != "idempotency_key") continue;
+    if (std::string& key = *static_cast<std::string*>(fields[i].value); key.empty()) key = new_idempotency_key();
+  }
+  return encode_request({message.value, kind});
+}
+
 }  // namespace
 
 ClusterError refusal_of(shop::Refusal refusal, const std::string& message) {
@@ -124,6 +147,11 @@ ClusterError refusal_of(shop::Refusal refusal, const std::string& message) {
 Bytes encode_request(AnyRequest request) {
   const wire::Layout* layout = requests::row_of(request.kind).family().layout_of(request.kind);
   return wire::encode_alternative({{const_cast<void*>(request.value), layout}, request.kind}, kLevel);
+}
+
+std::string new_idempotency_key() {
+  constexpr std::size_t kKeyBytes = 16;
+  return "confirmed-" + in_hex(bus::random_bytes(kKeyBytes));
 }
 
 Level level_needed_by(BytesView request) {
@@ -138,6 +166,7 @@ ClusterResult<void> read_reply(const requests::Row& row, const client::Outcome& 
   if (const auto error = error_in(outcome, shows_in)) return fail(*error);
   if (auto refusal = refusal_in(row, outcome.body)) {
     refusal->code = wire::refusal_code_in(outcome.body);
+    refusal->doubts = wire::doubts_in(outcome.body);
     if (refusal->code == "name_reserved"_code) refusal->kind = ErrorKind::not_allowed;
     if (refusal->code == "sale_archived"_code && row.permission.role == requests::Role::house)
       refusal->message +=
@@ -195,6 +224,33 @@ Failed Cluster::explain_refusal(BytesView request, const ClusterError& error) {
   return fail(error);
 }
 
+ClusterResult<wire::Despite> Cluster::resolve(const wire::Doubts& doubts) {
+  wire::Doubts open = doubts;
+  std::erase_if(open, [this](const wire::Doubt& one) { return !wire::answer_to(one, answers_.despite).empty(); });
+  if (!open.empty() && answers_.ask) answers_.despite.append_range(answers_.ask(open));
+  if (const auto answered = wire::check_answered(doubts, answers_.despite); !answered)
+    return fail(ClusterError{.kind = ErrorKind::rejected,
+                             .message = harmless(answered.error().message),
+                             .code = answered.error().refusal.name,
+                             .doubts = doubts});
+  wire::Despite given;
+  for (const wire::Doubt& one : doubts) given.push_back(wire::answer_to(one, answers_.despite));
+  return given;
+}
+
+ClusterResult<void> Cluster::send_with_answers(Bytes request,
+                                               const std::function<ClusterResult<void>(const Bytes&)>& send) {
+  // The facts can change before each attempt.
+  constexpr int kMostAttempts = 5;
+  for (int attempt = 1;; ++attempt) {
+    auto sent = send(request);
+    if (sent || sent.error().doubts.empty() || attempt == kMostAttempts) return sent;
+    const auto despite = resolve(sent.error().doubts);
+    if (!despite) return fail(despite.error());
+    request = with_answers(request, *despite);
+  }
+}
+
 ClusterResult<void> Cluster::send(AnyRequest request, const Help& shows_in, void* reply) {
   outcome_ = {};
   const requests::Row& row = requests::row_of(request.kind);
@@ -209,9 +265,11 @@ ClusterResult<void> Cluster::send(AnyRequest request, const Help& shows_in, void
   if (!group) return {};
   // An older gateway must not get a request that it does not know, because the request may contain a password.
   if (connection_->client().welcomed() && connection_->client().level() < row.since) return upgrade_required(row.since);
-  outcome_ =
-      row.mode == requests::Mode::query ? connection_->query(*group, encoded) : connection_->command(*group, encoded);
-  auto read = read_reply(row, outcome_, shows_in, reply);
+  auto read = send_with_answers(encoded, [&](const Bytes& bytes) {
+    outcome_ =
+        row.mode == requests::Mode::query ? connection_->query(*group, bytes) : connection_->command(*group, bytes);
+    return read_reply(row, outcome_, shows_in, reply);
+  });
   if (read || !may_be_unknown_request(outcome_)) return read;
   return explain_refusal(encoded, read.error());
 }

@@ -32,6 +32,7 @@ constexpr bool is_built_in(requests::Group group) {
 }
 
 Bytes encode_request(AnyRequest request);
+std::string new_idempotency_key();
 /// The lowest feature level that can decode the request with all the fields that it uses.
 Level level_needed_by(BytesView request);
 /// Decodes into `reply`, which has the row's reply type. A refusal is an error that has the refusal's code.

@@ -2,6 +2,7 @@
 // is a value (client/print/cluster_error.hpp); so is an interrupt, which ends every call that waits.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -33,6 +34,13 @@ struct Told {
   client::Outcome outcome;
 };
 
+/// How a user answers doubts (common/wire/services/doubts.hpp).
+struct DoubtAnswers {
+  wire::Despite despite = {};
+  /// If set, it gets the doubts that `despite` leaves open, and returns further answers.
+  std::function<wire::Despite(const wire::Doubts&)> ask = {};
+};
+
 class Cluster {
  public:
   /// Error: a node that the settings name cannot be understood. Nobody is asked yet.
@@ -62,6 +70,13 @@ class Cluster {
     if (const auto sent = send(request, shows_in, &*reply); !sent) return fail(sent.error());
     return reply;
   }
+  /// call() and resolve() use these answers. Replace them for each command of a user.
+  DoubtAnswers& answers() { return answers_; }
+  /// Returns the answer to each doubt, or fails with all of them. A task calls it for the doubts that span groups.
+  ClusterResult<wire::Despite> resolve(const wire::Doubts& doubts);
+  /// Calls `send`. If the request is refused for doubts that have answers, it calls `send` again with those, and with a
+  /// new idempotency key if the request has none.
+  ClusterResult<void> send_with_answers(Bytes request, const std::function<ClusterResult<void>(const Bytes&)>& send);
   /// The raw response to the last call().
   const client::Outcome& last_outcome() const { return outcome_; }
 
@@ -165,6 +180,7 @@ class Cluster {
   std::unique_ptr<Connection> connection_;
   client::Outcome outcome_;
   Level known_level_ = kFirstLevel;
+  DoubtAnswers answers_;
 };
 
 /// The node's own history of accepted bids, page by page; the outcome's slot is that of the last page.

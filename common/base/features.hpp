@@ -90,6 +90,8 @@ enum class Feature : Level {
   sealed_maximums = 11,       ///< A first-price sealed lot refuses a maximum bid.
   checked_sepa_address = 11,  ///< A change of the address for SEPA files names the one that its user saw.
   reserved_names = 11,        ///< The public key alone cannot use the paddle of an account, or one that staff gave out.
+  doubts = 11,                ///< The node refuses a doubtful request until it names its doubts.
+  recorded_advances = 11,     ///< Staff record an advance to a consignor, and a settlement deducts it.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

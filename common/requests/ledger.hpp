@@ -94,8 +94,7 @@ GAVEL_REQUEST(ledger::SetDefaultTerms, ledger::OfficeDone, Group::ledger, needs(
               kNoSubject, log_as("change_default_terms"), kAllSecret,
               post("/api/ledger/default-terms", "Set the terms that a new sale starts with"));
 GAVEL_REQUEST(ledger::SetStandingTerms, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
-              kNoSubject, log_as("change_standing_terms", person_name(request.terms.person)), kAllSecret,
-              post("/api/ledger/standing-terms", "Set a consignor's commission and VAT for all sales"));
+              kNoSubject, log_as("change_standing_terms", person_name(request.terms.person)), kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::ImportStandingTerms, ledger::Finished, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_rows("change_standing_terms", request, [](const auto& row) { return row.terms.person; }),
               kAllSecret, kNoRoute);

@@ -18,12 +18,20 @@ GAVEL_REQUEST(ledger::OffsetBalances, ledger::TransferBooked, Group::ledger, nee
 GAVEL_REQUEST(ledger::PayOwnInvoice, ledger::Done, Group::ledger, needs(Role::guest, "using an account"),
               kSubject<&ledger::PayOwnInvoice::account>, kNotLogged, secret_except("document"),
               post("/api/ledger/pay", "Pay your invoice through the payment service, also in an archived sale"));
+GAVEL_REQUEST(ledger::RecordAdvance, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
+              log_as("record_advance", person_name(request.person)), secret_except("method"),
+              post("/api/ledger/advances", "Record an advance to a consignor"));
+GAVEL_REQUEST(ledger::RemoveAdvance, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
+              log_as("remove_advance", std::to_string(request.id)), secret_except("id"),
+              post("/api/ledger/advances/remove", "Remove an advance that is not deducted yet"));
 GAVEL_REQUEST(ledger::SendDeferredMail, ledger::Done, Group::ledger, kInternal, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);
 
 GAVEL_REQUEST(ledger::AskBalance, ledger::CustomerBalance, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("document after"),
               get("/api/ledger/balance", "List a customer's open documents in all sales"));
+GAVEL_REQUEST(ledger::AskAdvances, ledger::Advances, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
+              kNotLogged, kAllSecret, get("/api/ledger/advances", "List the advances that are not deducted yet"));
 GAVEL_REQUEST(ledger::AskTransfers, ledger::TransferredPayments, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
 GAVEL_REQUEST(ledger::AskBuyerSales, ledger::BuyerSales, Group::ledger, needs(Role::cashier, "the cashier's desk"),

@@ -110,14 +110,17 @@ ClusterResult<void> RemoteSale::send(AnyRequest request, Remedy shows_in, void* 
     return read_reply(row, outcome_, {}, reply);
   }
   const bool is_bid = request.kind == sale::Bid::kKind;
-  auto sent = in_its_group([&](GroupId group) {
-    if (row.mode == requests::Mode::query) return read(group, encoded);
-    bulk_floor_.reset();
-    return cluster_->connection().command(group, encoded, is_bid ? "the bid was not placed" : "nothing was done");
+  bool has_outcome = false;
+  auto replied = cluster_->send_with_answers(encoded, [&](const Bytes& bytes) {
+    auto sent = in_its_group([&](GroupId group) {
+      if (row.mode == requests::Mode::query) return read(group, bytes);
+      bulk_floor_.reset();
+      return cluster_->connection().command(group, bytes, is_bid ? "the bid was not placed" : "nothing was done");
+    });
+    has_outcome = static_cast<bool>(sent);
+    return sent ? read_reply(row, outcome_, {is_bid ? Remedy::see_mine : shows_in, id()}, reply) : sent;
   });
-  if (!sent) return sent;
-  auto replied = read_reply(row, outcome_, {is_bid ? Remedy::see_mine : shows_in, id()}, reply);
-  if (replied || !may_be_unknown_request(outcome_)) return replied;
+  if (replied || !has_outcome || !may_be_unknown_request(outcome_)) return replied;
   // A sale responds like this only to a command that it cannot decode. Its level rises just after the cluster's.
   if (row.mode == requests::Mode::command && wire::claimed_kind(outcome_.body) == sale::Refused::kKind)
     if (const Level needed = level_needed_by(encoded); needed > kOldestServedLevel) return upgrade_required(needed);

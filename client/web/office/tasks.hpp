@@ -23,6 +23,9 @@ namespace gavel::web {
 struct TaskFailure : std::runtime_error {
   TaskFailure(cli::ErrorKind its_kind, const std::string& message, std::string its_code = {})
       : std::runtime_error(message), kind(its_kind), code(std::move(its_code)) {}
+  explicit TaskFailure(const cli::ClusterError& error) : TaskFailure(error.kind, error.message, error.code) {
+    doubts = error.doubts;
+  }
   /// For what the visitor has sent.
   explicit TaskFailure(const Error& error) : TaskFailure(cli::ErrorKind::misused, error.message, error.refusal.name) {
     if (error.phrase) phrase.emplace(error);
@@ -30,11 +33,12 @@ struct TaskFailure : std::runtime_error {
   cli::ErrorKind kind;
   std::string code;
   std::optional<Phrase> phrase;  ///< Set if the pages can translate the message.
+  wire::Doubts doubts;
 };
 
 template <class T>
 T must(cli::ClusterResult<T> result) {
-  if (!result) throw TaskFailure(result.error().kind, result.error().message, result.error().code);
+  if (!result) throw TaskFailure(result.error());
   if constexpr (!std::is_void_v<T>) return *std::move(result);
 }
 
@@ -80,7 +84,10 @@ struct TaskTypes<ItsReply (*)(TaskCall&, const ItsBody&)> {
 
 template <auto kRun>
 Response respond_with(TaskCall& call) {
-  auto reply = kRun(call, must(wire::decode<typename TaskTypes<decltype(kRun)>::Body>(call.request)));
+  const auto body = must(wire::decode<typename TaskTypes<decltype(kRun)>::Body>(call.request));
+  call.cluster.answers() = {};
+  if constexpr (requires { body.despite; }) call.cluster.answers().despite = body.despite;
+  auto reply = kRun(call, body);
   if constexpr (std::same_as<decltype(reply), Response>)
     return reply;
   else

@@ -8,6 +8,7 @@
 
 #include "common/wire/ledger/statement_lines.hpp"
 #include "common/wire/ledger/transfers.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::ledger {
 
@@ -40,7 +41,9 @@ struct BookBankLines {
   static constexpr Level kSince = level_of(Feature::bank_imports);
   std::vector<BankBooking> lines = {};
   std::string recorded_by = {};  ///< The gateway fills it in.
-  GAVEL_FIELDS(lines, recorded_by);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(lines, recorded_by, despite);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::doubts) ? 3 : 2; }
 };
 
 struct BankWord {

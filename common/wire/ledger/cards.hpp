@@ -13,6 +13,7 @@
 #include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/payment.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::cards {
 
@@ -81,8 +82,11 @@ struct RefundCard {
   /// 0 means the amount by which the invoice is overpaid. For a payment without an invoice, it means all that is left.
   std::int64_t amount = 0;
   std::string idempotency_key = {};  ///< A repeated command with the same key refunds nothing more.
-  GAVEL_FIELDS(payment, amount, idempotency_key);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::card_safeguards) ? 3 : 2; }
+  wire::Despite despite = {};
+  GAVEL_FIELDS(payment, amount, idempotency_key, despite);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::doubts) ? 4 : has(level, Feature::card_safeguards) ? 3 : 2;
+  }
 };
 /// Records that staff have dealt with a flagged payment.
 struct ClearCardFlag {
@@ -156,8 +160,11 @@ struct CardRefused {
   static constexpr Level kSince = 3;
   std::string message = {};
   std::string code = {};  ///< See refusal_code.hpp.
-  GAVEL_FIELDS(message, code);
-  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 2 : 1; }
+  wire::Doubts doubts = {};
+  GAVEL_FIELDS(message, code, doubts);
+  static constexpr std::size_t fields_at(Level at) {
+    return has(at, Feature::doubts) ? 3 : has(at, Feature::refusal_codes) ? 2 : 1;
+  }
 };
 struct CardNow {
   static constexpr std::uint64_t kKind = 7221;

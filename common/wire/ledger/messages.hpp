@@ -16,6 +16,7 @@
 #include "common/wire/ledger/parties.hpp"
 #include "common/wire/ledger/records.hpp"
 #include "common/wire/ledger/standing_terms.hpp"
+#include "common/wire/services/doubts.hpp"
 #include "common/wire/shop/purchase.hpp"
 
 namespace gavel::ledger {
@@ -51,10 +52,14 @@ struct RecordPayment {
   bool force = false;     ///< Accepts a payout although its settlement is outdated or a buyer disputes a payment.
   bool by_clerk = false;  ///< The gateway sets it for a cashier, who may not record payouts.
   std::string recorded_by = {};  ///< The gateway fills in the account that is logged in.
+  wire::Despite despite = {};
   GAVEL_FIELDS(document, amount, refund, method, reference, allow_excess, idempotency_key, date, force, by_clerk,
-               recorded_by);
+               recorded_by, despite);
   static constexpr std::size_t fields_at(Level level) {
-    return has(level, Feature::customer_balances) ? 11 : has(level, Feature::ledger_corrections) ? 10 : 6;
+    return has(level, Feature::doubts)               ? 12
+           : has(level, Feature::customer_balances)  ? 11
+           : has(level, Feature::ledger_corrections) ? 10
+                                                     : 6;
   }
 };
 /// Clears the balance of an invoice or a settlement without a payment. The reply is Done or Refused.
@@ -67,7 +72,9 @@ struct WriteOff {
   bool undo = false;                 ///< Reverses the document's write-offs.
   std::string idempotency_key = {};  ///< As in RecordPayment.
   WallTime date = {};
-  GAVEL_FIELDS(document, amount, reason, undo, idempotency_key, date);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(document, amount, reason, undo, idempotency_key, date, despite);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::doubts) ? 7 : 6; }
 };
 
 // Commands of a sale's leader. Each may arrive twice, or late from a former leader.
@@ -185,8 +192,11 @@ struct Refused {
   std::string message = {};
   bool not_found = false;
   std::string code = {};  ///< See refusal_code.hpp.
-  GAVEL_FIELDS(message, not_found, code);
-  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
+  wire::Doubts doubts = {};
+  GAVEL_FIELDS(message, not_found, code, doubts);
+  static constexpr std::size_t fields_at(Level at) {
+    return has(at, Feature::doubts) ? 4 : has(at, Feature::refusal_codes) ? 3 : 2;
+  }
 };
 struct Done {
   static constexpr std::uint64_t kKind = 7031;

@@ -13,6 +13,7 @@
 #include "common/wire/ledger/pledges.hpp"
 #include "common/wire/ledger/records.hpp"
 #include "common/wire/ledger/standing_terms.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::ledger {
 
@@ -43,8 +44,11 @@ struct AddExtra {
   static constexpr Level kSince = 3;
   Extra extra = {};
   std::string idempotency_key = {};  ///< As in RecordPayment.
-  GAVEL_FIELDS(extra, idempotency_key);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 2 : 1; }
+  wire::Despite despite = {};
+  GAVEL_FIELDS(extra, idempotency_key, despite);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::doubts) ? 3 : has(level, Feature::ledger_corrections) ? 2 : 1;
+  }
 };
 /// If the line is on a document, the next billing or settling corrects that document.
 struct RemoveExtra {
@@ -74,8 +78,11 @@ struct CorrectDocument {
   Amount amount = 0;  ///< Including tax.
   std::string reason = {};
   std::string idempotency_key = {};  ///< As in RecordPayment.
-  GAVEL_FIELDS(document, lots, amount, reason, idempotency_key);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 5 : 4; }
+  wire::Despite despite = {};
+  GAVEL_FIELDS(document, lots, amount, reason, idempotency_key, despite);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::doubts) ? 6 : has(level, Feature::ledger_corrections) ? 5 : 4;
+  }
 };
 /// Records that invoiced lots were collected or shipped, or takes that back.
 struct MarkLots {
@@ -88,8 +95,11 @@ struct MarkLots {
   std::string note = {};
   bool allow_unpaid = false;
   bool force = false;  ///< Releases the lots although their invoice is outdated or its payment is disputed.
-  GAVEL_FIELDS(sale, lots, paddle, state, note, allow_unpaid, force);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 7 : 6; }
+  wire::Despite despite = {};
+  GAVEL_FIELDS(sale, lots, paddle, state, note, allow_unpaid, force, despite);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::doubts) ? 8 : has(level, Feature::ledger_corrections) ? 7 : 6;
+  }
 };
 /// The number of one of the journal's accounts in the house's chart of accounts.
 struct AccountNumber {
@@ -118,8 +128,11 @@ struct OfficeRefused {
   std::string message = {};
   bool not_found = false;
   std::string code = {};  ///< See refusal_code.hpp.
-  GAVEL_FIELDS(message, not_found, code);
-  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
+  wire::Doubts doubts = {};
+  GAVEL_FIELDS(message, not_found, code, doubts);
+  static constexpr std::size_t fields_at(Level at) {
+    return has(at, Feature::doubts) ? 4 : has(at, Feature::refusal_codes) ? 3 : 2;
+  }
 };
 struct OfficeDone {
   static constexpr std::uint64_t kKind = 7381;
@@ -155,8 +168,10 @@ struct AskSaleEntries {
   static constexpr std::uint64_t kKind = 7402;
   static constexpr Level kSince = 3;
   std::string sale = {};
-  std::uint32_t from = 0;  ///< Skips this many elements of each list.
-  GAVEL_FIELDS(sale, from);
+  std::uint32_t from = 0;              ///< Skips this many elements of each list.
+  std::vector<std::string> lots = {};  ///< If there are any, the reply has only their handovers.
+  GAVEL_FIELDS(sale, from, lots);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::doubts) ? 3 : 2; }
 };
 struct AskAccountNumbers {
   static constexpr std::uint64_t kKind = 7391;

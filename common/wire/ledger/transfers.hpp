@@ -7,7 +7,9 @@
 #include <variant>
 #include <vector>
 
+#include "common/wire/ledger/advances.hpp"
 #include "common/wire/ledger/messages.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::ledger {
 
@@ -37,7 +39,9 @@ struct RecordTransfer {
   std::string idempotency_key = {};
   bool by_clerk = false;
   std::string recorded_by = {};
-  GAVEL_FIELDS(parts, method, reference, date, idempotency_key, by_clerk, recorded_by);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(parts, method, reference, date, idempotency_key, by_clerk, recorded_by, despite);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::doubts) ? 8 : 7; }
 };
 /// Reverses a whole payment, refund or payout that staff recorded. Exactly one row of the document must match.
 struct ReverseTransfer {
@@ -60,8 +64,11 @@ struct OffsetBalances {
   std::vector<TransferPart> against = {};  ///< Documents that are open in the other direction. Amounts are above 0.
   std::string idempotency_key = {};
   WallTime date = {};  ///< Of the payout from which the debts are deducted. 0: now.
-  GAVEL_FIELDS(document, against, idempotency_key, date);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::closed_periods) ? 4 : 3; }
+  wire::Despite despite = {};
+  GAVEL_FIELDS(document, against, idempotency_key, date, despite);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::doubts) ? 5 : has(level, Feature::closed_periods) ? 4 : 3;
+  }
 };
 /// As sale::Pay, but it also works after the sale is archived. The reply is Done.
 struct PayOwnInvoice {
@@ -78,7 +85,8 @@ struct SendDeferredMail {
   static constexpr Level kSince = level_of(Feature::customer_balances);
   GAVEL_FIELDS();
 };
-using TransferCommand = std::variant<RecordTransfer, ReverseTransfer, OffsetBalances, PayOwnInvoice, SendDeferredMail>;
+using TransferCommand = std::variant<RecordTransfer, ReverseTransfer, OffsetBalances, PayOwnInvoice, SendDeferredMail,
+                                     RecordAdvance, RemoveAdvance>;
 
 struct TransferBooked {
   static constexpr std::uint64_t kKind = 7108;
@@ -120,7 +128,7 @@ struct AskBuyerSales {
   WallTime paid_since = {};  ///< Another sale in which nothing is left to do is listed if it has a later payment.
   GAVEL_FIELDS(sale, paddle, tax_exemption, paid_since);
 };
-using TransferQuestion = std::variant<AskBalance, AskTransfers, AskBuyerSales>;
+using TransferQuestion = std::variant<AskBalance, AskTransfers, AskBuyerSales, AskAdvances>;
 
 struct OpenDocument {
   std::string number = {};
@@ -173,7 +181,7 @@ struct BuyerSales {
   GAVEL_FIELDS(sales, known);
 };
 /// A refusal is Refused.
-using TransferAnswer = std::variant<CustomerBalance, TransferredPayments, BuyerSales>;
+using TransferAnswer = std::variant<CustomerBalance, TransferredPayments, BuyerSales, Advances>;
 
 }  // namespace gavel::ledger
 

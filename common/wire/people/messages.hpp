@@ -12,6 +12,7 @@
 #include "common/wire/codec.hpp"
 #include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/person.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::people {
 
@@ -36,7 +37,9 @@ struct PutPeople {
   std::vector<Put> people = {};
   /// Refuses to replace or remove an e-mail address (bad_field "email"). The gateway sets this for a clerk.
   bool keeps_emails = false;
-  GAVEL_FIELDS(people, keeps_emails);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(people, keeps_emails, despite);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::doubts) ? 3 : 2; }
 };
 /// Gives a person a login. An empty `name` removes the link.
 struct LinkAccount {
@@ -181,8 +184,11 @@ struct Refused {
   std::string message = {};
   std::string field = {};  ///< For bad_field: the field's key, such as "email" or "billing_country".
   std::string code = {};   ///< See refusal_code.hpp.
-  GAVEL_FIELDS(refusal, message, field, code);
-  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 4 : 3; }
+  wire::Doubts doubts = {};
+  GAVEL_FIELDS(refusal, message, field, code, doubts);
+  static constexpr std::size_t fields_at(Level at) {
+    return has(at, Feature::doubts) ? 5 : has(at, Feature::refusal_codes) ? 4 : 3;
+  }
 };
 /// The people that a command concerned, in its order.
 struct Saved {

@@ -22,6 +22,7 @@
 #include "common/wire/sale/records.hpp"
 #include "common/wire/sale/reopening.hpp"
 #include "common/wire/sale/results.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::sale {
 
@@ -455,9 +456,10 @@ struct Done {
   std::uint32_t invoice = 0;
   std::uint32_t remaining = 0;  ///< How many documents the command's limit has left for a later command.
   std::string code = {};        ///< See refusal_code.hpp.
-  GAVEL_FIELDS(verdict, message, lot, paddle, invoice, remaining, code);
+  wire::Doubts doubts = {};
+  GAVEL_FIELDS(verdict, message, lot, paddle, invoice, remaining, code, doubts);
   static constexpr std::size_t fields_at(Level level) {
-    return level < 3 ? 5 : has(level, Feature::refusal_codes) ? 7 : 6;
+    return has(level, Feature::doubts) ? 8 : level < 3 ? 5 : has(level, Feature::refusal_codes) ? 7 : 6;
   }
 };
 using Reply = std::variant<Refused, BidReply, Done, Deferred, PeopleFollowed>;

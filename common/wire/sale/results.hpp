@@ -8,6 +8,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/sale/records.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::sale {
 
@@ -48,9 +49,12 @@ struct EnterResults {
   bool replace = false;  ///< Corrects lots that are already sold.
   /// Overrides the reserve, the start price, other bidders' bids and the buyer's bidding limit. Not for clerks.
   bool force = false;
-  bool check_only = false;
-  bool by_clerk = false;  ///< The gateway sets it.
-  GAVEL_FIELDS(results, reason, replace, force, check_only, by_clerk);
+  bool check_only = false;                    ///< The reply then lists the doubts, and is no refusal.
+  bool by_clerk = false;                      ///< The gateway sets it.
+  std::vector<std::string> handed_over = {};  ///< The gateway lists the lots that are collected or shipped.
+  wire::Despite despite = {};
+  GAVEL_FIELDS(results, reason, replace, force, check_only, by_clerk, handed_over, despite);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::doubts) ? 8 : 6; }
 };
 
 }  // namespace gavel::sale

@@ -123,14 +123,33 @@ std::string refusal_words_in(BytesView reply) {
   return words;
 }
 
+Doubts doubts_in(BytesView reply) {
+  Doubts doubts;
+  visit_possible_refusal(reply, [&](auto& one) {
+    if constexpr (requires { one.doubts; }) doubts = std::move(one.doubts);
+  });
+  return doubts;
+}
+
+void add_doubts(Bytes& reply, const Doubts& doubts) {
+  const Bytes before = reply;
+  visit_possible_refusal(before, [&]<class Reply>(Reply& one) {
+    if constexpr (requires { one.doubts; }) {
+      one.doubts = doubts;
+      reply = encode_alternative({erased(one), Reply::kKind}, kLevel);
+    }
+  });
+}
+
 void fit_refusal_to_level(Bytes& reply, Level level) {
-  if (has(level, Feature::refusal_codes)) return;
+  if (has(level, Feature::doubts)) return;
   if (!exceeds_level(VerdictReplies(), reply, level) && !exceeds_level(RefusalReplies(), reply, level)) return;
   // Cutting off the last field is not enough: optional fields before it were written only because it followed them.
   Bytes fitted;  // The visit reads `reply` until it returns.
   visit_possible_refusal(reply, [&]<class Reply>(Reply& one) {
     if constexpr (kHasCode<Reply>) {
-      one.code.clear();
+      if (!has(level, Feature::refusal_codes)) one.code.clear();
+      if constexpr (requires { one.doubts; }) one.doubts.clear();
       fitted = encode_alternative({erased(one), Reply::kKind}, kLevel);
     }
   });

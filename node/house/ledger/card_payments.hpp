@@ -59,6 +59,8 @@ class Invoices {
   virtual std::string invoice_for(const payment::Status& payment) const = 0;
   /// Whether the invoice is known to belong to another party than this account.
   virtual bool is_withheld_from(const std::string& /*document*/, const std::string& /*account*/) const { return false; }
+  /// As Store::check_doubts().
+  virtual Result<void> check_doubts() const { return {}; }
   /// Called once after the entries of a change are booked, and when a payment's state or address changes. It may call
   /// back into `Cards`.
   virtual void on_card_changed(const Context& context, const CardPayment& payment, Events& events) = 0;

@@ -68,6 +68,10 @@ class Store final : private cards::Invoices {
   /// offset() needs complete books to know which cancelled lines will be issued again.
   void complete_books_with(std::function<void(Books&)> complete) { complete_ = std::move(complete); }
 
+  /// A command that can raise doubts calls this after its own checks, and before its first write.
+  Result<void> check_doubts() const override { return check_doubts_(); }
+  void check_doubts_with(std::function<Result<void>()> check) { check_doubts_ = std::move(check); }
+
   /// index_of() needs the office's extra lines and agreements.
   using EntryReader = std::function<SaleIndex::Entries(const std::string& sale)>;
   void read_entries_with(EntryReader read) { read_entries_ = std::move(read); }
@@ -112,6 +116,7 @@ class Store final : private cards::Invoices {
 
   RefundListener on_refund_;
   std::function<void(Books&)> complete_;
+  std::function<Result<void>()> check_doubts_ = [] { return Result<void>(); };
   EntryReader read_entries_;
   mutable SaleIndexes indexes_;
   Numbering numbering_;
