@@ -161,6 +161,16 @@ Level level_needed_by(BytesView request) {
   return needed;
 }
 
+bool gives_money_back(BytesView request) {
+  const std::uint64_t kind = wire::claimed_kind(request).value_or(0);
+  if (kind != ledger::RecordPayment::kKind)
+    return kind == cards::RefundCard::kKind || kind == ledger::CorrectDocument::kKind ||
+           kind == ledger::WriteOff::kKind;
+  const wire::Decoded<ledger::Command> command(request);
+  const auto* payment = command.get_if<ledger::RecordPayment>();
+  return payment != nullptr && payment->refund;
+}
+
 ClusterResult<void> read_reply(const requests::Row& row, const client::Outcome& outcome, const Help& shows_in,
                                void* reply) {
   if (const auto error = error_in(outcome, shows_in)) return fail(*error);
@@ -255,6 +265,8 @@ ClusterResult<void> Cluster::send(AnyRequest request, const Help& shows_in, void
   outcome_ = {};
   const requests::Row& row = requests::row_of(request.kind);
   const Bytes encoded = encode_request(request);
+  if (gives_money_back(encoded))
+    if (auto ready = require_level(level_of(Feature::doubts)); !ready) return ready;
   const auto found = group_for(*this, row);
   if (!found) {
     const ErrorKind kind = found.error().kind;

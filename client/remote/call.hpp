@@ -35,6 +35,9 @@ Bytes encode_request(AnyRequest request);
 std::string new_idempotency_key();
 /// The lowest feature level that can decode the request with all the fields that it uses.
 Level level_needed_by(BytesView request);
+/// Whether the request is a refund, a credit or a write-off. Only the ledger checks those, so a client sends none
+/// before Feature::doubts. The same applies to a payout, which only its document tells from a payment.
+bool gives_money_back(BytesView request);
 /// Decodes into `reply`, which has the row's reply type. A refusal is an error that has the refusal's code.
 ClusterResult<void> read_reply(const requests::Row& row, const client::Outcome& outcome, const Help& shows_in,
                                void* reply);
