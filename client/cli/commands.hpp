@@ -32,6 +32,8 @@ struct Context {
   bool assume_yes = false;
   /// The values of `--despite`.
   std::vector<std::string> despite;
+  /// How the running command answers doubts. A new cluster starts with these.
+  DoubtAnswers answers;
   /// Made when first needed, kept for the next line of a shell.
   std::unique_ptr<Cluster> made;
   /// In a shell: what is joined, bid for or watched is followed from then on, and the command does not wait for events.
@@ -53,7 +55,9 @@ struct Context {
   std::ostream* out = &std::cout;
 
   Cluster& cluster() {
-    if (!made) made = std::make_unique<Cluster>(need(Cluster::at(settings)));
+    if (made) return *made;
+    made = std::make_unique<Cluster>(need(Cluster::at(settings)));
+    made->answers() = answers;
     return *made;
   }
   /// A command's callback that makes `work` the action, unless a subcommand has set one.

@@ -130,6 +130,8 @@ std::string with_advice(const ClusterError& error) {
   return (is_about_option(error.help.remedy) ? "--node " : "") + error.message + advice;
 }
 
-void fail_with(const ClusterError& error) { fail_with(exit_for(error.kind), with_advice(error), error.code); }
+void fail_with(const ClusterError& error) {
+  throw Failure{exit_for(error.kind), with_advice(error), error.code, error.doubts};
+}
 
 }  // namespace gavel::cli

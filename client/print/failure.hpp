@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "common/wire/services/doubts.hpp"
+
 namespace gavel::cli {
 
 enum class Exit : int {
@@ -24,6 +26,7 @@ struct Failure {
   std::string message;
   /// The stable code of a refusal. Empty if the exit code is all that is known.
   std::string refusal = {};
+  wire::Doubts doubts = {};
 };
 
 [[noreturn]] inline void fail_with(Exit code, std::string message, std::string refusal = {}) {

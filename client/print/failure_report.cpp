@@ -40,6 +40,13 @@ void report_failure(std::ostream& out, const Failure& failure, Format format) {
   Row line;
   line["code"] = failure.refusal.empty() ? general_code_of(failure.code).name : failure.refusal;
   line["exit"] = static_cast<int>(failure.code);
+  for (const wire::Doubt& one : failure.doubts)
+    line["doubts"].push_back({{"code", one.code},
+                              {"message", one.message},
+                              {"wording", one.wording},
+                              {"facts", one.facts},
+                              {"answer", one.answer},
+                              {"otherwise", one.otherwise}});
   out << line.dump(-1, ' ', true, Row::error_handler_t::replace) << '\n';
 }
 

@@ -19,7 +19,7 @@ std::string_view take_segment(std::string_view& path) {
 bool is_filled_in(const requests::Row& row, std::string_view field) {
   if (field == "count" || field == "thing") return row.group == requests::Group::likes;
   if (field == "room" || field == "who") return row.group == requests::Group::room;
-  if (field == "recorded_by") return true;
+  if (field == "recorded_by" || field == "handed_over") return true;
   if (field == "account") return row.subject.type == requests::Subject::Type::name;
   constexpr std::array<std::string_view, 15> kFilled{"by",           "by_clerk",     "copies_sale", "cover",
                                                      "cover_known",  "from_level_2", "identified",  "keeps_email",

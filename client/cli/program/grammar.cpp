@@ -64,6 +64,7 @@ void add_load_noun(args::Command& app, Context& context) {
 /// Gives the options of all commands the same names for the same things.
 void unify_options(args::Command& command, Context& context) {
   offer_yes(command, context);
+  offer_despite(command, context);
   for (args::Option* option : command.get_options()) {
     if (option->check_lname("accept") && option->get_type_name().empty()) option->add_name("yes");
     if (option->check_lname("yes")) option->add_name("y");

@@ -47,10 +47,23 @@ void confirm(Context& context, const std::string& question) {
     fail_with(Exit::rejected, "cancelled; nothing was changed");
 }
 
-void confirm_or_refuse(Context& context, const std::string& problem, const std::string& action) {
-  if (!context.assume_yes && !somebody_is_there(context))
-    fail_with(Exit::rejected, problem + ". To " + action + ", add --yes");
-  confirm(context, problem + "; " + action + "?");
+wire::Despite ask_about_doubts(Context& context, const wire::Doubts& doubts) {
+  constexpr std::size_t kWidestProgressLine = 60;
+  if (!context.ask) std::cerr << '\r' << std::string(kWidestProgressLine, ' ') << '\r';
+  const auto warning = [](const wire::Doubt& one) { return "gavel: warning: " + harmless(one.message) + '\n'; };
+  std::string warnings;
+  for (const wire::Doubt& one : doubts)
+    if (one.otherwise.empty()) warnings += warning(one);
+  if (!warnings.empty() && !agrees(context, warnings + "continue anyway?")) return {};
+  wire::Despite answers;
+  for (const wire::Doubt& one : doubts) {
+    const bool accepts =
+        one.otherwise.empty() ||
+        agrees(context,
+               warning(one) + "If you answer no, the command continues without this change.\nmake this change?");
+    answers.push_back(accepts ? one.answer : one.otherwise);
+  }
+  return answers;
 }
 
 }  // namespace gavel::cli

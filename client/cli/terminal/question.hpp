@@ -17,8 +17,7 @@ bool agrees(Context& context, const std::string& question);
 bool needs_confirmation(const Context& context);
 /// Prompts if needs_confirmation(). Throws Failure{rejected} unless the answer is yes.
 void confirm(Context& context, const std::string& question);
-/// For a command that would probably give a wrong result. Prompts at a terminal, and refuses a script that lacks
-/// `--yes`. `action` completes both "...?" and "To ..., add --yes".
-void confirm_or_refuse(Context& context, const std::string& problem, const std::string& action);
+/// Asks once about all doubts, and then about each that has a second answer. Returns nothing if the user declines.
+wire::Despite ask_about_doubts(Context& context, const wire::Doubts& doubts);
 
 }  // namespace gavel::cli

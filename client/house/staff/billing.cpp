@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "client/house/staff/shop_settlements.hpp"
+#include "client/house/staff/cashier.hpp"
 #include "client/remote/house/ledger_queries.hpp"
 #include "common/house/ledger/drafts.hpp"
 #include "common/house/ledger/lot_funds.hpp"
@@ -44,20 +44,72 @@ ClusterResult<Statements> as_statements(const Result<std::vector<ledger::Documen
   return statements;
 }
 
-ClusterResult<Statements> preview_invoices(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request) {
-  sale::Paddle paddle = 0;
-  if (!request.buyer.empty()) {
-    const auto mine = sale.mine(request.buyer);
-    if (!mine) return fail(mine.error());
-    paddle = mine->paddle;
-    if (paddle == 0)
-      return fail(ErrorKind::not_found, cli::harmless(request.buyer) + " is not registered in " + sale.id());
-  }
-  const auto books = cli::read_books(cluster, sale);
-  if (!books) return fail(books.error());
-  const auto now = cluster.now();
-  if (!now) return fail(now.error());
-  return as_statements(ledger::invoices_due(*books, paddle, *now, request.reissue));
+/// 0 if the request is for all buyers.
+ClusterResult<sale::Paddle> paddle_to_bill(cli::RemoteSale& sale, const BillRequest& request) {
+  if (request.buyer.empty()) return 0;
+  const auto mine = sale.mine(request.buyer);
+  if (!mine) return fail(mine.error());
+  if (mine->paddle == 0)
+    return fail(ErrorKind::not_found, cli::harmless(request.buyer) + " is not registered in " + sale.id());
+  return mine->paddle;
+}
+
+std::vector<std::string> buyers_lost_in_restore(ledger::Books books) {
+  for (ledger::Document& draft : ledger::invoices_due(books, 0, {}).value_or(std::vector<ledger::Document>()))
+    books.statements.push_back({std::move(draft)});
+  const auto billed = ledger::standing_lines(books.statements, ledger::DocumentKind::invoice);
+  std::set<std::string> names;
+  for (const ledger::Extra& extra : books.extras)
+    if (extra.paddle != 0 && extra.kind != ledger::LineKind::discount && !billed.contains({extra.kind, "", extra.id}))
+      names.insert(ledger::display_name(extra.party));
+  return {names.begin(), names.end()};
+}
+
+std::vector<std::string> lots_with_other_buyers(const ledger::Books& books, const std::vector<ledger::Document>& drafts,
+                                                const std::vector<ledger::Delivery>& deliveries) {
+  std::map<std::string, sale::Paddle> holders;
+  for (const ledger::Delivery& one : deliveries)
+    if (one.state != ledger::Handover::waiting) holders[one.lot] = one.paddle;
+  std::vector<std::string> lots;
+  for (const ledger::Document& draft : drafts)
+    for (const ledger::Line& line : draft.lines)
+      if (draft.kind == ledger::DocumentKind::invoice && line.kind == ledger::LineKind::lot &&
+          holders.contains(line.lot) && !ledger::share_invoices(books, holders.at(line.lot), draft.paddle))
+        lots.push_back(line.lot);
+  return lots;
+}
+
+/// Reads the books only if a doubt can arise: with a tax table, after a restore, or after a handover.
+ClusterResult<BillingCheck> check_before_billing(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                 const sale::SaleView& view, const BillRequest& request) {
+  const auto has_table = has_tax_table(cluster);
+  if (!has_table) return fail(has_table.error());
+  const auto entries = cluster.call(ledger::AskSaleEntries{sale.id()});
+  const bool is_cashier = !entries && entries.error().kind == ErrorKind::not_allowed && !request.buyer.empty();
+  if (!entries && !is_cashier) return fail(entries.error());
+  if (!*has_table && view.restores.empty() && (is_cashier || entries->deliveries.empty())) return {};
+  if (!is_cashier) return check_billing(cluster, sale, request);
+  return paddle_to_bill(sale, request)
+      .and_then([&](sale::Paddle paddle) { return read_cashier_account(cluster, sale, paddle, false); })
+      .and_then([&](const CashierAccount& account) { return check_billing(cluster, account); });
+}
+
+/// Consignors can enter a VAT number themselves, and an issued settlement never changes. Only a tax table pays VAT out.
+ClusterResult<void> resolve_settling_doubts(cli::Cluster& cluster,
+                                            const std::function<ClusterResult<Statements>()>& preview) {
+  const auto has_table = has_tax_table(cluster);
+  if (!has_table) return fail(has_table.error());
+  if (!*has_table) return {};
+  const auto drafts = preview();
+  if (!drafts) return fail(drafts.error());
+  std::vector<std::string> paid;
+  for (const UnconfirmedVat& one : unconfirmed_vat_in(*drafts))
+    if (!one.omitted) paid.push_back(one.name + " (" + format(one.tax) + ")");
+  if (paid.empty()) return {};
+  const Phrase words =
+      phrase("these consignors get VAT only because they have a VAT number: {0}", wire::listed_facts(paid));
+  return cluster.resolve({wire::make_doubt("unconfirmed_vat"_code, words)}).map([](const wire::Despite& /*answers*/) {
+  });
 }
 
 ledger::SettleOptions settle_options(const ledger::Books& books, const SettleRequest& request) {
@@ -166,11 +218,71 @@ ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::RemoteSale&
 
 }  // namespace
 
-ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request,
-                                    const StepProgress& progress) {
-  if (request.preview) return preview_invoices(cluster, sale, request);
+wire::Doubts BillingCheck::doubts() const {
+  std::vector<std::string> untaxed;
+  std::vector<std::string> without_vat_id;
+  for (const ledger::Statement& one : drafts) {
+    if (has_tax_table && lacks_tax_treatment(one.document)) untaxed.push_back(ledger::display_name(one.document.party));
+    if (lacks_vat_id(one.document)) without_vat_id.push_back(ledger::display_name(one.document.party));
+  }
+  wire::Doubts all;
+  const auto add = [&all](RefusalCode code, const Phrase& words) {
+    if (!words.values().front().empty()) all.push_back(wire::make_doubt(code, words));
+  };
+  using wire::listed_facts;
+  add("credited_before_restore"_code, phrase("this bills lots that were credited before the sale was restored: {0}. If "
+                                             "the restore undid a correction, repeat it first",
+                                             listed_facts(credited_before_restore)));
+  add("buyers_lost"_code, phrase("these buyers lost their paddles in a restore: {0}. Billing credits or omits their "
+                                 "extra lines, unless you register them again",
+                                 listed_facts(buyers_lost)));
+  add("already_handed_over"_code,
+      phrase("this bills lots that were already handed over to another buyer: {0}", listed_facts(handed_over)));
+  add("missing_tax"_code,
+      phrase("lots with no tax treatment and no tax rate are invoiced without tax to {0}", listed_facts(untaxed)));
+  add("missing_vat_id"_code,
+      phrase("an exempt intra-EU supply requires the VAT ID of {0}", listed_facts(without_vat_id)));
+  return all;
+}
+
+ClusterResult<BillingCheck> check_billing(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request) {
+  const auto paddle = paddle_to_bill(sale, request);
+  if (!paddle) return fail(paddle.error());
+  auto books = cli::read_books(cluster, sale);
+  if (!books) return fail(books.error());
   const auto view = sale.view();
   if (!view) return fail(view.error());
+  const auto entries = cli::read_entries(cluster, sale.id());
+  if (!entries) return fail(entries.error());
+  const auto now = cluster.now();
+  if (!now) return fail(now.error());
+  const auto due = ledger::invoices_due(*books, *paddle, *now, request.reissue);
+  auto drafts = as_statements(due);
+  if (!drafts) return fail(drafts.error());
+  BillingCheck check{.drafts = *std::move(drafts),
+                     .has_tax_table = !books->settings.tax.treatments.empty(),
+                     .handed_over = lots_with_other_buyers(*books, *due, entries->deliveries)};
+  if (view->restores.empty()) return check;
+  check.credited_before_restore = lots_credited_before(view->restores.back().time, books->statements, *due);
+  check.buyers_lost = buyers_lost_in_restore(*std::move(books));
+  return check;
+}
+
+ClusterResult<bool> has_tax_table(cli::Cluster& cluster) {
+  return cluster.call(ledger::AskTaxTable{}).map([](const auto& now) { return !now.table.treatments.empty(); });
+}
+
+ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request,
+                                    const StepProgress& progress) {
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  // The sale has its own refusals for an archive, for an unknown buyer and for a user who may not bill.
+  const auto check =
+      view->archived == WallTime{} ? check_before_billing(cluster, sale, *view, request) : BillingCheck();
+  if (!check && check.error().kind != ErrorKind::not_found && check.error().kind != ErrorKind::not_allowed)
+    return fail(check.error());
+  if (check)
+    if (const auto answered = cluster.resolve(check->doubts()); !answered) return fail(answered.error());
   const auto first = issue_in_batches(sale, sale::IssueInvoices{request.buyer, 0, request.reissue},
                                       in_step(progress, "issuing the invoices"));
   if (!first) return fail(first.error());
@@ -201,42 +313,13 @@ std::vector<std::string> lots_credited_before(WallTime time, const Statements& i
   return lots;
 }
 
-ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
-                                                                     const Statements& drafts) {
-  const auto view = sale.view();
-  if (!view) return fail(view.error());
-  if (view->restores.empty() || drafts.empty()) return {};
-  const auto issued = cli::read_statements(cluster, {.sale = sale.id()});
-  if (!issued) return fail(issued.error());
-  std::vector<ledger::Document> documents;
-  for (const ledger::Statement& draft : drafts) documents.push_back(draft.document);
-  return lots_credited_before(view->restores.back().time, *issued, documents);
-}
-
-ClusterResult<std::vector<std::string>> buyers_lost_in_restore(cli::Cluster& cluster, cli::RemoteSale& sale) {
-  const auto view = sale.view();
-  if (!view) return fail(view.error());
-  if (view->restores.empty()) return {};
-  auto books = cli::read_books(cluster, sale);
-  if (!books) return fail(books.error());
-  const auto drafts = as_statements(ledger::invoices_due(*books, 0, {}));
-  if (!drafts) return fail(drafts.error());
-  books->statements.insert(books->statements.end(), drafts->begin(), drafts->end());
-  const auto billed = ledger::standing_lines(books->statements, ledger::DocumentKind::invoice);
-  std::set<std::string> names;
-  for (const ledger::Extra& extra : books->extras)
-    if (extra.paddle != 0 && extra.kind != ledger::LineKind::discount && !billed.contains({extra.kind, "", extra.id}))
-      names.insert(ledger::display_name(extra.party));
-  return std::vector(names.begin(), names.end());
-}
-
 std::vector<std::string> lots_to_invoice_again(cli::Cluster& cluster, const ledger::Statement& invoice) {
   const ledger::Document& issued = invoice.document;
   if (issued.kind != ledger::DocumentKind::invoice || issued.sale.empty() || invoice.credited == 0) return {};
   auto sale = cli::RemoteSale::open(cluster, issued.sale);
   if (!sale) return {};
   std::vector<std::string> lots;
-  for (const ledger::Statement& draft : preview_invoices(cluster, *sale, {}).value_or(Statements()))
+  for (const ledger::Statement& draft : check_billing(cluster, *sale, {}).value_or(BillingCheck()).drafts)
     if (ledger::replaces(draft.document, issued))
       for (const ledger::Line& line : draft.document.lines)
         if (line.kind == ledger::LineKind::lot) lots.push_back(line.lot);
@@ -245,16 +328,30 @@ std::vector<std::string> lots_to_invoice_again(cli::Cluster& cluster, const ledg
 
 ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                    const StepProgress& progress) {
+  const auto preview = [&] {
+    SettleRequest same = request;
+    same.preview = true;
+    return settle_sale(cluster, sale, same).map([](Settled all) { return std::move(all.settlements); });
+  };
+  if (!request.preview)
+    if (const auto answered = resolve_settling_doubts(cluster, preview); !answered) return fail(answered.error());
   auto settled = request.preview
                      ? preview_settlements(cluster, sale, request)
                      : issue_settlements(cluster, sale, request, in_step(progress, "issuing the settlements"));
   if (!settled) return settled;
   const ProceedsFilter filter{sale.id(), request.consignor};
-  auto in_shop = request.preview ? preview_shop(cluster, filter)
-                                 : settle_shop(cluster, filter, in_step(progress, "settling the shop's sales"));
+  auto in_shop = request.preview
+                     ? preview_shop(cluster, filter)
+                     : issue_shop_settlements(cluster, filter, in_step(progress, "settling the shop's sales"));
   if (!in_shop) return fail(in_shop.error());
   for (ledger::Statement& one : *in_shop) settled->settlements.push_back(std::move(one));
   return settled;
+}
+
+ClusterResult<Statements> settle_shop(cli::Cluster& cluster, const ProceedsFilter& filter, const Progress& progress) {
+  const auto answered = resolve_settling_doubts(cluster, [&] { return preview_shop(cluster, filter); });
+  if (!answered) return fail(answered.error());
+  return issue_shop_settlements(cluster, filter, progress);
 }
 
 std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements) {

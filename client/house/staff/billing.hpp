@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/house/staff/progress.hpp"
+#include "client/house/staff/shop_settlements.hpp"
 #include "client/remote/house/remote_sale.hpp"
 #include "common/wire/ledger/payouts.hpp"
 
@@ -16,21 +17,29 @@ using Statements = std::vector<ledger::Statement>;
 struct BillRequest {
   std::string buyer = {};  ///< Empty selects all buyers.
   bool reissue = false;    ///< Also replaces invoices whose rates have changed.
-  bool preview = false;    ///< Returns drafts and issues nothing.
 };
-/// Issues the invoices and credit notes that are due, and returns them.
+/// What billing would issue, and why that may be a mistake.
+struct BillingCheck {
+  Statements drafts = {};
+  bool has_tax_table = false;
+  /// A sale that is restored alone loses the corrections since its backup, but the ledger keeps their credit notes.
+  std::vector<std::string> credited_before_restore = {};
+  /// Their extra lines are credited or omitted, because a restore has lost their paddle and another buyer has it.
+  std::vector<std::string> buyers_lost = {};
+  std::vector<std::string> handed_over = {};  ///< The lots that have left with another buyer.
+
+  wire::Doubts doubts() const;
+};
+/// Reads the sale's books once, so it needs an admin.
+cli::ClusterResult<BillingCheck> check_billing(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                               const BillRequest& request);
+cli::ClusterResult<bool> has_tax_table(cli::Cluster& cluster);
+/// Resolves the doubts, issues the invoices and credit notes that are due, and returns them.
 cli::ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request,
                                          const StepProgress& progress = {});
 /// The lots that these drafts bill with a buyer and a price that were credited before `time`.
 std::vector<std::string> lots_credited_before(WallTime time, const Statements& issued,
                                               const std::vector<ledger::Document>& drafts);
-/// The same for the sale's latest restore. A sale that is restored alone loses the corrections since its backup, but
-/// the ledger keeps their credit notes.
-cli::ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
-                                                                          const Statements& drafts);
-/// The names of buyers whose extra lines billing credits or omits, because a restore has lost their paddle and another
-/// buyer has its number.
-cli::ClusterResult<std::vector<std::string>> buyers_lost_in_restore(cli::Cluster& cluster, cli::RemoteSale& sale);
 
 /// The credited lots of this invoice that are still sold to its buyer. Empty if its sale cannot tell.
 std::vector<std::string> lots_to_invoice_again(cli::Cluster& cluster, const ledger::Statement& invoice);
@@ -49,9 +58,12 @@ struct Settled {
   std::vector<payouts::LotWarning> warnings = {};  ///< About the settlements that are new or were netted.
   std::vector<payouts::LotWarning> left_out = {};  ///< Why sold lots with a consignor are still not settled.
 };
-/// Issues the settlements that are due, including those for the sale's lots that the shop has sold.
+/// Resolves the doubts, and issues the settlements that are due, also for the sale's lots that the shop has sold.
 cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                         const StepProgress& progress = {});
+/// The same for the shop alone.
+cli::ClusterResult<Statements> settle_shop(cli::Cluster& cluster, const ProceedsFilter& filter,
+                                           const Progress& progress = {});
 
 /// VAT that a settlement pays out or omits only because of a VAT ID, which consignors can enter and remove.
 struct UnconfirmedVat {

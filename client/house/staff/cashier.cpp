@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "client/house/documents/renderer.hpp"
-#include "client/house/staff/billing.hpp"
 #include "common/house/ledger/received_money.hpp"
 #include "common/house/ledger/standing_lines.hpp"
 #include "common/house/ledger/totals.hpp"
@@ -203,7 +202,20 @@ std::vector<std::string> lots_credited_before_restore(cli::Cluster& cluster, con
   return lots;
 }
 
+cli::ClusterResult<BillingCheck> check_billing(cli::Cluster& cluster, const CashierAccount& account) {
+  const auto has_table = has_tax_table(cluster);
+  if (!has_table) return cli::fail(has_table.error());
+  BillingCheck check{.has_tax_table = *has_table,
+                     .credited_before_restore = lots_credited_before_restore(cluster, account)};
+  for (const ledger::BuyerSale& books : account.sales)
+    for (const ledger::Document& draft : books.drafts) check.drafts.push_back({draft});
+  return check;
+}
+
 cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount& account) {
+  const auto check = check_billing(cluster, account);
+  if (!check) return cli::fail(check.error());
+  if (const auto answered = cluster.resolve(check->doubts()); !answered) return cli::fail(answered.error());
   for (const ledger::BuyerSale& books : account.sales) {
     if (books.drafts.empty()) continue;
     auto remote = cli::RemoteSale::open(cluster, books.sale);

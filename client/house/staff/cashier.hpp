@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "client/house/staff/billing.hpp"
 #include "client/house/staff/buyers.hpp"
 #include "client/house/staff/document_source.hpp"
 #include "common/wire/ledger/transfers.hpp"
@@ -70,7 +71,9 @@ cli::ClusterResult<void> update_cashier_account(cli::Cluster& cluster, const std
                                                 CashierAccount& account);
 /// The lots that bill_buyer would bill again, because a restore may have undone their correction.
 std::vector<std::string> lots_credited_before_restore(cli::Cluster& cluster, const CashierAccount& account);
-/// Issues this buyer's invoice in each sale, and the credit notes for corrected lots.
+/// A cashier cannot read other buyers' lines and handovers, so this finds no doubts about those.
+cli::ClusterResult<BillingCheck> check_billing(cli::Cluster& cluster, const CashierAccount& account);
+/// Resolves the doubts, and issues this buyer's invoice in each sale, and the credit notes for corrected lots.
 cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount& account);
 /// A cluster without transfers books each part as a payment of its own.
 cli::ClusterResult<void> record_desk_payment(cli::Cluster& cluster, const ledger::RecordTransfer& transfer);

@@ -118,18 +118,4 @@ cli::ClusterResult<std::map<std::string, std::vector<std::uint64_t>>> dismissed_
   return compare_with_dismissed(cluster, *debits, *due);
 }
 
-cli::ClusterResult<std::string> describe_dismissed_debits(cli::Cluster& cluster,
-                                                          const payouts::DueSettlement& settlement) {
-  const auto debits = read_dismissed_debits(cluster);
-  if (!debits) return cli::fail(debits.error());
-  if (debits->empty()) return std::string();
-  auto found = compare_with_dismissed(cluster, *debits, {settlement});
-  if (!found) return cli::fail(found.error());
-  std::vector<std::string> ids;
-  for (const std::uint64_t id : (*found)[settlement.number]) ids.push_back(std::to_string(id));
-  if (ids.empty()) return std::string();
-  return "the dismissed bank line " + cli::joined(ids, " or ") + " may have paid " + settlement.number +
-         " already. If so, reopen and book that line";
-}
-
 }  // namespace gavel::staff

@@ -23,8 +23,5 @@ cli::ClusterResult<void> require_explained_debits(cli::Cluster& cluster, const s
 /// The dismissed debits that may have paid a due settlement, by its number.
 cli::ClusterResult<std::map<std::string, std::vector<std::uint64_t>>> dismissed_debits_by_settlement(
     cli::Cluster& cluster);
-/// Says which of them may have paid this settlement. Empty if there are none.
-cli::ClusterResult<std::string> describe_dismissed_debits(cli::Cluster& cluster,
-                                                          const payouts::DueSettlement& settlement);
 
 }  // namespace gavel::staff

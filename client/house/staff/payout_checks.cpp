@@ -132,8 +132,7 @@ ClusterResult<std::vector<payouts::PayoutCheck>> check_settlements(cli::Cluster&
 }
 
 ClusterResult<payouts::PayoutCheck> check_single_payout(cli::Cluster& cluster, const std::string& settlement) {
-  if (const auto ready = cluster.require_level(level_of(Feature::explained_debits)); !ready)
-    return cli::fail(ready.error());
+  if (const auto ready = cluster.require_level(level_of(Feature::doubts)); !ready) return cli::fail(ready.error());
   return check_settlements(cluster, {settlement}).map([](auto checks) { return std::move(checks.front()); });
 }
 

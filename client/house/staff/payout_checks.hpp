@@ -18,7 +18,7 @@ cli::ClusterResult<std::vector<payouts::PayoutCheck>> check_settlements(cli::Clu
                                                                         const payouts::PayoutRun& run = {},
                                                                         const Progress& progress = {});
 
-/// Fails during an upgrade, because a node of the previous release does not name the debit that holds a settlement.
+/// Fails during an upgrade, because a ledger of the previous release raises no doubts about a payout.
 cli::ClusterResult<payouts::PayoutCheck> check_single_payout(cli::Cluster& cluster, const std::string& settlement);
 
 /// The address in this run's SEPA file, or for 0, in that of new runs.

@@ -110,8 +110,9 @@ cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cl
   return statements;
 }
 
-cli::ClusterResult<std::vector<ledger::Statement>> settle_shop(cli::Cluster& cluster, const ProceedsFilter& filter,
-                                                               const cli::RemoteSale::Progress& progress) {
+cli::ClusterResult<std::vector<ledger::Statement>> issue_shop_settlements(cli::Cluster& cluster,
+                                                                          const ProceedsFilter& filter,
+                                                                          const cli::RemoteSale::Progress& progress) {
   const auto due = proceeds_to_settle(cluster, filter);
   if (!due) return cli::fail(due.error());
   std::set<std::string> numbers;

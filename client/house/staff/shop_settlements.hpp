@@ -22,10 +22,10 @@ cli::ClusterResult<ShopProceeds> shop_proceeds(cli::Cluster& cluster, const Proc
 /// Adds the names and VAT numbers of the owners who are people.
 cli::ClusterResult<void> name_owners(cli::Cluster& cluster, ShopProceeds& proceeds);
 
-/// The settlements that settle_shop() would issue.
+/// The settlements that issue_shop_settlements() would issue.
 cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cluster, const ProceedsFilter& filter);
-/// Issues the settlements that are due, and returns them.
-cli::ClusterResult<std::vector<ledger::Statement>> settle_shop(cli::Cluster& cluster, const ProceedsFilter& filter,
-                                                               const cli::RemoteSale::Progress& progress = {});
+/// Issues the settlements that are due, and returns them. settle_shop() first raises their doubts.
+cli::ClusterResult<std::vector<ledger::Statement>> issue_shop_settlements(
+    cli::Cluster& cluster, const ProceedsFilter& filter, const cli::RemoteSale::Progress& progress = {});
 
 }  // namespace gavel::staff

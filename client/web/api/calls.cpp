@@ -4,6 +4,7 @@
 
 #include "client/print/output.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/call.hpp"
 #include "client/web/api/json_body.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/door.hpp"
@@ -17,6 +18,7 @@
 #include "common/wire/people/messages.hpp"
 #include "common/wire/services/likes.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "common/wire/services/replies.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
 #include "common/wire/shop/products.hpp"
@@ -196,6 +198,9 @@ Response response_to(const Route& route, const Request& request, LogIn log_in, c
   const auto document = wire::Document::parse(outcome.body);
   const auto kind = wire::claimed_kind(outcome.body);
   if (!document || !kind) return refusal_for(outcome);
+  const bool only_lists_doubts = kind == route.row->reply_kind && wire::refusal_code_in(outcome.body).empty();
+  if (const wire::Doubts doubts = wire::doubts_in(outcome.body); !doubts.empty() && !only_lists_doubts)
+    return refusal_with_doubts(wire::refusal_words_in(outcome.body), wire::refusal_code_in(outcome.body), doubts);
   const bool is_mail_refusal = kind == mail::MailDone::kKind && !wire::refusal_code_in(outcome.body).empty();
   if (kind != route.row->reply_kind || is_mail_refusal)
     return refusal_in(route.method == "GET", *kind, document->root()[1], wire::refusal_code_in(outcome.body));
@@ -359,6 +364,12 @@ std::optional<Response> refusal_of_command(const client::Outcome& outcome) {
   return refusal_in(false, *kind, document->root()[1], wire::refusal_code_in(outcome.body));
 }
 
+Response refusal_with_doubts(std::string_view message, std::string_view code, const wire::Doubts& doubts) {
+  Json body{{"verdict", "refused"}, {"message", message}, {"code", code}};
+  for (const wire::Doubt& one : doubts) body["doubts"].push_back(Json::parse(json_of(one)));
+  return json_response(text_of(body), 409);
+}
+
 Result<Json> body_of(const Request& request) {
   constexpr std::size_t kMaxArraysAndKeys = 1024;
   return parse_json_body(request.body, kMaxArraysAndKeys);
@@ -378,6 +389,7 @@ void carry_out(Link& link, const Route& route, const Fields& named, const Visit&
   if (route.row->route.manner == Manner::command && !take_request_name(request, made))
     return visit->answer(
         refusal(400, "malformed", "invalid Gavel-Request header: expected SESSION/NUMBER, both 1 or greater"));
+  const bool needs_doubts = cli::gives_money_back(made.body);
   auto send = [&link, &route, visit, log_in = *std::move(log_in),
                made = std::move(made)](const Reader& reader) mutable {
     Link::Done done = [&route, visit, begun = route.logs_in() ? log_in : LogIn()](const client::Outcome& outcome) {
@@ -389,7 +401,15 @@ void carry_out(Link& link, const Route& route, const Fields& named, const Visit&
       return send_unnumbered_bid(link, {log_in.visitor(visit->request), std::move(made)}, std::move(done));
     call_for(link, {log_in.visitor(visit->request), std::move(made)}, done);
   };
-  in_group(link, route.row->group, named, visit, std::move(send));
+  if (!needs_doubts) return in_group(link, route.row->group, named, visit, std::move(send));
+  // The gateway's program can be newer than the cluster's level.
+  link.connection().begin_status(Link::kTimeout, [&link, &route, named, visit, send](const client::Outcome& outcome) {
+    const auto report = wire::decode<wire::StatusReport>(outcome.body);
+    if (!report) return visit->answer(refusal_for(outcome));
+    if (std::ranges::none_of(report->groups, [](const auto& group) { return has(group.level, Feature::doubts); }))
+      return visit->answer(needs_upgrade("this request"));
+    in_group(link, route.row->group, named, visit, send);
+  });
 }
 
 void forward_request(const Call& call) {

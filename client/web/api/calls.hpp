@@ -3,6 +3,7 @@
 
 #include "client/web/link.hpp"
 #include "client/web/route.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::web {
 
@@ -21,6 +22,9 @@ void require_staff(Link& link, const Visit& visit, Access access, const Task& go
 void call_for(Link& link, wire::VisitorCall visit, const Link::Done& done);
 /// Returns nothing if a command to a sale or the shop, whose reply is Done, has succeeded.
 std::optional<Response> refusal_of_command(const client::Outcome& outcome);
+
+/// The response to a request that has doubts without an answer.
+Response refusal_with_doubts(std::string_view message, std::string_view code, const wire::Doubts& doubts);
 
 /// An object, of which an empty body is the empty one.
 Result<Json> body_of(const Request& request);

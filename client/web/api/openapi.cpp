@@ -213,7 +213,7 @@ std::string openapi_document(const std::string& base_path) {
   // If types share a name, the first one keeps it, and generated clients depend on that. So the owners of the shared
   // names come first, and the requests of each level after 3 follow those of the level before it.
   for (const auto shape : {default_shape<sale::SaleView>, default_shape<sale::Done>, default_shape<sale::Payment>,
-                           default_shape<chat::Line>, default_shape<products::Delivery>})
+                           default_shape<chat::Line>, default_shape<products::Delivery>, default_shape<wire::Doubt>})
     api.schema_of(shape());
   for (Level level = 3; level <= kLevel; ++level)
     for (const Route& route : all_routes())

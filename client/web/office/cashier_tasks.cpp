@@ -48,7 +48,8 @@ struct CashierScope {
 struct BuyerBilling {
   std::optional<sale::Amount> uninvoiced = {};
   bool all_sales = false;
-  GAVEL_FIELDS(uninvoiced, all_sales);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(uninvoiced, all_sales, despite);
   static constexpr FieldNote kNotes[]{{"uninvoiced", "If set, nothing is issued unless this amount is still current"}};
 };
 

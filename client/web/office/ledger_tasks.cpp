@@ -31,14 +31,20 @@ struct SettlementsIssued {
 };
 struct BillingRequest {
   bool reissue = false;
-  GAVEL_FIELDS(reissue);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(reissue, despite);
 };
 struct SettlementRequest {
   std::string consignor = {};
   bool paid_only = false;
   bool net = false;
   bool reissue = false;
-  GAVEL_FIELDS(consignor, paid_only, net, reissue);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(consignor, paid_only, net, reissue, despite);
+};
+struct ShopSettlementRequest {
+  wire::Despite despite = {};
+  GAVEL_FIELDS(despite);
 };
 
 DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
@@ -61,7 +67,7 @@ staff::AssignedLots assign_lot_owner(TaskCall& call, const staff::OwnerAssignmen
   return must(staff::assign_owner(sale, request));
 }
 
-SettlementsIssued settle_shop_sales(TaskCall& call, const NoFields& /*none*/) {
+SettlementsIssued settle_shop_sales(TaskCall& call, const ShopSettlementRequest& /*request*/) {
   return summarize_settling(must(staff::settle_shop(call.cluster, {})));
 }
 

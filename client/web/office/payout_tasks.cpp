@@ -46,17 +46,14 @@ OutdatedPayouts list_outdated_payouts(TaskCall& call, const PayoutRunCheck& requ
 
 struct SettlementWarnings {
   std::vector<payouts::LotWarning> warnings = {};
-  std::string hold = {};   ///< Why payout runs omit it. A debit stops no single payout, so staff need to see it.
-  bool has_debit = false;  ///< The hold names a debit, open or dismissed, that may have paid the settlement.
+  std::string hold = {};   ///< Why payout runs omit it.
+  bool has_debit = false;  ///< The hold names an open debit that may have paid the settlement.
   GAVEL_FIELDS(warnings, hold, has_debit);
 };
 
 SettlementWarnings list_settlement_warnings(TaskCall& call, const NoFields& /*none*/) {
   const payouts::PayoutCheck check = must(staff::check_single_payout(call.cluster, call.named.at("number")));
-  std::string hold = check.settlement.hold;
-  const std::string dismissed = must(staff::describe_dismissed_debits(call.cluster, check.settlement));
-  if (!dismissed.empty()) hold += (hold.empty() ? "" : ". Also, ") + dismissed;
-  return {.warnings = check.warnings, .hold = hold, .has_debit = check.bank_line != 0 || !dismissed.empty()};
+  return {.warnings = check.warnings, .hold = check.settlement.hold, .has_debit = check.bank_line != 0};
 }
 
 struct PayoutFileRequest {

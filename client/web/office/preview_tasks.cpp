@@ -68,10 +68,10 @@ DraftSummaries summarize_drafts(const staff::Statements& statements) {
 
 DraftSummaries preview_billing(TaskCall& call, const BillingPreview& request) {
   cli::RemoteSale sale = call.open_sale();
-  const auto drafts = must(staff::bill_sale(call.cluster, sale, {.reissue = request.reissue, .preview = true}));
-  DraftSummaries all = summarize_drafts(drafts);
-  all.credited_before_restore = must(staff::lots_credited_before_restore(call.cluster, sale, drafts));
-  all.buyers_lost_in_restore = must(staff::buyers_lost_in_restore(call.cluster, sale));
+  const staff::BillingCheck check = must(staff::check_billing(call.cluster, sale, {.reissue = request.reissue}));
+  DraftSummaries all = summarize_drafts(check.drafts);
+  all.credited_before_restore = check.credited_before_restore;
+  all.buyers_lost_in_restore = check.buyers_lost;
   return all;
 }
 

@@ -4,6 +4,7 @@
 #include <atomic>
 
 #include "client/house/sheet/cancellation.hpp"
+#include "client/web/api/calls.hpp"
 #include "client/web/api/json_body.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/api/phrase_json.hpp"
@@ -61,6 +62,7 @@ Response malformed_response(const TaskFailure& failure) {
 
 Response response_for(const TaskFailure& failure) {
   using enum cli::ErrorKind;
+  if (!failure.doubts.empty()) return refusal_with_doubts(failure.what(), failure.code, failure.doubts);
   switch (failure.kind) {
     case misused:
       return malformed_response(failure);

@@ -10,6 +10,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/house/office/books/ledger_rows.hpp"
 #include "client/house/staff/open_runs.hpp"
+#include "client/house/staff/payout_checks.hpp"
 #include "client/remote/house/people_queries.hpp"
 #include "client/remote/pages.hpp"
 #include "common/house/ledger/balances.hpp"
@@ -114,9 +115,9 @@ void offset_customer_balances(Context& context, const TypedWords& typed) {
   for (const ledger::OpenDocument& one : open)
     if (is_for_consignor(one.kind) && one.owed < 0 &&
         (one.number == own.number || std::ranges::count(parts, one.number, &ledger::TransferPart::document) > 0))
-      check_before_payout(context, one.number, one.sale);
+      need(staff::pass_results(context.cluster(), {one.sale}));
   confirm(context, what + "?");
-  print_booked_documents(context, book_offsets(context, {own.number, parts}), what);
+  print_booked_documents(context, book_offsets(context, {own.number, parts, typed[kIdempotencyKey]}), what);
 }
 
 /// Staff, and the cashier's desk of version 1.2.0, may have recorded one cheque separately on each invoice.
@@ -159,7 +160,7 @@ void reverse_transfer(Context& context, const TypedWords& typed) {
   if (needs_confirmation(context))
     confirm(context, "reverse " + describe_payment_to_reverse(context, command) +
                          ", and any part of that payment on other documents?");
-  check_for_repeat(context, typed, wire::encode_as<ledger::TransferCommand>(command), true);
+  mention_booked_key(context, typed, wire::encode_as<ledger::TransferCommand>(command));
   const auto booked = need(context.cluster().call(command, {Remedy::see_document, document.number}));
   print_booked_documents(context, booked, "reversed " + format({std::abs(booked.amount), document.currency}));
   mention_payments_with_reference(context, document, command.reference);
@@ -211,7 +212,8 @@ bool offer_deduction(Context& context, const TypedWords& typed, const ledger::St
   const std::string rest = format({-own.owed - ledger::sum_of(parts), own.currency});
   if (!is_asked && !agrees(context, "this consignor owes " + debts + "; deduct it, and pay out " + rest + "?"))
     return false;
-  book_offsets(context, {.document = own.number, .against = parts, .date = date});
+  const std::string key = typed.has(kIdempotencyKey) ? typed[kIdempotencyKey] + "/deduction" : "";
+  book_offsets(context, {.document = own.number, .against = parts, .idempotency_key = key, .date = date});
   std::cerr << "gavel: deducted " << debts << ", so the payout is " << rest << '\n';
   return true;
 }
@@ -222,11 +224,12 @@ void add_ledger_balances(args::Command& ledger, Context& context) {
       .takes("DOCUMENT", "Show the recipient of this invoice or settlement")
       .takes("--person ID", "Show this person")
       .takes("--login NAME", "Show the customer with this account");
-  SaleCommand(ledger, context, offset_customer_balances, "offset",
-              "Set a customer's debts and credits against each other, also across sales",
-              "ledger offset spring-S0001\nledger offset spring-0002 winter-0007")
-      .needs("DOCUMENT", "The number of an invoice or settlement that has a balance")
-      .takes_many("AGAINST", "Use only these documents of the same customer (default: all, oldest first)");
+  takes_idempotency_key(
+      SaleCommand(ledger, context, offset_customer_balances, "offset",
+                  "Set a customer's debts and credits against each other, also across sales",
+                  "ledger offset spring-S0001\nledger offset spring-0002 winter-0007")
+          .needs("DOCUMENT", "The number of an invoice or settlement that has a balance")
+          .takes_many("AGAINST", "Use only these documents of the same customer (default: all, oldest first)"));
   takes_idempotency_key(
       SaleCommand(ledger, context, reverse_transfer, "reverse",
                   "Reverse a whole payment, refund or payout that bounced or was recorded by mistake",

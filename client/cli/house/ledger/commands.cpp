@@ -3,20 +3,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/cli/house/ledger/advances.hpp"
 #include "client/cli/house/ledger/balances.hpp"
 #include "client/cli/house/ledger/repeats.hpp"
 #include "client/cli/house/sale/export.hpp"
-#include "client/cli/terminal/question.hpp"
-#include "client/house/office/books/booking_days.hpp"
 #include "client/house/office/books/books.hpp"
 #include "client/house/office/books/ledger_books.hpp"
 #include "client/house/sheet/text_file.hpp"
-#include "client/house/staff/billing.hpp"
 #include "client/house/staff/open_runs.hpp"
-#include "client/house/staff/payout_checks.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/house/people_queries.hpp"
-#include "common/house/ledger/lot_funds.hpp"
 #include "common/house/ledger/totals.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/person.hpp"
@@ -93,46 +89,6 @@ WallTime typed_date(const TypedWords& typed, const ledger::Document& document) {
   return *noon;
 }
 
-void check_for_early_date(Context& context, const TypedWords& typed, const ledger::Document& document) {
-  if (!typed.has("--date")) return;
-  const std::string day = office::day_of(typed_date(typed, document), document.zone);
-  const std::string sold = office::sale_day_of(document);
-  if (day >= sold) return;
-  const std::string early = day + " is before the sale on " + sold;
-  if (needs_confirmation(context))
-    confirm(context, early + "; book it on that earlier day?");
-  else
-    std::cerr << "gavel: warning: " << early << ". Check the day and the year\n";
-}
-
-bool check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force) {
-  if (!force) need(staff::pass_results(context.cluster(), {sale}));
-  bool has_warned = false;
-  for (const payouts::PayoutCheck& check : need(staff::check_settlements(context.cluster(), {settlement}))) {
-    for (const ledger::LotWarning& one : check.warnings)
-      std::cerr << "gavel: warning: " << settlement << ", " << harmless(ledger::describe_warning(one)) << '\n';
-    const std::string& hold = check.settlement.hold;
-    if (!hold.empty() && needs_confirmation(context))
-      std::cerr << "gavel: warning: " << harmless(hold.substr(0, hold.rfind(", or "))) << '\n';
-    has_warned = has_warned || !check.warnings.empty() || !hold.empty();
-  }
-  return has_warned;
-}
-
-void confirm_refund(Context& context, const ledger::Statement& statement, ledger::Amount amount) {
-  if (!needs_confirmation(context)) return;
-  const ledger::Document& document = statement.document;
-  const ledger::Amount due = std::max<ledger::Amount>(-ledger::balance_of(statement), 0);
-  const std::string question = "; refund " + format({amount != 0 ? amount : due, document.currency}) + " anyway?";
-  if (amount > due)
-    return confirm(context,
-                   "the refund due on " + document.number + " is " + format({due, document.currency}) + question);
-  if (due == 0) return;
-  if (const auto lots = staff::lots_to_invoice_again(context.cluster(), statement); !lots.empty())
-    confirm(context,
-            "these lots are still sold, and this money pays their next invoice: " + harmless(joined(lots)) + question);
-}
-
 void add_document_rows(Context& context, Section& section, const std::vector<ledger::Statement>& statements,
                        Row (*row_of)(const ledger::Statement&)) {
   auto runs = need(staff::open_runs_of(context.cluster(), statements));
@@ -167,19 +123,8 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
                                 typed[kIdempotencyKey],
                                 typed_date(typed, document),
                                 is_payout && typed.has("--force")};
-  check_for_imported(context, before, payment.refund ? -payment.amount : payment.amount, payment.method);
-  const bool ledger_checks = has(need(context.cluster().level()), Feature::checked_refunds);
-  check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
-                   ledger_checks || payment.amount == 0 || !payment.reference.empty());
-  if (payment.refund && !is_for_consignor(document.kind)) warn_of_lost_refunds(context);
-  if (payment.refund && !read_disputes(context.cluster(), {}, document.number).value_or(ledger::Disputes()).empty())
-    std::cerr << "gavel: warning: a card payment of " << document.number
-              << " is disputed. If you refund it and lose the dispute, the buyer gets the money twice\n";
-  if (payment.refund) confirm_refund(context, before, payment.amount);
-  send_payment(context, typed[kIdempotencyKey], false, [&](const std::string& key) {
-    payment.idempotency_key = key;
-    return context.cluster().call(payment, {Remedy::see_document, document.number}).map([](ledger::Done /*done*/) {});
-  });
+  mention_booked_key(context, typed, wire::encode_as<ledger::Command>(payment));
+  need(context.cluster().call(payment, {Remedy::see_document, document.number}));
   mention_other_balances(context, document);
   auto now = find_statement(context.cluster(), document.number);
   if (now) return std::move(*now);
@@ -189,7 +134,6 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
 
 void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued) {
   std::vector<std::string> unaddressed;
-  std::string without_vat_id;
   bool uses_table = false;
   bool lacks_issuer = false;
   for (const auto& [document, credited, payments] : issued) {
@@ -199,8 +143,6 @@ void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& i
     uses_table = true;
     lacks_issuer = lacks_issuer || document.issuer.party.address.empty();
     if (!document.number.empty() && document.party.address.empty()) unaddressed.push_back(document.number);
-    if (staff::lacks_vat_id(document))
-      without_vat_id += (without_vat_id.empty() ? "" : ", ") + std::to_string(document.paddle);
   }
   if (!uses_table) return;
   if (lacks_issuer)
@@ -209,9 +151,6 @@ void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& i
     std::cerr << "gavel: the recipient's address is missing on " << plural(unaddressed.size(), "document")
               << ", such as " << unaddressed.front()
               << ". Add it to the person, cancel the document with gavel ledger credit, and issue it again\n";
-  if (!without_vat_id.empty())
-    std::cerr << "gavel: an exempt intra-EU supply requires the buyer's VAT ID, which is missing for paddle "
-              << without_vat_id << '\n';
   if (const auto table = context.cluster().call(ledger::AskTaxTable{}); table && table->table.example)
     std::cerr << "gavel: the tax table is an example. After your accountant has checked it, run gavel ledger tax set "
                  "--checked\n";
@@ -228,6 +167,7 @@ void add_ledger_commands(args::Command& app, Context& context) {
        {add_ledger_settings, add_ledger_entries, add_ledger_documents, add_ledger_settlements, add_ledger_pickup})
     add(ledger, context);
   add_ledger_balances(ledger, context);
+  add_ledger_advances(ledger, context);
   add_ledger_cards(ledger, context);
   add_ledger_bank(ledger, context);
   add_ledger_payout_runs(ledger, context);

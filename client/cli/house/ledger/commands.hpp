@@ -39,15 +39,7 @@ ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::s
 
 /// Noon of the day in --date, in the document's time zone. 0 if the option was not given.
 WallTime typed_date(const TypedWords& typed, const ledger::Document& document);
-/// Warns, or prompts at a terminal, if --date is before the document's sale.
-void check_for_early_date(Context& context, const TypedWords& typed, const ledger::Document& document);
-/// Warns of the settlement's unpaid lots and open debits, and returns whether it has any. Unless `force` is set, it
-/// first waits for the sale's latest results.
-bool check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force = false);
 
-/// Prompts at a terminal if the refund is more than is due, or if the document's lots are still to be invoiced again.
-/// 0 means the amount that is due.
-void confirm_refund(Context& context, const ledger::Statement& statement, ledger::Amount amount);
 /// Adds a row for each document, with the open payout run that is paying it. A table shows that column only if needed.
 void add_document_rows(Context& context, Section& section, const std::vector<ledger::Statement>& statements,
                        Row (*row_of)(const ledger::Statement&));
@@ -59,7 +51,7 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
                                                       const ledger::Statement& before, bool allow_excess);
 /// Warns if a restore may have lost the record of payouts.
 void warn_of_lost_payouts(Context& context);
-/// The same for a command that shows or makes a refund.
+/// The same for a command that shows a refund that is due.
 void warn_of_lost_refunds(Context& context);
 /// Warns if documents lack what the law requires, or use a tax table that is only an example.
 void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued);

@@ -80,7 +80,7 @@ void credit_document(Context& context, const TypedWords& typed) {
                                         typed.amount("--amount", original.currency), typed["--reason"],
                                         typed[kIdempotencyKey]};
   if (typed.has("--amount") && correct.amount == 0) fail_with(Exit::usage, "--amount: the amount must be above 0");
-  check_for_repeat(context, typed, wire::encode_as<ledger::OfficeCommand>(correct), correct.amount == 0);
+  mention_booked_key(context, typed, wire::encode_as<ledger::OfficeCommand>(correct));
   const std::string number = need(context.cluster().call(correct, {Remedy::see_document, original.number})).document;
   const ledger::Statement issued = need(find_statement(context.cluster(), number));
   store_issued_files(context, {issued});
@@ -110,8 +110,7 @@ void write_off_balance(Context& context, const TypedWords& typed) {
                                  typed["--reason"],      typed.has("--undo"),
                                  typed[kIdempotencyKey], typed_date(typed, document)};
   if (typed.has("AMOUNT") && command.amount == 0) fail_with(Exit::usage, "the amount must be above 0");
-  check_for_early_date(context, typed, document);
-  check_for_repeat(context, typed, wire::encode_as<ledger::Command>(command), command.amount == 0);
+  mention_booked_key(context, typed, wire::encode_as<ledger::Command>(command));
   need(context.cluster().call(command, {Remedy::see_document, document.number}));
   const Row row = office::document_row(need(find_statement(context.cluster(), document.number)));
   context.output().record(row, cell(row["type"]) + " " + document.number + ": " + cell(row["written_off"]) +

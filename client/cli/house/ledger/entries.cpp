@@ -70,7 +70,7 @@ void add_extra(Context& context, const TypedWords& typed) {
       .amount = typed.amount("AMOUNT", opened.currency()),
       .treatment = typed["--tax-treatment"]};
   const ledger::AddExtra add{extra, typed[kIdempotencyKey]};
-  check_for_repeat(context, typed, wire::encode_as<ledger::OfficeCommand>(add));
+  mention_booked_key(context, typed, wire::encode_as<ledger::OfficeCommand>(add));
   extra.id = need(context.cluster().call(add, {Remedy::see_extras, opened.id()})).extra;
   context.output().record(office::extra_row(extra, opened.currency()),
                           "added extra line " + std::to_string(extra.id) + ": " + typed["TYPE"] + " of " +

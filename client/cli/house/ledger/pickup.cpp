@@ -10,9 +10,10 @@
 namespace gavel::cli {
 namespace {
 
-/// Works for an archived sale too, because lots can wait longer than a sale stays open.
+/// Works for an archived sale too, because lots can wait longer than a sale stays open. Returns the listed lots.
 template <class Filter>
-void print_pickups(Context& context, const std::string& sale, const char* if_empty, Filter is_listed) {
+std::vector<std::string> print_pickups(Context& context, const std::string& sale, const char* if_empty,
+                                       Filter is_listed) {
   const auto statements = need(read_statements(context.cluster(), {.sale = sale}));
   if (statements.empty()) open_sale(context, sale);
   Section section = sale_section("lots", "paddle name lot title invoice open state note", if_empty);
@@ -28,16 +29,18 @@ void print_pickups(Context& context, const std::string& sale, const char* if_emp
     lots.push_back(row.lot);
   }
   context.output().list(section);
-  if (const std::string warning = staff::debited_lots_warning(context.cluster(), sale, lots); !warning.empty())
-    std::cerr << "gavel: warning: " << harmless(warning) << '\n';
+  return lots;
 }
 
 void list_pickups(Context& context, const TypedWords& typed) {
   const auto paddles = typed_invoice_paddles(context, typed);
-  print_pickups(context, typed["SALE"], "no invoiced lots are waiting", [&](const ledger::PickupRow& row) {
+  const std::string& sale = typed["SALE"];
+  const auto lots = print_pickups(context, sale, "no invoiced lots are waiting", [&](const ledger::PickupRow& row) {
     return (paddles.empty() || paddles.contains(row.paddle)) &&
            (typed.has("--all") || row.delivery.state == ledger::Handover::waiting);
   });
+  if (const std::string warning = staff::debited_lots_warning(context.cluster(), sale, lots); !warning.empty())
+    std::cerr << "gavel: warning: " << harmless(warning) << '\n';
 }
 
 template <ledger::Handover State>

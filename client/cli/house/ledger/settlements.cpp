@@ -1,19 +1,16 @@
 // ledger settle and payout.
 #include <algorithm>
 
+#include "client/cli/house/ledger/advances.hpp"
 #include "client/cli/house/ledger/balances.hpp"
-#include "client/cli/house/ledger/bank_lines.hpp"
 #include "client/cli/house/ledger/commands.hpp"
 #include "client/cli/house/ledger/shop_sales.hpp"
 #include "client/cli/house/sale/export.hpp"
 #include "client/cli/house/sale/rows.hpp"
 #include "client/cli/house/sale/step_line.hpp"
-#include "client/cli/terminal/question.hpp"
 #include "client/house/office/books/ledger_rows.hpp"
-#include "client/house/staff/bank_lines.hpp"
 #include "client/house/staff/billing.hpp"
 #include "client/house/staff/lot_owners.hpp"
-#include "client/house/staff/open_debits.hpp"
 #include "client/house/staff/payout_checks.hpp"
 #include "client/house/staff/shop_settlements.hpp"
 #include "client/remote/house/remote_sale.hpp"
@@ -50,19 +47,6 @@ void warn_of_unconfirmed_vat(const std::vector<ledger::Statement>& statements) {
     std::cerr << "gavel: warning: no VAT is paid to these consignors, because they have no VAT number: "
               << harmless(joined(omitted))
               << ". Record whether it applies with gavel person terms PERSON --vat yes or --vat no\n";
-}
-
-/// Consignors can enter a VAT number themselves, and an issued settlement never changes.
-void confirm_unconfirmed_vat(Context& context, OpenedSale& opened, staff::SettleRequest request) {
-  if (request.preview || !needs_confirmation(context)) return;
-  request.preview = true;
-  const auto drafts = need(staff::settle_sale(context.cluster(), opened.sale, request)).settlements;
-  std::vector<std::string> paid;
-  for (const staff::UnconfirmedVat& one : staff::unconfirmed_vat_in(drafts))
-    if (!one.omitted) paid.push_back(one.name + " (" + format(one.tax) + ")");
-  if (!paid.empty())
-    confirm(context, "these consignors get VAT only because they have a VAT number: " + harmless(joined(paid)) +
-                         ". Record whether it applies with gavel person terms PERSON --vat\npay it to them?");
 }
 
 void print_settlements(Context& context, const std::vector<ledger::Statement>& statements, const std::string& advice) {
@@ -108,7 +92,6 @@ void settle_sale(Context& context, const TypedWords& typed) {
   staff::SettleRequest request{
       {}, typed.has("--paid-only"), typed.has("--net"), typed.has("--preview"), typed.has("--reissue")};
   if (typed.has("--consignor")) request.consignor = consignor_named(context, opened, typed["--consignor"]).account;
-  confirm_unconfirmed_vat(context, opened, request);
   const auto [statements, netted, warnings, left_out] =
       need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
   if (!request.preview) {
@@ -126,6 +109,7 @@ void settle_sale(Context& context, const TypedWords& typed) {
   print_settlements(context, statements,
                     std::string("A lot is settled only after gavel sale bill has invoiced it") +
                         (request.paid_only ? ", and its buyer has paid" : ""));
+  if (request.preview) mention_advances(context, statements);
   for (const sale::LotEntry& lot : need(opened.sale.catalogue()))
     if (request.consignor.empty() && staff::needs_seller(lot)) {
       std::cerr << "gavel: sold lots without a seller, such as lot " << lot.terms.number
@@ -134,49 +118,19 @@ void settle_sale(Context& context, const TypedWords& typed) {
     }
 }
 
-/// Says which debits may have paid the settlement already, and how to finish them. Empty if there are none.
-std::string debits_before_payout(Context& context, const std::string& number) {
-  const payouts::PayoutCheck check = need(staff::check_single_payout(context.cluster(), number));
-  std::string text;
-  if (const std::uint64_t id = check.bank_line; id != 0) {
-    const bank::LedgerView books = need(staff::read_view_for_open_lines(context.cluster()));
-    text = "bank line " + std::to_string(id) + " is an open debit that holds " + number + ". " +
-           advice_on_debit(bank::advice_on_booking(books, number), id);
-  }
-  if (const std::string dismissed = need(staff::describe_dismissed_debits(context.cluster(), check.settlement));
-      !dismissed.empty())
-    text += (text.empty() ? "" : ". Also, ") + dismissed +
-            " with gavel ledger bank reopen ID and gavel ledger bank book ID " + number;
-  return text;
-}
-
-/// A payout that explains an open debit has closed its line, and gets no warning.
-void warn_of_open_debit(Context& context, const std::string& settlement) {
-  const auto checks = staff::check_settlements(context.cluster(), {settlement});
-  const std::string hold = checks && !checks->empty() ? checks->front().settlement.hold : "";
-  if (!hold.empty()) std::cerr << "gavel: warning: " << harmless(hold.substr(0, hold.rfind(", or "))) << '\n';
-}
-
 void record_payout(Context& context, const TypedWords& typed) {
-  warn_of_lost_payouts(context);
+  need(context.cluster().require_level(level_of(Feature::doubts)));
   const ledger::Statement before = need(find_statement(context.cluster(), typed["SETTLEMENT"]));
   const ledger::Document& document = before.document;
   if (!is_for_consignor(document.kind))
     fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
-  const bool pays_out = !typed.has("--refund") && ledger::balance_of(before) > 0;
-  if (pays_out) {
-    const bool has_warned = check_before_payout(context, document.number, document.sale, typed.has("--force"));
-    if (const std::string debits = debits_before_payout(context, document.number); !debits.empty())
-      confirm_or_refuse(context, debits, "record the payout anyway");
-    else if (has_warned)
-      confirm(context, "record the payout anyway?");
-  }
-  check_for_early_date(context, typed, document);
+  // The ledger's holds and doubts depend on the sale's latest results.
+  if (!typed.has("--refund") && !typed.has("--force") && ledger::balance_of(before) > 0)
+    need(staff::pass_results(context.cluster(), {document.sale}));
   std::optional<ledger::Statement> now;
   if (offer_deduction(context, typed, before)) now = need(find_statement(context.cluster(), document.number));
   if (!now || ledger::balance_of(*now) > 0) now = record_typed_payment(context, typed, before, false);
   if (!now) return;
-  if (pays_out) warn_of_open_debit(context, document.number);
   const Row row = office::settlement_row(*now);
   const sale::Amount open = ledger::balance_of(*now);
   context.output().record(row, "settlement " + document.number + ": " + cell(row["name"]) + " has received " +

@@ -4,11 +4,9 @@
 #include "client/cli/house/ledger/commands.hpp"
 #include "client/cli/house/ledger/repeats.hpp"
 #include "client/cli/house/sale/rows.hpp"
-#include "client/cli/terminal/question.hpp"
 #include "client/house/office/books/card_rows.hpp"
 #include "client/remote/house/card_payments.hpp"
 #include "common/bus/clock.hpp"
-#include "common/requests/payouts.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -35,13 +33,7 @@ void refund_card_payment(Context& context, const TypedWords& typed) {
   const sale::Amount amount = typed.amount("AMOUNT", currency);
   const std::string check = "gavel ledger card list " + harmless(name);
   const cards::RefundCard command{name, amount, typed[kIdempotencyKey]};
-  check_for_repeat(context, typed, wire::encode_as<cards::Command>(command), amount == 0);
-  warn_of_lost_refunds(context);
-  if (needs_confirmation(context) &&
-      context.cluster().call(payouts::CheckRestore{}).value_or(payouts::RestoreStatus()).restored)
-    confirm(context, "have you checked that this refund has not left already?");
-  if (!paid.document.empty() && needs_confirmation(context))
-    confirm_refund(context, need(find_statement(context.cluster(), name == paid.key ? paid.document : name)), amount);
+  mention_booked_key(context, typed, wire::encode_as<cards::Command>(command));
   auto told = context.cluster().call(command);
   if (!told && told.error().kind == ErrorKind::unknown)
     told.error().message += ". Before you refund again, run " + check;

@@ -73,13 +73,6 @@ class CashiersDesk {
   }
 
   void add_line(ledger::LineKind kind, sale::Amount amount) {
-    const auto is_same = [&](const staff::CashierLine& line) {
-      return line.sale == opened_.id() && line.kind == kind && line.amount == amount;
-    };
-    if (!typed_.has(kIdempotencyKey) && std::ranges::any_of(account_.lines(), is_same))
-      confirm_or_refuse(
-          context_, "this buyer already has a " + std::string(words_for(kind)) + " line of " + opened_.money(amount),
-          "charge another one");
     const ledger::Extra extra{0, opened_.id(), account_.buyer.entry.paddle, account_.party(), kind, {}, amount};
     need(context_.cluster().call(ledger::AddExtra{extra, key_for(words_for(kind))}));
     finish_step("added " + std::string(words_for(kind)) + " of " + opened_.money(amount));
@@ -87,28 +80,27 @@ class CashiersDesk {
 
   void bill() {
     if (!account_.needs_billing()) return;
-    confirm_credited_lots(context_, staff::lots_credited_before_restore(context_.cluster(), account_));
-    const std::string invoice =
-        "invoice " + opened_.money(account_.uninvoiced()) + " to " + harmless(account_.buyer.name());
-    confirm(context_, account_.lacks_tax_treatment()
-                          ? "the sale has no tax treatment and no tax rate; " + invoice + " without tax?"
-                          : invoice + "?");
+    confirm(context_,
+            "invoice " + opened_.money(account_.uninvoiced()) + " to " + harmless(account_.buyer.name()) + "?");
     need(staff::bill_buyer(context_.cluster(), account_));
     finish_step("issued the invoice");
   }
 
-  /// Returns whether the user has confirmed a repeat. The first attempt may have closed an invoice, so that a retry
-  /// would pay the next one, on which the ledger sees no repeat.
-  bool confirm_if_repeated(sale::Amount amount, const ledger::RecordTransfer& transfer) {
-    if (typed_.has(kIdempotencyKey)) return false;
+  /// The first attempt may have closed an invoice, so that a retry would pay the next one, on which the ledger sees no
+  /// repeat.
+  void resolve_repeat_on_other_invoice(const ledger::RecordTransfer& transfer) {
+    const ledger::TransferPart& part = transfer.parts.front();
     for (const ledger::Statement& one : account_.documents())
       for (const ledger::Payment& row : one.payments)
-        if (row.amount == amount && row.method == transfer.method && row.reference == transfer.reference &&
-            ledger::is_reversible(one, row)) {
-          confirm_or_refuse(context_, "this payment is already recorded on " + one.document.number, "book it again");
-          return true;
+        if (one.document.number != part.document && row.amount == part.amount && row.method == transfer.method &&
+            row.reference == transfer.reference && ledger::is_reversible(one, row)) {
+          const wire::Doubt doubt = wire::make_doubt(
+              "payment_repeated"_code, phrase("this payment is already recorded on {0}", one.document.number));
+          need(context_.cluster().resolve({doubt}));
+          // The answer also applies if the ledger finds the same payment on the invoice that it pays now.
+          context_.cluster().answers().despite.push_back(doubt.code);
+          return;
         }
-    return false;
   }
 
   /// An amount goes to the oldest open invoice, this sale first. Without one, every open invoice is paid in full.
@@ -126,16 +118,12 @@ class CashiersDesk {
     std::stable_partition(invoices.begin(), invoices.end(),
                           [this](const ledger::Statement& one) { return one.document.sale == opened_.id(); });
     for (const ledger::Statement& one : invoices)
-      if (ledger::balance_of(one) > 0 && (amount == 0 || transfer.parts.empty())) {
-        check_for_imported(context_, one, amount, method);
+      if (ledger::balance_of(one) > 0 && (amount == 0 || transfer.parts.empty()))
         transfer.parts.push_back({one.document.number, amount != 0 ? amount : ledger::balance_of(one)});
-      }
     // A payment of the whole balance cannot be a repeat, because nothing would be due.
-    const bool is_new = amount == 0 || confirm_if_repeated(amount, transfer);
-    send_payment(context_, amount != 0 ? key_for("payment") : "", is_new, [&](const std::string& key) {
-      transfer.idempotency_key = key;
-      return staff::record_desk_payment(context_.cluster(), transfer);
-    });
+    transfer.idempotency_key = amount == 0 ? new_idempotency_key() : key_for("payment");
+    if (transfer.idempotency_key.empty()) resolve_repeat_on_other_invoice(transfer);
+    need(staff::record_desk_payment(context_.cluster(), transfer));
     finish_step("recorded " + payment);
   }
 
@@ -197,7 +185,7 @@ class CashiersDesk {
   }
 
   void show() {
-    warn_of_debits();
+    if (!typed_.has("--collect")) warn_of_debits();
     Section section = sale_section(
         "lines", std::string(typed_.has("--all-sales") ? "sale " : "") + "lot title amount total invoice status extra",
         "this buyer has no lots");

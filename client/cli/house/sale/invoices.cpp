@@ -4,15 +4,12 @@
 #include <iostream>
 
 #include "client/cli/house/ledger/commands.hpp"
-#include "client/cli/house/ledger/repeats.hpp"
 #include "client/cli/house/sale/export.hpp"
 #include "client/cli/house/sale/lots.hpp"
 #include "client/cli/house/sale/rows.hpp"
 #include "client/cli/house/sale/step_line.hpp"
-#include "client/cli/terminal/question.hpp"
 #include "client/house/office/books/ledger_rows.hpp"
 #include "client/house/staff/billing.hpp"
-#include "client/house/staff/cashier.hpp"
 #include "client/remote/account_queries.hpp"
 #include "client/remote/house/card_payments.hpp"
 #include "common/base/ascii.hpp"
@@ -59,68 +56,10 @@ void note_what_is_not_billed(Context& context, OpenedSale& opened) {
               << ", keep a rate or an ownership that has changed. To replace them, add --reissue\n";
 }
 
-/// What a cashier sees, who may read only one buyer's part of the ledger.
-ClusterResult<staff::CashierAccount> account_of_buyer(Cluster& cluster, RemoteSale& sale, const std::string& buyer) {
-  const auto mine = sale.mine(buyer);
-  if (!mine) return fail(mine.error());
-  return staff::read_cashier_account(cluster, sale, mine->paddle, false);
-}
-
-ClusterResult<std::vector<std::string>> lots_billed_again(Cluster& cluster, RemoteSale& sale,
-                                                          const staff::BillRequest& request) {
-  const auto drafts = staff::bill_sale(cluster, sale, {request.buyer, request.reissue, true});
-  if (drafts) return staff::lots_credited_before_restore(cluster, sale, *drafts);
-  if (drafts.error().kind != ErrorKind::not_allowed || request.buyer.empty()) return fail(drafts.error());
-  const auto account = account_of_buyer(cluster, sale, request.buyer);
-  if (!account) return fail(account.error());
-  return staff::lots_credited_before_restore(cluster, *account);
-}
-
-void check_for_lost_corrections(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
-  if (opened.view.restores.empty()) return;
-  auto found = lots_billed_again(context.cluster(), opened.sale, request);
-  if (!found && found.error().kind != ErrorKind::unavailable) return;  // Billing reports its own refusals.
-  confirm_credited_lots(context, need(std::move(found)), request.preview);
-}
-
-ClusterResult<Statements> drafts_to_confirm(Cluster& cluster, RemoteSale& sale, const staff::BillRequest& request) {
-  auto drafts = staff::bill_sale(cluster, sale, {request.buyer, request.reissue, true});
-  if (drafts || drafts.error().kind != ErrorKind::not_allowed || request.buyer.empty()) return drafts;
-  const auto account = account_of_buyer(cluster, sale, request.buyer);
-  if (!account) return fail(account.error());
-  Statements own;
-  for (const ledger::BuyerSale& books : account->sales)
-    for (const ledger::Document& draft : books.drafts) own.push_back({draft});
-  return own;
-}
-
-/// An issued invoice never changes, so a terminal asks about missing tax first.
-void confirm_missing_tax(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
-  if (request.preview || !needs_confirmation(context)) return;
-  auto found = drafts_to_confirm(context.cluster(), opened.sale, request);
-  if (!found && found.error().kind != ErrorKind::unavailable) return;  // Billing reports its own refusals.
-  const Statements drafts = need(std::move(found));
-  if (std::ranges::any_of(drafts, staff::lacks_tax_treatment, &ledger::Statement::document))
-    confirm(context, "the sale has no tax treatment and no tax rate. Set one with gavel sale set " + opened.id() +
-                         " --tax-treatment NAME\nissue the invoices without tax?");
-  std::vector<std::string> buyers;
-  for (const ledger::Statement& one : drafts)
-    if (staff::lacks_vat_id(one.document)) buyers.push_back(ledger::display_name(one.document.party));
-  if (!buyers.empty())
-    confirm(context, "an exempt intra-EU supply requires the VAT ID of " + harmless(joined(buyers)) +
-                         "; issue the invoices without it?");
-}
-
-void check_for_lost_buyers(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
-  if (opened.view.restores.empty()) return;
-  auto found = staff::buyers_lost_in_restore(context.cluster(), opened.sale);
-  if (!found && found.error().kind != ErrorKind::unavailable) return;  // A cashier may not read other buyers' lines.
-  const auto buyers = need(std::move(found));
-  if (buyers.empty()) return;
-  std::cerr << "gavel: warning: these buyers lost their paddles in a restore: " << harmless(joined(buyers))
-            << ". Billing credits or omits their extra lines. Register them again with gavel sale register, or remove "
-               "the lines with gavel ledger extra remove\n";
-  if (!request.preview) confirm_or_refuse(context, "extra lines would be lost", "bill without these lines");
+Statements preview_invoices(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
+  staff::BillingCheck check = need(staff::check_billing(context.cluster(), opened.sale, request));
+  for (const wire::Doubt& one : check.doubts()) std::cerr << "gavel: warning: " << harmless(one.message) << '\n';
+  return std::move(check.drafts);
 }
 
 void bill_sale(Context& context, const TypedWords& typed) {
@@ -128,12 +67,12 @@ void bill_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   const std::string buyer =
       typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--bidder"];
-  const staff::BillRequest request{buyer, typed.has("--reissue"), typed.has("--preview")};
-  check_for_lost_corrections(context, opened, request);
-  check_for_lost_buyers(context, opened, request);
-  confirm_missing_tax(context, opened, request);
-  const Statements statements = need(staff::bill_sale(context.cluster(), opened.sale, request, step_line()));
-  if (!request.preview) {
+  const staff::BillRequest request{buyer, typed.has("--reissue")};
+  const bool is_preview = typed.has("--preview");
+  const Statements statements = is_preview
+                                    ? preview_invoices(context, opened, request)
+                                    : need(staff::bill_sale(context.cluster(), opened.sale, request, step_line()));
+  if (!is_preview) {
     // An interrupted run may have left invoices without their files, even if nothing is left to issue.
     if (buyer.empty())
       store_issued_files(context, opened.id());
@@ -142,7 +81,7 @@ void bill_sale(Context& context, const TypedWords& typed) {
   }
   print_invoices(context, statements, "there are no sold lots left to bill");
   warn_about_drafts(context, statements);
-  if (buyer.empty() && !typed.has("--preview")) note_what_is_not_billed(context, opened);
+  if (buyer.empty() && !is_preview) note_what_is_not_billed(context, opened);
 }
 
 /// The invoices of the paddle's holder, whichever of their paddles they show. The result is not set if a bidder
@@ -274,7 +213,6 @@ void tell_payment(Context& context, const TypedWords& typed, const ledger::State
 void enter_in_ledger(Context& context, const TypedWords& typed, const ledger::Statement& before) {
   if (is_for_consignor(before.document.kind))
     fail_with(Exit::rejected, before.document.number + " is a settlement. Record a payout with gavel ledger payout");
-  check_for_early_date(context, typed, before.document);
   tell_payment(context, typed, before, record_typed_payment(context, typed, before, typed.has("--excess")));
 }
 
@@ -284,19 +222,8 @@ void enter_payment(Context& context, const TypedWords& typed) {
   // The invoice may still be in its sale, from before the upgrade to feature level 3.
   auto [opened, number] = open_invoice(context, typed["INVOICE"], false);
   const ledger::Statement before = statements_of(opened, {need(invoice_numbered(opened, {}, number))}).front();
-  const bool is_cash = typed["--by"] == "cash";
-  if (typed.has("--excess") || typed.has("--date") || typed.has(kIdempotencyKey) ||
-      (!is_cash && typed["--by"] != "bank")) {
-    need(opened.sale.call(sale::PassResults{}));
-    return enter_in_ledger(context, typed, need(find_statement(context.cluster(), before.document.number)));
-  }
-  need(opened.sale.call(sale::EnterPayment{number, typed.amount("AMOUNT", opened.currency()), typed.has("--refund"),
-                                           is_cash ? sale::Method::cash : sale::Method::bank, typed["--reference"]},
-                        Remedy::see_invoices));
-  const auto now = invoice_numbered(opened, {}, number);
-  tell_payment(context, typed, before, now ? std::optional(statements_of(opened, {*now}).front()) : std::nullopt);
-  if (!now)
-    std::cerr << "gavel: the payment is recorded. See the balance with gavel sale invoices " << opened.id() << "\n";
+  need(opened.sale.call(sale::PassResults{}));
+  enter_in_ledger(context, typed, need(find_statement(context.cluster(), before.document.number)));
 }
 
 std::string why_unpaid(const sale::Payment& payment, bool had_checkout) {

@@ -974,6 +974,18 @@ export default {
   'Mark as an advance': 'Als Vorschuss markieren',
   'Mark as resolved': 'Als erledigt markieren',
   'Marked an advance': 'Vorschuss markiert',
+  Advances: 'Vorschüsse',
+  'Day of payment (empty: today)': 'Tag der Zahlung (leer: heute)',
+  'No advance is waiting for a settlement.': 'Kein Vorschuss wartet auf eine Abrechnung.',
+  'Record an advance': 'Vorschuss erfassen',
+  'Recorded an advance': 'Vorschuss erfasst',
+  'Remove it only if it was repaid or recorded by mistake.':
+    'Entfernen Sie ihn nur, wenn er zurückgezahlt oder irrtümlich erfasst wurde.',
+  'Remove the advance': 'Vorschuss entfernen',
+  'Removed an advance': 'Vorschuss entfernt',
+  'The consignor’s next settlement in the same currency deducts an advance.':
+    'Ein Vorschuss wird von der nächsten Abrechnung des Einlieferers in derselben Währung abgezogen.',
+  'the deduction of advance {0}': 'die Verrechnung des Vorschusses {0}',
   'Matches': 'Passend',
   'Matches no invoice': 'Passt zu keiner Rechnung',
   'Matching the lines…': 'Umsätze werden abgeglichen …',
@@ -2960,5 +2972,18 @@ export default {
   'the price times the quantity is too large; check the price':
     'der Preis mal die Menge ist zu groß; prüfen Sie den Preis',
   'the sale has no such lot; check its number': 'die Auktion hat kein solches Los; prüfen Sie seine Nummer',
+  'this bills lots that were credited before the sale was restored: {0}. If the restore undid a correction, repeat it first':
+    'damit werden Lose berechnet, die vor der Wiederherstellung der Auktion gutgeschrieben wurden: {0}. Falls die Wiederherstellung eine Korrektur aufgehoben hat, wiederholen Sie diese zuerst',
+  'these buyers lost their paddles in a restore: {0}. Billing credits or omits their extra lines, unless you register them again':
+    'diese Käufer haben bei einer Wiederherstellung ihre Bieternummer verloren: {0}. Ihre Zusatzposten werden gutgeschrieben oder ausgelassen, wenn Sie sie nicht erneut registrieren',
+  'this bills lots that were already handed over to another buyer: {0}':
+    'damit werden Lose berechnet, die bereits einem anderen Käufer übergeben wurden: {0}',
+  'lots with no tax treatment and no tax rate are invoiced without tax to {0}':
+    'Lose ohne Besteuerung und Steuersatz werden ohne Steuer berechnet an {0}',
+  'an exempt intra-EU supply requires the VAT ID of {0}':
+    'eine steuerfreie innergemeinschaftliche Lieferung erfordert die USt-IdNr. von {0}',
+  'these consignors get VAT only because they have a VAT number: {0}':
+    'diese Einlieferer erhalten Umsatzsteuer nur, weil sie eine USt-IdNr. haben: {0}',
+  'this payment is already recorded on {0}': 'diese Zahlung ist bereits auf {0} erfasst',
   'the lot is listed twice; keep one result': 'das Los steht zweimal in der Liste; behalten Sie ein Ergebnis',
 };
