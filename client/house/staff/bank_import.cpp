@@ -22,26 +22,6 @@
 namespace gavel::staff {
 namespace {
 
-/// The currency of the sales and their defaults, or else the one from the house's set-up. Nothing if there are several.
-cli::ClusterResult<std::optional<Currency>> currency_before_billing(cli::Cluster& cluster) {
-  std::set<Currency> currencies;
-  const auto defaults = cluster.call(ledger::AskDefaultTerms{});
-  if (!defaults) return cli::fail(defaults.error());
-  if (const auto& terms = defaults->terms) currencies.insert(terms->limit.currency);
-  const auto sales = cluster.current_sales();
-  if (!sales) return cli::fail(sales.error());
-  for (const directory::Sale& listed : *sales) {
-    const auto view = cli::RemoteSale(cluster, listed).view();
-    // A sale that does not respond may have any currency. It must not stop a file that names its own.
-    if (view) currencies.insert(view->terms.limit.currency);
-    if (!view || currencies.size() > 1) return std::optional<Currency>();
-  }
-  if (!currencies.empty()) return std::optional(*currencies.begin());
-  const auto rules = cluster.house_rules();
-  if (!rules) return cli::fail(rules.error());
-  return std::optional(rules->limit.currency);
-}
-
 cli::ClusterResult<void> add_lines_and_runs(cli::Cluster& cluster, bank::LedgerView& books) {
   const auto level = cluster.level();
   if (!level) return cli::fail(level.error());
@@ -108,6 +88,25 @@ cli::ClusterResult<void> read_payees(cli::Cluster& cluster, const std::set<ledge
 }
 
 }  // namespace
+
+cli::ClusterResult<std::optional<Currency>> currency_before_billing(cli::Cluster& cluster) {
+  std::set<Currency> currencies;
+  const auto defaults = cluster.call(ledger::AskDefaultTerms{});
+  if (!defaults) return cli::fail(defaults.error());
+  if (const auto& terms = defaults->terms) currencies.insert(terms->limit.currency);
+  const auto sales = cluster.current_sales();
+  if (!sales) return cli::fail(sales.error());
+  for (const directory::Sale& listed : *sales) {
+    const auto view = cli::RemoteSale(cluster, listed).view();
+    // A sale that does not respond may have any currency. It must not stop a file that names its own.
+    if (view) currencies.insert(view->terms.limit.currency);
+    if (!view || currencies.size() > 1) return std::optional<Currency>();
+  }
+  if (!currencies.empty()) return std::optional(*currencies.begin());
+  const auto rules = cluster.house_rules();
+  if (!rules) return cli::fail(rules.error());
+  return std::optional(rules->limit.currency);
+}
 
 cli::ClusterResult<std::vector<payouts::PayoutRun>> read_run_headers(cli::Cluster& cluster) {
   auto runs =
@@ -205,8 +204,26 @@ cli::ClusterResult<void> keep_bank_lines(cli::Cluster& cluster, bank::LedgerView
   return {};
 }
 
-cli::ClusterResult<void> book_bank_lines(cli::Cluster& cluster, const std::vector<bank::Batch>& batches,
+wire::Doubts balance_doubts(const bank::StatementFile& file) {
+  wire::Doubts doubts;
+  for (const bank::AccountStatement& one : file.statements) {
+    const std::int64_t difference = one.difference().value_or(0);
+    if (difference == 0) continue;
+    const auto money = [&one](std::int64_t minor) { return format(Money{minor, one.currency}); };
+    doubts.push_back(
+        wire::make_doubt("balances_disagree"_code,
+                         phrase("the opening balance plus the lines differs from the closing balance by {0} (from {1} "
+                                "to {2}), so the file may be incomplete",
+                                money(difference), money(one.opening.value_or(0)),
+                                money(one.closing.value_or(0)) + (one.account.empty() ? "" : ", " + one.account))));
+  }
+  return doubts;
+}
+
+cli::ClusterResult<void> book_bank_lines(cli::Cluster& cluster, const bank::StatementFile& file,
+                                         const std::vector<bank::Batch>& batches,
                                          std::vector<bank::Proposal>& proposals, const StepProgress& progress) {
+  if (const auto answers = cluster.resolve(balance_doubts(file)); !answers) return cli::fail(answers.error());
   std::size_t done = 0;
   for (const bank::Batch& batch : batches) {
     auto reply = cluster.call(batch.command);

@@ -32,8 +32,13 @@ cli::ClusterResult<void> add_account_holders(cli::Cluster& cluster, const bank::
 Result<std::vector<bank::Proposal>> preview_bank_lines(const bank::StatementFile& file, const bank::LedgerView& books,
                                                        const bank::Assignments& assignments);
 
-/// Updates the status of each line that it sends. After a failure, it is safe to import the file again.
-cli::ClusterResult<void> book_bank_lines(cli::Cluster& cluster, const std::vector<bank::Batch>& batches,
+/// One doubt for each statement whose balances contradict its lines, as those of a filtered export do.
+wire::Doubts balance_doubts(const bank::StatementFile& file);
+
+/// The first step of an import, even without batches, because it resolves the file's doubts. Updates the status of each
+/// line that it sends. After a failure, it is safe to import the file again.
+cli::ClusterResult<void> book_bank_lines(cli::Cluster& cluster, const bank::StatementFile& file,
+                                         const std::vector<bank::Batch>& batches,
                                          std::vector<bank::Proposal>& proposals, const StepProgress& progress = {});
 
 /// Call it after booking, even if there was nothing to book. Stores the new lines, and updates `books.lines` and the
@@ -45,5 +50,8 @@ cli::ClusterResult<void> keep_bank_lines(cli::Cluster& cluster, bank::LedgerView
 /// leaves the lines booked, so show it as a warning.
 cli::ClusterResult<bool> store_bank_layout(cli::Cluster& cluster, bank::StatementFile& file,
                                            const std::vector<bank::Proposal>& results);
+
+/// The currency of the sales and their defaults, or else the one from the house's set-up. Nothing if there are several.
+cli::ClusterResult<std::optional<Currency>> currency_before_billing(cli::Cluster& cluster);
 
 }  // namespace gavel::staff

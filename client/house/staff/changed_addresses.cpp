@@ -110,6 +110,10 @@ cli::ClusterResult<std::vector<ChangedAddress>> plan_changed_addresses(cli::Clus
   return found;
 }
 
+void accept_old_access(cli::Cluster& cluster) {
+  cluster.answers().despite.emplace_back(("old_address_keeps_access"_code).name);
+}
+
 Phrase describe_old_access(const ChangedAddress& changed) {
   const people::Person& person = changed.person;
   Phrase words = phrase("the old address {0} keeps its access to person {1} ({2})", person.details.email, person.id,

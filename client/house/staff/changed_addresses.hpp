@@ -34,6 +34,9 @@ cli::ClusterResult<std::vector<ChangedAddress>> find_changed_addresses(cli::Clus
 cli::ClusterResult<std::vector<ChangedAddress>> plan_changed_addresses(cli::Cluster& cluster, office::PeoplePlan& plan,
                                                                        bool will_unlink);
 
+/// Answers the doubt about an old address's access. Call it only after the user has decided who stays linked.
+void accept_old_access(cli::Cluster& cluster);
+
 /// Says who keeps access to the record, and why. It advises no remedy.
 Phrase describe_old_access(const ChangedAddress& changed);
 /// Says how the person logs in if the account stays linked. A guest's password may be a random one that was discarded,

@@ -108,7 +108,6 @@ cli::ClusterResult<void> plan_commissions(cli::Cluster& cluster, office::PeopleP
   if (!listed) return cli::fail(listed.error());
   std::map<people::PersonId, ledger::StandingTerms> stored;
   for (const ledger::StandingTerms& terms : listed->terms) stored[terms.person] = terms;
-  bool changes_stored_people = false;
   for (office::PersonLine& line : plan.lines) {
     if (line.finding == office::Finding::bad || line.commission.empty() ||
         sheet::is_among(sheet::bare_word(line.commission), "na default standard"))
@@ -123,11 +122,8 @@ cli::ClusterResult<void> plan_commissions(cli::Cluster& cluster, office::PeopleP
       plan.note_line(line.number, phrase("the commission is left out, because {0}", missing_customer_number(line)));
     } else if (*after != before.commission) {
       add_payee_change(line, "commission", printed(before.commission), printed(*after));
-      changes_stored_people = changes_stored_people || line.put.id != 0;
     }
   }
-  if (changes_stored_people)
-    plan.remarks.push_back(phrase("a changed commission also applies to lots that are sold but not yet settled"));
   return {};
 }
 
@@ -139,17 +135,22 @@ cli::ClusterResult<void> plan_payee_details(cli::Cluster& cluster, office::Peopl
   return plan.supplies("commission") ? plan_commissions(cluster, plan) : cli::ClusterResult<void>();
 }
 
+std::vector<ledger::StandingTerms> changed_commissions(const std::vector<office::PersonLine>& lines) {
+  std::vector<ledger::StandingTerms> changed;
+  for (const office::PersonLine& line : lines)
+    if (line.put.id != 0 && std::ranges::contains(line.changes, "commission", &office::FieldChange::field))
+      changed.push_back({line.put.id, standing_commission_in(line.commission).value()});
+  return changed;
+}
+
 cli::ClusterResult<void> save_payee_details(cli::Cluster& cluster, const std::vector<office::PersonLine>& lines,
                                             const Progress& progress) {
   people::FillBankAccounts accounts;
+  for (const office::PersonLine& line : lines)
+    if (std::ranges::contains(line.changes, "bank_account", &office::FieldChange::field))
+      accounts.rows.push_back({line.put.id, line.bank_account});
   ledger::ImportStandingTerms commissions;
-  for (const office::PersonLine& line : lines) {
-    for (const office::FieldChange& change : line.changes) {
-      if (change.field == "bank_account") accounts.rows.push_back({line.put.id, line.bank_account});
-      if (change.field == "commission")
-        commissions.rows.push_back({{line.put.id, standing_commission_in(line.commission).value()}});
-    }
-  }
+  for (const ledger::StandingTerms& terms : changed_commissions(lines)) commissions.rows.push_back({terms});
   if (auto saved = send_in_batches(cluster, accounts, progress); !saved) return saved;
   return send_in_batches(cluster, commissions, progress);
 }

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "client/house/staff/batches.hpp"
-#include "client/house/staff/changed_addresses.hpp"
 #include "client/house/staff/imported_payees.hpp"
+#include "client/house/staff/standing_terms.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -38,6 +38,15 @@ bool changes_payee_details(const office::PersonLine& line) {
   });
 }
 
+/// The people group raises these doubts too, but only after the earlier batches are stored.
+wire::Doubts old_access_doubts(const office::PeoplePlan& plan, const std::vector<ChangedAddress>& addresses) {
+  wire::Doubts doubts;
+  for (const ChangedAddress& one : addresses)
+    if (!std::ranges::contains(plan.lines, one.person.account, &office::PersonLine::unlinks))
+      doubts.push_back(wire::make_doubt("old_address_keeps_access"_code, describe_old_access({.person = one.person})));
+  return doubts;
+}
+
 }  // namespace
 
 std::string import_reason(const std::string& given) {
@@ -55,13 +64,17 @@ ClusterResult<void> import_lots(cli::RemoteSale& sale, const office::Comparison&
   return sale.import(whole, {}, progress);
 }
 
-ClusterResult<void> import_people(cli::Cluster& cluster, office::PeoplePlan plan, std::optional<Registrar>& registrar,
+ClusterResult<void> import_people(cli::Cluster& cluster, office::PeoplePlan plan,
+                                  const std::vector<ChangedAddress>& addresses, std::optional<Registrar>& registrar,
                                   const Progress& progress) {
   if (!plan.can_be_imported()) return not_ready_to_import();
   plan.drop_bad_lines();
   // A refusal after the people are stored would leave half of an import.
   if (registrar || std::ranges::any_of(plan.lines, changes_payee_details))
     if (auto ready = cluster.require_level(level_of(Feature::batched_people)); !ready) return ready;
+  const wire::Doubts access = old_access_doubts(plan, addresses);
+  if (auto resolved = resolve_commissions(cluster, changed_commissions(plan.lines), access); !resolved) return resolved;
+  if (!access.empty()) accept_old_access(cluster);
   if (auto saved = save_people(cluster, plan.lines, progress); !saved) return saved;
   std::vector<UnlinkingChange> unlinking;
   for (const office::PersonLine& line : plan.lines)

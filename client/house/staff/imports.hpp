@@ -4,6 +4,7 @@
 #include <string>
 
 #include "client/house/office/import/catalogue.hpp"
+#include "client/house/staff/changed_addresses.hpp"
 #include "client/house/staff/registrar.hpp"
 
 namespace gavel::staff {
@@ -15,8 +16,9 @@ std::string import_reason(const std::string& given);
 ClusterResult<void> import_lots(cli::RemoteSale& sale, const office::Comparison& plan, std::uint64_t edition,
                                 const std::string& reason, const Progress& progress = {});
 
-/// With a `registrar`, this also registers the people for its sale.
-ClusterResult<void> import_people(cli::Cluster& cluster, office::PeoplePlan plan, std::optional<Registrar>& registrar,
+/// With a `registrar`, this also registers the people for its sale. `addresses` come from plan_changed_addresses().
+ClusterResult<void> import_people(cli::Cluster& cluster, office::PeoplePlan plan,
+                                  const std::vector<ChangedAddress>& addresses, std::optional<Registrar>& registrar,
                                   const Progress& progress = {});
 
 }  // namespace gavel::staff

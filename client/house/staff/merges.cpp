@@ -1,5 +1,8 @@
 #include "client/house/staff/merges.hpp"
 
+#include <algorithm>
+
+#include "client/house/staff/changed_addresses.hpp"
 #include "common/requests/people.hpp"
 
 namespace gavel::staff {
@@ -31,6 +34,7 @@ cli::ClusterResult<DetailConflicts> complete_person(cli::Cluster& cluster, const
   if (!typed.dry_run && *merged != *stored) {
     const people::Put put{
         .id = typed.person.id, .revision = stored->revision, .details = merged->details, .staff = merged->staff};
+    if (std::ranges::contains(typed.take, "email")) accept_old_access(cluster);
     if (const auto saved = cluster.call(people::PutPeople{.people = {put}}); !saved) return cli::fail(saved.error());
   }
   return DetailConflicts{.conflicts = people::merge_conflicts(*stored, given)};

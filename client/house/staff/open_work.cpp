@@ -30,4 +30,18 @@ cli::ClusterResult<OpenWork> open_work(cli::Cluster& cluster, const std::string&
   return work;
 }
 
+wire::Doubts open_work_doubts(const OpenWork& work) {
+  wire::Doubts doubts;
+  const auto add = [&doubts](const Phrase& words) { doubts.push_back(wire::make_doubt("open_work"_code, words)); };
+  for (const OpenBankTotal& open : work.bank_lines)
+    add(open.count == 1 ? phrase("the period has 1 open bank line of {0}", format(open.amount))
+                        : phrase("the period has {0} open bank lines of {1}", open.count, format(open.amount)));
+  for (const UnconfirmedRun& run : work.payout_runs)
+    add(phrase("payout run {0} of {1} on {2} is not confirmed", run.run, format(run.total), run.day));
+  for (const UninvoicedSale& one : work.uninvoiced)
+    add(one.problem.empty() ? phrase("{0} of sale {1} is not invoiced", format(one.amount), one.sale)
+                            : phrase("cannot check whether sale {0} is invoiced", one.sale));
+  return doubts;
+}
+
 }  // namespace gavel::staff

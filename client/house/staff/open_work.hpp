@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/house/staff/uninvoiced.hpp"
+#include "common/wire/services/doubts.hpp"
 
 namespace gavel::staff {
 
@@ -25,5 +26,7 @@ struct OpenWork {
 
 /// Lists the lines and runs through `last_day`, such as "2026-12-31".
 cli::ClusterResult<OpenWork> open_work(cli::Cluster& cluster, const std::string& last_day);
+/// One doubt for each item.
+wire::Doubts open_work_doubts(const OpenWork& work);
 
 }  // namespace gavel::staff

@@ -202,12 +202,31 @@ cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::Remo
   return plan;
 }
 
-cli::ClusterResult<void> import_results(cli::RemoteSale& sale, const PlannedResults& plan,
+cli::ClusterResult<wire::Doubts> result_doubts(cli::RemoteSale& sale, const PlannedResults& plan,
+                                               const sale::EnterResults& options) {
+  wire::Doubts doubts;
+  // These are the batches of import_results(), so the same answers fit them.
+  for (std::size_t at = 0; at < plan.size(); at += sale::kMaxResults) {
+    sale::EnterResults check =
+        with_results(options, std::span(plan).subspan(at, std::min(sale::kMaxResults, plan.size() - at)));
+    if (check.results.empty()) continue;
+    check.check_only = true;
+    const auto checked = sale.call(check);
+    if (!checked) return cli::fail(checked.error());
+    doubts.append_range(checked->doubts);
+  }
+  return doubts;
+}
+
+cli::ClusterResult<void> import_results(cli::Cluster& cluster, cli::RemoteSale& sale, const PlannedResults& plan,
                                         const sale::EnterResults& options, bool skip_bad, const Progress& progress) {
   for (const PlannedResult& row : plan)
     if (!row.problem.empty() && !skip_bad)
       return cli::fail(cli::ErrorKind::rejected, "nothing was imported. Line " + std::to_string(row.row) + ": " +
                                                      cli::harmless(row.problem.text()));
+  const auto doubts = result_doubts(sale, plan, options);
+  if (!doubts) return cli::fail(doubts.error());
+  if (const auto answers = cluster.resolve(*doubts); !answers) return cli::fail(answers.error());
   for (std::size_t at = 0; at < plan.size(); at += sale::kMaxResults) {
     const auto batch = std::span(plan).subspan(at, std::min(sale::kMaxResults, plan.size() - at));
     if (const sale::EnterResults command = with_results(options, batch); !command.results.empty())

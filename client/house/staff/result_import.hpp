@@ -28,8 +28,11 @@ using PlannedResults = std::vector<PlannedResult>;
 /// `options` has no results.
 cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                 const office::ResultSheet& file, const sale::EnterResults& options);
-/// Records nothing if a row has a problem, unless `skip_bad` is set.
-cli::ClusterResult<void> import_results(cli::RemoteSale& sale, const PlannedResults& plan,
+/// The sale's doubts about the rows that an import would record.
+cli::ClusterResult<wire::Doubts> result_doubts(cli::RemoteSale& sale, const PlannedResults& plan,
+                                               const sale::EnterResults& options);
+/// Records nothing if a doubt has no answer, or if a row has a problem and `skip_bad` is not set.
+cli::ClusterResult<void> import_results(cli::Cluster& cluster, cli::RemoteSale& sale, const PlannedResults& plan,
                                         const sale::EnterResults& options, bool skip_bad,
                                         const Progress& progress = {});
 

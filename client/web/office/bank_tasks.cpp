@@ -28,8 +28,9 @@ struct BankImportRequest {
   std::string confirm = {};
   std::vector<std::string> booked_words = {};
   bool skip_bad_rows = false;
+  wire::Despite despite = {};
   GAVEL_FIELDS(file, currency, columns, date_order, decimal_mark, encoding, assign, accept, skip, confirm, booked_words,
-               skip_bad_rows);
+               skip_bad_rows, despite);
   static constexpr FieldNote kNotes[]{
       {"file", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, in base64"},
       {"columns", "Corrects the columns of a CSV file, such as 3=amount"},
@@ -235,7 +236,7 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
                         ("bank_preview_outdated"_code).name);
     const bank::Choices choices{{request.accept.begin(), request.accept.end()},
                                 {request.skip.begin(), request.skip.end()}};
-    must(staff::book_bank_lines(call.cluster, must(bank::batches_for(proposals, choices)), proposals));
+    must(staff::book_bank_lines(call.cluster, file, must(bank::batches_for(proposals, choices)), proposals));
     if (const auto stored = staff::store_bank_layout(call.cluster, file, proposals); !stored)
       preview.layout_problem = stored.error().message;
     preview.layout = file.stored_layout;
@@ -286,7 +287,8 @@ struct BankLineRequest {
   std::string book_as = {};
   std::vector<std::string> documents = {};
   std::string confirm = {};
-  GAVEL_FIELDS(line, book_as, documents, confirm);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(line, book_as, documents, confirm, despite);
   static constexpr FieldNote kNotes[]{
       {"line", "The ID of an open line"},
       {"book_as", "payment, payout, refund, reversal, run or link. Empty: as suggested"},

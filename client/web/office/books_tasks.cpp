@@ -1,9 +1,10 @@
-// The totals and the closing date of the books, archiving a sale, and a person's data download.
+// The totals and the closing date of the books, standing terms, archiving a sale, and a person's data download.
 #include "client/house/documents/issued_files.hpp"
 #include "client/house/staff/archiving.hpp"
 #include "client/house/staff/closing.hpp"
 #include "client/house/staff/open_work.hpp"
 #include "client/house/staff/person_data.hpp"
+#include "client/house/staff/standing_terms.hpp"
 #include "client/remote/house/ledger_queries.hpp"
 #include "client/remote/house/people_queries.hpp"
 #include "client/web/office/tasks.hpp"
@@ -56,7 +57,8 @@ BookTotals book_totals(TaskCall& call, const TotalsRequest& request) {
 struct ClosingRequest {
   std::optional<std::string> last_day = {};
   std::optional<std::string> seen = {};
-  GAVEL_FIELDS(last_day, seen);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(last_day, seen, despite);
   static constexpr FieldNote kNotes[]{{"last_day", "Such as 2026-12-31. An empty text removes the closing date"},
                                       {"seen", "If set, the request fails unless this is still the last day"}};
 };
@@ -78,6 +80,18 @@ struct OpenWorkRequest {
 
 staff::OpenWork get_open_work(TaskCall& call, const OpenWorkRequest& request) {
   return must(staff::open_work(call.cluster, request.last_day));
+}
+
+/// As ledger::SetStandingTerms.
+struct StandingTermsRequest {
+  ledger::StandingTerms terms = {};
+  std::string seen = {};
+  wire::Despite despite = {};
+  GAVEL_FIELDS(terms, seen, despite);
+};
+
+ledger::OfficeDone change_standing_terms(TaskCall& call, const StandingTermsRequest& request) {
+  return must(staff::set_standing_terms(call.cluster, {.terms = request.terms, .seen = request.seen}));
 }
 
 struct ArchiveRequest {
@@ -113,6 +127,8 @@ void add_books_tasks(Routes& routes) {
   routes.push_back(
       task<get_open_work>("GET", "/api/ledger/open-work", Access::admin,
                           "List the open bank lines and payout runs through `last_day`, and the uninvoiced sales"));
+  routes.push_back(task<change_standing_terms>("POST", "/api/ledger/standing-terms", Access::admin,
+                                               "Set a consignor's commission and VAT for all sales"));
   routes.push_back(task<archive_with_files>("POST", "/api/sales/{sale}/archive", Access::admin,
                                             "Close a sale's books and make it read-only"));
   routes.push_back(file_task<download_person>("/api/people/{person}/export", kJson, Access::admin,

@@ -19,7 +19,8 @@ struct RaisedPaddles {
 struct AddressCorrection {
   people::Put person = {};
   bool dry_run = false;
-  GAVEL_FIELDS(person, dry_run);
+  wire::Despite despite = {};
+  GAVEL_FIELDS(person, dry_run, despite);
 };
 struct CorrectedAddress {
   /// "guest", "staff" or "consignor". Empty unless the change replaces the verified address of a generated name.

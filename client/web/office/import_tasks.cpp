@@ -42,12 +42,13 @@ struct SheetImport {
   bool skip_bad_rows = false;
   bool join_rows = false;  ///< For lots.
   bool replace = false;
-  /// For people: whether to unlink the accounts of the plan's `changed_addresses`. Required if there are any.
+  /// For people: whether to unlink the accounts of the plan's `changed_addresses`. Without it, they raise a doubt.
   std::optional<bool> unlink_changed = {};
   /// For lots: the paths of the picture files that the client will upload. If there are none, no file is missing.
   std::vector<std::string> pictures = {};
+  wire::Despite despite = {};
   GAVEL_FIELDS(file, sheet, encoding, decimal_mark, columns, fixes, skipped, number_from, default_start, reason,
-               edition, sale, commit, no_header, skip_bad_rows, join_rows, replace, unlink_changed, pictures);
+               edition, sale, commit, no_header, skip_bad_rows, join_rows, replace, unlink_changed, pictures, despite);
 };
 
 struct PlannedColumn {
@@ -197,8 +198,9 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
   for (const office::PersonLine& line : people.lines)
     add_planned_row(plan, line, line.put.details.name.empty() ? line.put.details.company : line.put.details.name,
                     cells);
-  for (const auto& one :
-       must(staff::plan_changed_addresses(call.cluster, people, request.unlink_changed.value_or(false)))) {
+  const auto addresses =
+      must(staff::plan_changed_addresses(call.cluster, people, request.unlink_changed.value_or(false)));
+  for (const staff::ChangedAddress& one : addresses) {
     if (one.holder == staff::AccountHolder::guest) {
       plan.changed_addresses.push_back(office::display_name(one.person));
       plan.changed_accounts.push_back(one.person.account);
@@ -209,11 +211,8 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
   }
   const bool is_undecided = !plan.changed_addresses.empty() && !request.unlink_changed.has_value();
   plan.ready = people.can_be_imported() && !is_undecided;
-  if (request.commit && is_undecided)
-    throw TaskFailure(cli::ErrorKind::rejected,
-                      "nothing was imported, because a guest's old address would keep its access. To end it, set "
-                      "unlink_changed to true. To keep it, set it to false");
-  if (request.commit) must(staff::import_people(call.cluster, std::move(people), registrar));
+  if (request.unlink_changed.has_value()) staff::accept_old_access(call.cluster);
+  if (request.commit) must(staff::import_people(call.cluster, std::move(people), addresses, registrar));
   return plan;
 }
 

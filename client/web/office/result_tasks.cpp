@@ -65,8 +65,9 @@ struct ResultImport {
   std::string encoding = {};
   bool no_header = false;
   bool skip_bad_rows = false;
+  wire::Despite despite = {};
   GAVEL_FIELDS(file, map, skipped, sheet, decimal_mark, reason, replace, force, commit, encoding, no_header,
-               skip_bad_rows);
+               skip_bad_rows, despite);
   static constexpr FieldNote kNotes[]{{"file", "A CSV, xlsx or ods file in base64"},
                                       {"map", "Entries such as Realised=price, or 3=none to leave out column 3"},
                                       {"skipped", "The numbers of rows to leave out"}};
@@ -99,7 +100,8 @@ struct ResultImportPlan {
   std::vector<std::uint64_t> unclear = {};  ///< The columns that need a decision, counted from 0.
   PhraseJson problem_phrase = {};
   std::vector<PhraseJson> remark_phrases = {};
-  GAVEL_FIELDS(columns, problem, rows, remarks, unclear, problem_phrase, remark_phrases);
+  wire::Doubts doubts = {};  ///< In a preview, those that `commit` would raise.
+  GAVEL_FIELDS(columns, problem, rows, remarks, unclear, problem_phrase, remark_phrases, doubts);
 };
 
 ResultImportPlan import_result_file(TaskCall& call, const ResultImport& request) {
@@ -129,9 +131,12 @@ ResultImportPlan import_result_file(TaskCall& call, const ResultImport& request)
   plan.unclear.assign(results.unclear.begin(), results.unclear.end());
   for (const office::ImportColumn& column : results.plan.columns)
     plan.columns.push_back({column.header, std::string(column.field ? column.field->key : "none"), column.samples});
-  if (!request.commit) return plan;
+  if (!request.commit) {
+    plan.doubts = must(staff::result_doubts(sale, rows, options));
+    return plan;
+  }
   if (!plan.problem.empty()) throw TaskFailure(fail(results.problem).value());
-  must(staff::import_results(sale, rows, options, request.skip_bad_rows));
+  must(staff::import_results(call.cluster, sale, rows, options, request.skip_bad_rows));
   return plan;
 }
 

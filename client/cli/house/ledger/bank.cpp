@@ -62,16 +62,8 @@ void describe_bank_file(const bank::StatementFile& file) {
   for (const std::string& warning : file.warnings) std::cerr << "gavel: warning: " << warning << '\n';
   std::size_t agreeing = 0;
   std::size_t unchecked = 0;
-  for (const bank::AccountStatement& one : file.statements) {
-    const auto difference = one.difference();
-    if (!difference || *difference == 0) {
-      ++(difference ? agreeing : unchecked);
-      continue;
-    }
-    std::cerr << "gavel: warning: the opening balance plus the lines differs from the closing balance by "
-              << format({*difference, one.currency}) << (one.account.empty() ? "" : " in account " + one.account)
-              << ". Check that the file is complete\n";
-  }
+  for (const bank::AccountStatement& one : file.statements)
+    if (const auto difference = one.difference(); difference.value_or(0) == 0) ++(difference ? agreeing : unchecked);
   if (agreeing > 0 && file.warnings.empty())
     std::cerr << "gavel: the lines agree with the balances of " << plural(agreeing, "statement") << '\n';
   if (unchecked > 0)
@@ -386,6 +378,9 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   const Bytes bytes = read_typed_bank_file(typed);
   bank::LedgerView books = need(staff::read_ledger_view(context.cluster()));
   bank::StatementFile file = read_bank_lines(bytes, typed, books);
+  if (typed.has("--dry-run"))
+    for (const wire::Doubt& doubt : staff::balance_doubts(file))
+      std::cerr << "gavel: warning: " << harmless(doubt.message) << '\n';
   const auto holders = staff::add_account_holders(context.cluster(), file, books);
   auto proposals = typed_right("", staff::preview_bank_lines(file, books, assignments));
   const std::string fingerprint = bank::fingerprint_of(proposals);
@@ -400,8 +395,7 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
     if (proposals[number - 1].status == bank::Status::imported)
       std::cerr << "gavel: line " << number
                 << " is already imported. If it is a further transfer, record it with gavel sale paid\n";
-  const bool will_book = !typed.has("--dry-run") && !batches.empty();
-  const bool prompts = will_book && !typed.has("--yes") && somebody_is_there(context);
+  const bool prompts = !typed.has("--dry-run") && !batches.empty() && !typed.has("--yes") && somebody_is_there(context);
   if (prompts) {
     list_bank_lines(context, proposals);
     explain_bank_dates(proposals, books);
@@ -414,8 +408,8 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
     for (const bank::Batch& batch : batches) count += batch.proposals.size();
     confirm(context, "import " + plural(count, "matching or accepted line") + "?");
   }
-  if (will_book) need(staff::book_bank_lines(context.cluster(), batches, proposals, step_line()));
   if (!typed.has("--dry-run")) {
+    need(staff::book_bank_lines(context.cluster(), file, batches, proposals, step_line()));
     remember_bank_layout(context, file, proposals);
     need(staff::keep_bank_lines(context.cluster(), books, proposals, step_line()));
     refuse_early_matches(proposals, choices);

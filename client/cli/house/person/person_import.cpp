@@ -60,11 +60,9 @@ void preview_people(Context& context, const office::PeoplePlan& plan, bool regis
   print_remarks(plan);
 }
 
-/// Adds a remark about each person whose old address has access to their record. Returns whether a guest's old address
-/// keeps it.
-bool plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
-  bool keeps_guest = false;
-  for (const staff::ChangedAddress& one : need(staff::plan_changed_addresses(context.cluster(), plan, unlinks))) {
+/// Adds a remark about each person whose old address has access to their record.
+void remark_on_old_access(office::PeoplePlan& plan, const std::vector<staff::ChangedAddress>& addresses, bool unlinks) {
+  for (const staff::ChangedAddress& one : addresses) {
     const bool is_guest = one.holder == staff::AccountHolder::guest;
     if (is_guest && unlinks) {
       plan.remarks.emplace_back("the import unlinks the account of " + one.person.details.email + " from person " +
@@ -77,9 +75,7 @@ bool plan_old_access(Context& context, office::PeoplePlan& plan, bool unlinks) {
         (is_guest ? "add --unlink-changed before the new address is saved. Once it is saved, " : "") +
         "run: gavel person unlink " + std::to_string(one.person.id));
     plan.remarks.push_back(staff::describe_kept_login(one));
-    keeps_guest = keeps_guest || is_guest;
   }
-  return keeps_guest;
 }
 
 void import_people(Context& context, const TypedWords& typed) {
@@ -91,7 +87,9 @@ void import_people(Context& context, const TypedWords& typed) {
   if (typed.has("--sale")) registrar = registrar_for(context, opened.emplace(open_sale(context, typed["--sale"])));
   office::PeoplePlan plan = plan_people(context, typed, std::move(file), registrar ? &registrar->bidders() : nullptr);
   need(staff::plan_payee_details(context.cluster(), plan));
-  const bool keeps_access = plan_old_access(context, plan, typed.has("--unlink-changed"));
+  const bool unlinks = typed.has("--unlink-changed");
+  const auto addresses = need(staff::plan_changed_addresses(context.cluster(), plan, unlinks));
+  remark_on_old_access(plan, addresses, unlinks);
   preview_people(context, plan, registrar.has_value());
   if (!plan.can_be_imported())
     fail_with(Exit::rejected,
@@ -102,17 +100,15 @@ void import_people(Context& context, const TypedWords& typed) {
     return context.output().text(sum + "; nothing was imported");
   // Scripts pass --yes for every import, so it cannot decide who has access.
   const bool asks = !typed.has("--yes") && somebody_is_there(context);
-  if (keeps_access && !asks && !typed.has("--keep-linked"))
-    fail_with(Exit::rejected,
-              "nothing was imported, because a guest's old address would keep its access. To end it, add "
-              "--unlink-changed. To keep it, add --keep-linked");
+  const bool keeps_access = !unlinks && !addresses.empty();
   if (asks &&
       !agrees(context, sum + (keeps_access ? "; import, and let the old addresses keep their access?" : "; import?")))
     fail_with(Exit::rejected, "nothing was imported");
+  if (unlinks || typed.has("--keep-linked") || (asks && keeps_access)) staff::accept_old_access(context.cluster());
   {
     ProgressLine progress("importing");
     const auto show = [&progress](std::size_t done, std::size_t all) { progress.show(done, all); };
-    need(staff::import_people(context.cluster(), std::move(plan), registrar, show));
+    need(staff::import_people(context.cluster(), std::move(plan), addresses, registrar, show));
   }
   context.output().text(
       "imported: " + sum +

@@ -7,9 +7,8 @@
 #include "client/house/office/import/cell_values.hpp"
 #include "client/house/staff/lot_order.hpp"
 #include "client/house/staff/new_sale.hpp"
-#include "client/remote/house/ledger_queries.hpp"
+#include "client/house/staff/standing_terms.hpp"
 #include "client/remote/house/people_queries.hpp"
-#include "common/house/ledger/standing_lines.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/requests/people.hpp"
 
@@ -42,25 +41,6 @@ void reorder_draft_lots(Context& context, const TypedWords& typed) {
   context.output().list(section);
 }
 
-/// The sales in which this person has sold lots that are not settled and have no commission of their own.
-std::vector<std::string> sales_awaiting_settlement(Context& context, const people::Person& person) {
-  std::vector<std::string> sales;
-  for (const directory::Sale& listed : need(context.cluster().sales())) {
-    if (listed.archived) continue;
-    RemoteSale remote(context.cluster(), listed);
-    const ledger::Books books = need(read_books(context.cluster(), remote));
-    const ledger::StandingLines settled = ledger::standing_lines(books.statements, ledger::DocumentKind::settlement);
-    const auto awaits_settlement = [&](const ledger::LotResult& lot) {
-      const std::uint64_t seller = lot.consignor.key.is_set() ? lot.consignor.key.person : lot.consignor.person;
-      return seller == person.id && lot.state == sale::State::sold && !lot.billing.commission &&
-             lot.billing.ownership == sale::Ownership::consigned &&
-             !settled.contains({ledger::LineKind::lot, lot.lot, 0});
-    };
-    if (std::ranges::any_of(books.results, awaits_settlement)) sales.push_back(listed.id);
-  }
-  return sales;
-}
-
 ledger::StandingTerms stored_standing_terms(Context& context, const people::Person& person) {
   const auto stored = need(context.cluster().call(ledger::AskStandingTerms{person.id})).terms;
   return stored.empty() ? ledger::StandingTerms{person.id} : stored.front();
@@ -68,14 +48,12 @@ ledger::StandingTerms stored_standing_terms(Context& context, const people::Pers
 
 void set_standing_terms(Context& context, const TypedWords& typed, const people::Person& person) {
   ledger::SetStandingTerms command{{person.id}};
-  std::vector<std::string> unsettled;
   if (typed.has("--commission")) {
     const Currency currency = typed.has("--currency") ? typed_right("--currency", Currency::parse(typed["--currency"]))
                                                       : need(staff::default_terms(context.cluster())).limit.currency;
     command.terms.currency = currency.code();
     if (typed["--commission"] != "default")
       command.terms.commission = typed_right("--commission", office::parse_bands(typed["--commission"], currency));
-    unsettled = sales_awaiting_settlement(context, person);
   } else {
     // The command repeats the stored commission, so it must fail if a colleague changes that meanwhile.
     command.seen = need(context.cluster().call(ledger::AskTermsVersion{})).version;
@@ -84,10 +62,7 @@ void set_standing_terms(Context& context, const TypedWords& typed, const people:
   if (typed.has("--vat"))
     command.terms.vat = static_cast<ledger::ConsignorVat>(
         std::ranges::find(ledger::kConsignorVatNames, typed["--vat"]) - ledger::kConsignorVatNames.begin());
-  need(context.cluster().call(command));
-  if (!unsettled.empty())
-    std::cerr << "gavel: this also applies to lots that are sold but not settled in: " << harmless(joined(unsettled))
-              << ". To keep their commission, set it for each of those sales with gavel ledger consignor\n";
+  need(staff::set_standing_terms(context.cluster(), command));
   if (typed.has("--vat"))
     std::cerr << "gavel: issued settlements keep their VAT until you run gavel ledger settle SALE --reissue. In the "
                  "shop, cancel one with gavel ledger credit, and settle again\n";

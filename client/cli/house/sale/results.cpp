@@ -1,7 +1,5 @@
 // Results that staff enter: lot sell, lot change-result and sale import-results.
-#include <algorithm>
 #include <iostream>
-#include <map>
 
 #include "client/cli/house/ledger/commands.hpp"
 #include "client/cli/house/sale/import_preview.hpp"
@@ -10,26 +8,11 @@
 #include "client/house/staff/buyers.hpp"
 #include "client/house/staff/result_import.hpp"
 #include "client/print/list_writer.hpp"
-#include "common/house/sale/lot_number.hpp"
 
 namespace gavel::cli {
 namespace {
 
 constexpr std::size_t kMostResultFileBytes = std::size_t{24} << 20U;
-
-/// The back office asks in the same cases (slips.js). The sale's factor applies, and 0 turns the check off.
-void warn_of_mistyped_price(const OpenedSale& opened, const sale::LotEntry& lot, sale::Amount price) {
-  const sale::Amount factor = opened.view.terms.factor;
-  const bool corrects = lot.view.state == sale::State::sold;
-  const sale::Amount usual =
-      corrects ? lot.view.price.minor : std::max({lot.terms.start_price.minor, lot.view.price.minor, lot.view.enough});
-  if (factor == 0 || usual <= 0 || price <= 0) return;
-  const std::string subject = "gavel: warning: lot " + lot.view.number + ": " + opened.money(price) + " is ";
-  if (corrects ? price >= factor * usual : price > std::max(factor * usual, lot.terms.estimate_high))
-    std::cerr << subject << price / usual << " times as much as " << opened.money(usual) << ". Check the price\n";
-  else if (corrects && price <= usual / factor)
-    std::cerr << subject << "far below " << opened.money(usual) << ". Check the price\n";
-}
 
 template <bool Corrects>
 void enter_lot_result(Context& context, const TypedWords& typed) {
@@ -38,8 +21,7 @@ void enter_lot_result(Context& context, const TypedWords& typed) {
     fail_with(Exit::usage, "give --paddle, --price or both, or else --unsold");
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale);
-  const sale::LotEntry entry = need(opened.sale.call(sale::AskStory{address.lot})).lot;
-  const sale::LotView& before = entry.view;
+  const sale::LotView before = need(opened.sale.call(sale::AskStory{address.lot})).lot.view;
   if (Corrects && !unsold && before.state != sale::State::sold)
     fail_with(Exit::rejected, "lot " + before.number + " is not sold. To enter its result, use gavel lot sell");
 
@@ -50,7 +32,6 @@ void enter_lot_result(Context& context, const TypedWords& typed) {
     result.paddle = typed.has("--paddle") ? typed_paddle(typed, "--paddle") : before.leader;
     result.price = typed.has("--price") ? typed.amount("--price", opened.currency()) : before.price.minor;
     buyer = harmless(need(staff::find_buyer(context.cluster(), opened.sale, result.paddle)).name());
-    warn_of_mistyped_price(opened, entry, result.price);
   }
   confirm(context,
           "record lot " + before.number +
@@ -81,16 +62,6 @@ office::ResultSheet read_typed_results(Context& context, const TypedWords& typed
   if (!results.plan.needs_answers()) return results;
   print_remarks(results.plan);
   fail_with(Exit::usage, "nothing was imported: " + harmless(results.problem.text()));
-}
-
-void warn_of_mistyped_prices(OpenedSale& opened, const staff::PlannedResults& plan) {
-  std::map<std::string, sale::Amount> prices;
-  for (const staff::PlannedResult& one : plan)
-    if (one.is_new()) prices[sale::lot_key(one.lot)] = one.price;
-  if (prices.empty()) return;
-  for (const sale::LotEntry& lot : need(opened.sale.lots()))
-    if (const auto found = prices.find(sale::lot_key(lot.terms.number)); found != prices.end())
-      warn_of_mistyped_price(opened, lot, found->second);
 }
 
 void import_sale_results(Context& context, const TypedWords& typed) {
@@ -125,12 +96,14 @@ void import_sale_results(Context& context, const TypedWords& typed) {
     fail_with(Exit::rejected, "nothing was imported; correct " + plural(problems, "line") + " and try again" +
                                   (problems < plan.size() ? ". To import the other lines, add: --skip-bad-rows" : ""));
   if (problems > 0) std::cerr << "gavel: skipping " << plural(problems, "line") << " with errors\n";
-  warn_of_mistyped_prices(opened, plan);
+  if (typed.has("--dry-run"))
+    for (const wire::Doubt& doubt : need(staff::result_doubts(opened.sale, plan, options)))
+      std::cerr << "gavel: warning: " << harmless(doubt.message) << '\n';
   if (typed.has("--dry-run") || changes == 0) return;
   confirm(context, "record " + plural(changes, "result") + "?");
   {
     ProgressLine progress("recording the results");
-    need(staff::import_results(opened.sale, plan, options, skips,
+    need(staff::import_results(context.cluster(), opened.sale, plan, options, skips,
                                [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
   if (context.output().for_people()) context.output().text("recorded " + plural(changes, "result"));

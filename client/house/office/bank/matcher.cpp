@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "client/house/office/bank/book_index.hpp"
 #include "client/house/office/bank/clues.hpp"
 #include "client/house/office/bank/values.hpp"
 #include "client/house/sheet/cancellation.hpp"
@@ -26,7 +27,7 @@ constexpr std::size_t kMaxCandidates = 20;
 /// Each step sees all lines before the next one starts, so stronger evidence gets an invoice or a payment first.
 class Matcher {
  public:
-  Matcher(const std::vector<Line>& lines, const LedgerView& books) : books_(books), dates_(lines) {
+  Matcher(const std::vector<Line>& lines, const LedgerView& books) : view_(books), books_(books), dates_(lines) {
     for (const Line& line : lines) proposals_.push_back({line});
     for (const ledger::KnownBankLine& line : books.known) known_.emplace(line.key, line.transfer);
   }
@@ -73,11 +74,26 @@ class Matcher {
     }
     if (proposal.status == Status::imported) return;
     proposal.was_reversed = known_.contains(line.key);
+    if (proposal.was_reversed && was_returned(line)) {
+      proposal.status = Status::imported;
+      proposal.reason = Reason::returned;
+      return;
+    }
     if (proposal.was_reversed) proposal.reason = Reason::reversed;
     Credit credit{{line, books_}, proposal};
     // A returned payout or a consignor's repayment pays no invoice.
     if (credit.names_payout) return mark_payout(credit, Reason::payout_returned);
     credits_.push_back(std::move(credit));
+  }
+
+  /// Whether a bank line, and not only staff, has reversed a booking of this credit.
+  bool was_returned(const Line& line) {
+    const BookIndex& index = index_ ? *index_ : index_.emplace(view_);
+    const auto [first, last] = known_.equal_range(line.key);
+    return std::any_of(first, last, [&index](const auto& known) {
+      const auto record = index.records().find(known.second);
+      return record != index.records().end() && index.is_linked(record->second.reversed_by);
+    });
   }
 
   void add_debit(Proposal& proposal) {
@@ -159,7 +175,8 @@ class Matcher {
     if (number == 0 || number > proposals_.size()) return fail("the file has no such line");
     Proposal& proposal = proposals_[number - 1];
     if (proposal.status == Status::debit) return fail("it is not a credit");
-    if (proposal.status == Status::imported) return {};
+    // Staff can assign a returned credit. The ledger then raises a doubt.
+    if (proposal.status == Status::imported && !proposal.was_reversed) return {};
     if (wanted.empty() || wanted.size() > ledger::kMaxBankParts)
       return fail("give between 1 and " + std::to_string(ledger::kMaxBankParts) + " invoices");
     InvoiceList invoices;
@@ -581,6 +598,8 @@ class Matcher {
     }
   }
 
+  const LedgerView& view_;
+  std::optional<BookIndex> index_;  ///< Few files need it.
   Receivables books_;
   std::vector<Proposal> proposals_;
   DuplicateDates dates_;

@@ -117,7 +117,7 @@ struct Proposal {
   std::vector<Share> shares = {};
   std::vector<ledger::TransferId> recorded = {};
   std::string zone = {};      ///< Of the first invoice.
-  bool was_reversed = false;  ///< The line was imported, and staff reversed its payment.
+  bool was_reversed = false;  ///< The line was imported, and its payment was reversed.
   std::string refusal = {};
   bool has_name_and_amount = false;  ///< The payer owes exactly this amount, and nothing speaks against the suggestion.
   bool is_early_match = false;       ///< It names its invoices exactly, but its date is in the future.
