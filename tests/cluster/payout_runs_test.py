@@ -315,6 +315,26 @@ class OpenBankLines(PayoutTest):
         self.typed("ledger payouts create --new-accounts")
         self.assertEqual(self.transfers(2), {iban(1): 720, iban(2): 180})
 
+    def test_recorded_advance(self) -> None:
+        """a settlement deducts the advance that staff recorded, and links the cheque's debit"""
+        self.typed(HOUSE)
+        self.add_people(2, 1)
+        self.assertIn("no person 9", self.typed("ledger advance add 9 300 --by cheque", NOT_FOUND))
+        self.typed("ledger advance add 1 300 --by cheque --reference 100234")
+        self.typed("ledger advance add 2 50 --by cash")
+        self.assertIn("entry_repeated", self.typed("ledger advance add 2 50 --by cash", REJECTED))
+        self.typed("ledger advance remove 2")
+        self.assertEqual([(row["name"], row["amount_minor"]) for row in self.data("ledger advance list")], [("Jörg Weiß 1", 30000)])
+        today = datetime.datetime.now(datetime.timezone.utc).date()
+        self.typed("ledger bank import " + self.write("bank.csv", "Date,Amount,Text", [f"{today},-300.00,Cheque"]))
+        self.typed("ledger bank advance 1 1")
+        self.hold_sale("may", [(1, 3, 1000), (2, 3, 200)])
+        self.assertEqual(self.data("ledger advance list"), [])
+        self.assertIn("Record a payout", self.typed("ledger advance add 1 100 --by cash", REJECTED))
+        self.typed("sale paid may-0001 --by cash")
+        self.typed("ledger payouts create --new-accounts")
+        self.assertEqual(self.transfers(1), {iban(1): 600, iban(2): 180})
+
     def test_single_payouts(self) -> None:
         """a later fee ends no hold, a script does not repeat what a debit has paid, and the advice on a debit works"""
         self.add_people(5, 1)

@@ -74,7 +74,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   const saleTabs = [...String(readFileSync(`${pages}/office/sales.js`)).matchAll(/^ {4}\['(\w+)', .*, \w+\],$/gm)].map(found => found[1]);
   const ofEndedSale = ['cashier', 'invoices', 'settlements', 'entry'];
   const office = ['sales', ...saleTabs.map(tab => `sales/${ofEndedSale.includes(tab) ? 'may' : 'june'}/${tab}`), 'people', 'people/1', 'people/2',
-    'people/import', 'shop', 'books', 'books/bank', 'books/bank/lines', 'books/bank/closed', 'books/payouts', 'books/payouts/1',
+    'people/import', 'shop', 'books', 'books/bank', 'books/bank/lines', 'books/bank/closed', 'books/advances', 'books/payouts', 'books/payouts/1',
     ...['takings', 'tax', 'open-items', 'consignors'].map(report => `books/reports/${report}`), 'settings', 'settings/mail', 'setup', 'log'];
   /** The addresses of each folder of pages. */
   const addresses = {

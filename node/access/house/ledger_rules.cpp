@@ -75,6 +75,8 @@ void name_cashier(Bytes& message, const std::string& account) {
       return name_cashier_in<ledger::RecordTransfer, ledger::TransferCommand>(message, account);
     case ledger::ReverseTransfer::kKind:
       return name_cashier_in<ledger::ReverseTransfer, ledger::TransferCommand>(message, account);
+    case ledger::RecordAdvance::kKind:
+      return name_cashier_in<ledger::RecordAdvance, ledger::TransferCommand>(message, account);
     default:
       return;
   }

@@ -72,6 +72,7 @@ void PartyTable::merge(std::uint64_t duplicate, std::uint64_t into) {
   for (const MergedRow& row : merged_into_.all(from)) merged_.update(row, {row.id, to});
   for (const AccountRow& row : accounts_of_.all(from)) accounts_.update(row, {row.account, to});
   merged_.insert({from, to});
+  new_owners_.push_back(PartyKey::of_person(to));
   indexes_.on_party_changed(PartyKey::of_person(from));
 }
 
@@ -92,6 +93,7 @@ void PartyTable::link(std::uint64_t person, const std::string& account, std::vec
   if (account.empty()) return;
   const auto before = accounts_.find(account);
   put_row(accounts_, before, AccountRow{account, id});
+  new_owners_.push_back(PartyKey::of_person(id));
   if (!before || before->person != id) indexes_.on_party_changed(PartyKey::of_account(account));
 }
 
@@ -154,6 +156,7 @@ void PartyTable::assign(DocumentId document, const PartyKey& key, bool unconfirm
   const auto before = owners_.find(document);
   if (!key.is_set() || before == row) return;
   put_row(owners_, before, row);
+  new_owners_.push_back(key);
   indexes_.on_owner_changed(document);
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "common/house/ledger/parties.hpp"
@@ -53,6 +54,8 @@ class PartyTable {
   void inherit(DocumentId correction, DocumentId original);
   /// Makes a document of a sale follow that sale's links, matches and confirmations.
   void follow(const DocumentRow& row, const sale::Roster& roster);
+  /// The parties that may have got documents since the last call. They are not resolved.
+  std::vector<PartyKey> take_new_owners() { return std::exchange(new_owners_, {}); }
 
   std::uint64_t count() const { return merged_.count() + accounts_.count() + owners_.count() + version_.count(); }
 
@@ -100,6 +103,7 @@ class PartyTable {
   void link(std::uint64_t person, const std::string& account, std::vector<Unlinked>& unlinked);
 
   SaleIndexes& indexes_;
+  std::vector<PartyKey> new_owners_;
   shop::Table<MergedRow> merged_;
   shop::Table<AccountRow> accounts_;
   shop::Table<OwnerRow> owners_;

@@ -12,6 +12,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/person.hpp"
+#include "node/house/ledger/advances.hpp"
 #include "node/house/ledger/disputes.hpp"
 #include "node/house/ledger/holds.hpp"
 #include "node/house/ledger/recipients.hpp"
@@ -196,6 +197,7 @@ Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, co
       context, run, scope, [&](const Books& books) { return settlements_due(books, options, context.time); }, state);
   const auto* outcome = std::get_if<Finished>(&reply);
   if (!command.net || outcome == nullptr || !outcome->refusal.empty()) return reply;
+  advances_.deduct(context);  // Money that the consignor already has cannot pay their invoices.
   const auto index = store_.index_of(run.stamp.sale);
   std::vector<Statement> statements = store_.statements_of(*index, index->buying_consignors());
   if (has(context.level, Feature::ledger_corrections))
@@ -260,6 +262,8 @@ Result<void> SaleRequests::enter(const Context& context, const SaleState& state,
       context, *invoice, {payment.amount, payment.refund, static_cast<Method>(payment.method), payment.reference},
       context.time);
   if (!checked) return fail(checked.error().refusal, checked.error().message);
+  if (const auto sure = store_.check_doubts(); !sure)
+    return fail(sure.error().refusal, sure.error().message + ". Send it as RecordPayment, which has that field");
   store_.add_payment(*checked);
   store_.reverse_write_off(context, invoice->document.number);
   return {};

@@ -10,9 +10,12 @@
 
 namespace gavel::ledger {
 
+class AdvanceBook;
+
 class SaleRequests {
  public:
-  SaleRequests(Store& store, Office& office) : store_(store), office_(office) {}
+  SaleRequests(Store& store, Office& office, AdvanceBook& advances)
+      : store_(store), office_(office), advances_(advances) {}
 
   Reply on(const Context& context, const RunSaleRequest& run);
   Reply on(const Context& context, const MoveInvoices& move);
@@ -48,6 +51,7 @@ class SaleRequests {
 
   Store& store_;
   Office& office_;
+  AdvanceBook& advances_;
 };
 
 }  // namespace gavel::ledger

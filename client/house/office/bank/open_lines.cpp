@@ -9,6 +9,7 @@
 #include "client/print/output.hpp"
 #include "common/base/digest.hpp"
 #include "common/house/ledger/books.hpp"
+#include "common/house/ledger/parties.hpp"
 #include "common/house/ledger/totals.hpp"
 #include "common/text/text.hpp"
 
@@ -30,6 +31,7 @@ class LinePlanner {
     facts_ = index.facts_for(line_);
     candidates_ = is_chosen_ ? line_.documents : index.with_reissues(line_.documents);
     if (line_.amount.minor < 0) follow_moved_excess();
+    add_deducted_advances();
   }
 
   LinePlan plan(LineAction action) const {
@@ -77,6 +79,19 @@ class LinePlanner {
           (ledger::balance_of(*one) > 0 || is_recorded))
         add_numbers(line_.documents, number);
     }
+  }
+
+  /// A cheque can be cashed after its advance is deducted. Its debit must not pay the consignor's next settlement.
+  void add_deducted_advances() {
+    ledger::StatementLine payees{.amount = line_.amount, .people = line_.people};
+    for (const std::string& number : line_.documents)
+      if (const ledger::Statement* one = index_.find(number); one != nullptr && is_for_consignor(one->document.kind))
+        if (const auto person = ledger::recipient_of(one->document).person) payees.people.push_back(person);
+    for (const ledger::Statement* one : index_.settlements_to_people(payees))
+      for (const ledger::BankRecord& record : index_.records_on({one->document.number}))
+        if (record.amount == line_.amount && record.time < one->document.issued && record.is_reversible() &&
+            !std::ranges::contains(facts_.records, record.id, &ledger::BankRecord::id))
+          facts_.records.push_back(record);
   }
 
   /// Finds the invoices that have the excess of the line's own. Staff may have recorded the refund there.
@@ -377,8 +392,7 @@ Result<DocumentNumbers> check_chosen_documents(const BookIndex& index, const Lin
 }
 
 /// The settlements that a debit holds, by consignor. One that has the debit's amount stands alone.
-std::vector<DocumentNumbers> settlements_to_offer(const LinePlan& plan, const BookIndex& index,
-                                                  const std::string& wanted) {
+std::vector<DocumentNumbers> settlements_to_offer(const LinePlan& plan, const BookIndex& index) {
   std::vector<DocumentNumbers> groups;
   for (const Share& share : plan.shares) {
     const ledger::Statement* one = index.find(share.invoice);
@@ -395,8 +409,6 @@ std::vector<DocumentNumbers> settlements_to_offer(const LinePlan& plan, const Bo
     else
       groups.push_back(numbers.empty() ? DocumentNumbers{reissues.back()} : numbers);
   }
-  const auto lacks_wanted = [&wanted](const DocumentNumbers& one) { return std::ranges::count(one, wanted) == 0; };
-  if (!std::ranges::all_of(groups, lacks_wanted)) std::erase_if(groups, lacks_wanted);
   for (DocumentNumbers& group : groups) {
     const auto equal = std::ranges::find(group, -plan.line.amount.minor,
                                          [&index](const std::string& number) { return index.share_of(number).open; });
@@ -406,13 +418,10 @@ std::vector<DocumentNumbers> settlements_to_offer(const LinePlan& plan, const Bo
 }
 
 /// Tries each command on the planner, so that it offers none that is refused as unclear.
-std::string advice_on_plan(const LedgerView& books, const BookIndex& index, const LinePlan& plan,
-                           const std::string& settlement) {
+std::string advice_on_plan(const LedgerView& books, const BookIndex& index, const LinePlan& plan) {
   constexpr std::size_t kMaxCommands = 4;
   const std::string book = "gavel ledger bank book " + std::to_string(plan.line.id);
-  const bool pays_settlement =
-      plan.action == LineAction::payout && std::ranges::count(plan.shares, settlement, &Share::invoice) > 0;
-  if (plan.action != LineAction::none && !pays_settlement) return "To book it, run " + book;
+  if (plan.action != LineAction::none) return "To book it, run " + book;
   std::vector<std::string> commands;
   const auto offer = [&](const DocumentNumbers& numbers, LineAction action) {
     if (LinePlanner(books, index, plan.line, numbers).plan(action).action == LineAction::none) return false;
@@ -420,9 +429,8 @@ std::string advice_on_plan(const LedgerView& books, const BookIndex& index, cons
                        (action == LineAction::none ? "" : " --as ") + std::string(words_for(action)));
     return true;
   };
-  if (!pays_settlement)
-    for (const LineAction action : {LineAction::run, LineAction::reversal, LineAction::refund}) offer({}, action);
-  for (const DocumentNumbers& numbers : settlements_to_offer(plan, index, settlement)) {
+  for (const LineAction action : {LineAction::run, LineAction::reversal, LineAction::refund}) offer({}, action);
+  for (const DocumentNumbers& numbers : settlements_to_offer(plan, index)) {
     if (offer(numbers, LineAction::none)) continue;
     offer(numbers, LineAction::link);
     offer(numbers, LineAction::payout);
@@ -503,13 +511,13 @@ Result<LinePlan> plan_open_line(const LedgerView& books, const LineChoice& choic
                                             (line.amount.minor < 0 ? "a wage" : "interest") + ", dismiss it");
 }
 
-std::map<std::uint64_t, std::string> advice_on_booking(const LedgerView& books, const std::string& settlement) {
+std::map<std::uint64_t, std::string> advice_on_booking(const LedgerView& books) {
   std::map<std::uint64_t, std::string> advice;
   const BookIndex index(books);
   for (const ledger::StatementLine& line : books.lines) {
     if (line.state != ledger::BankLineState::open || line.amount.minor > 0) continue;
     const LinePlan plan = with_holds(LinePlanner(books, index, line, {}).plan(LineAction::none), line, index);
-    if (!plan.fits_nothing) advice[line.id] = advice_on_plan(books, index, plan, settlement);
+    if (!plan.fits_nothing) advice[line.id] = advice_on_plan(books, index, plan);
   }
   return advice;
 }

@@ -974,7 +974,7 @@ export default {
   'Mark as an advance': 'Als Vorschuss markieren',
   'Mark as resolved': 'Als erledigt markieren',
   'Marked an advance': 'Vorschuss markiert',
-  Advances: 'Vorschüsse',
+  'Advances': 'Vorschüsse',
   'Day of payment (empty: today)': 'Tag der Zahlung (leer: heute)',
   'No advance is waiting for a settlement.': 'Kein Vorschuss wartet auf eine Abrechnung.',
   'Record an advance': 'Vorschuss erfassen',
@@ -985,6 +985,8 @@ export default {
   'Removed an advance': 'Vorschuss entfernt',
   'The consignor’s next settlement in the same currency deducts an advance.':
     'Ein Vorschuss wird von der nächsten Abrechnung des Einlieferers in derselben Währung abgezogen.',
+  'This person has an unpaid settlement. Record a payout on it instead.':
+    'Diese Person hat eine offene Abrechnung. Erfassen Sie stattdessen eine Auszahlung darauf.',
   'the deduction of advance {0}': 'die Verrechnung des Vorschusses {0}',
   'Matches': 'Passend',
   'Matches no invoice': 'Passt zu keiner Rechnung',

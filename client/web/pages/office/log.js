@@ -44,6 +44,8 @@ const actionNames = () => ({
   book_bank_line: t('Booked a bank line'),
   dismiss_bank_lines: t('Dismissed bank lines'),
   reopen_bank_line: t('Reopened a bank line'),
+  record_advance: t('Recorded an advance'),
+  remove_advance: t('Removed an advance'),
   mark_advance: t('Marked an advance'),
   import_bank_statement: t('Imported a bank statement'),
   pause: t('Paused bidding'),

@@ -7,6 +7,7 @@ import { readOwnName } from '../all/person.js';
 import { account, explain, gavel, isStaff, recognise } from '../all/site.js';
 import { hasUnsavedWork, mayDiscard, openForms, protectTypedWork } from '../all/unsaved.js';
 import { t, translatePage } from '../all/words.js';
+import { advancesScreen } from './advances.js';
 import { bankScreen } from './bank.js';
 import { closedDebitsScreen } from './bank_debits.js';
 import { bankLinesScreen } from './bank_lines.js';
@@ -52,6 +53,7 @@ async function load([area, id, tab]) {
   if (isStaff() && (!area || area === 'setup')) return (await setupScreen(Boolean(area))) || salesScreen();
   if (area === 'log') return logScreen(id);
   if (area === 'books' && id === 'payouts') return tab ? payoutRunScreen(Number(tab)) : payoutsScreen();
+  if (area === 'books' && id === 'advances') return advancesScreen();
   if (area === 'shop') return shopScreen();
   if (area === 'settings') return id === 'mail' ? mailScreen() : settingsScreen();
   if (area === 'books' && id === 'bank' && tab === 'closed') return closedDebitsScreen();

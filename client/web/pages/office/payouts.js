@@ -294,6 +294,7 @@ export async function payoutsScreen() {
     heading(
       t('Payout runs'),
       h('a', { href: '#/books' }, t('Books')),
+      h('a.button', { href: '#/books/advances' }, t('Advances')),
       house &&
         (usesSepa(house) || currencies.includes('EUR')) &&
         action(house.iban ? t('Edit your bank account') : t('Add your IBAN'), () => editHouseAccount(house)),
