@@ -37,9 +37,8 @@ struct LineChoice {
 std::vector<LinePlan> suggest_for_open_lines(const LedgerView& books);
 /// Fails unless the line is open, and the choice gives it an action.
 Result<LinePlan> plan_open_line(const LedgerView& books, const LineChoice& choice);
-/// A sentence for each open debit that fits something, with the commands that can book it. With `settlement`, they
-/// pay no other consignor.
-std::map<std::uint64_t, std::string> advice_on_booking(const LedgerView& books, const std::string& settlement = {});
+/// A sentence for each open debit that fits something, with the commands that can book it.
+std::map<std::uint64_t, std::string> advice_on_booking(const LedgerView& books);
 /// Changes whenever the plan would book something else.
 std::string fingerprint_of(const LinePlan& plan);
 
