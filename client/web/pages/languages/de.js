@@ -2957,8 +2957,26 @@ export default {
     'schreiben Sie einen einzigen Satz, und legen Sie eine Staffel im Eintrag der Person fest',
   'invalid commission: {0}': 'ungültige Provision: {0}',
   'the commission is left out, because {0}': 'die Provision wird ausgelassen, denn {0}',
-  'a changed commission also applies to lots that are sold but not yet settled':
-    'eine geänderte Provision gilt auch für verkaufte, noch nicht abgerechnete Lose',
+  'the opening balance plus the lines differs from the closing balance by {0} (from {1} to {2}), so the file may be incomplete':
+    'der Anfangssaldo und die Umsätze weichen um {0} vom Endsaldo ab (von {1} auf {2}), die Datei ist also vielleicht unvollständig',
+  'in the sale {0}, the commission changes from {1} to {2} for these sold, unsettled lots: {3}':
+    'in der Auktion {0} ändert sich die Provision von {1} auf {2} für diese verkauften, noch nicht abgerechneten Lose: {3}',
+  'in the sale {0}, the commission changes for these sold, unsettled lots: {1}':
+    'in der Auktion {0} ändert sich die Provision für diese verkauften, noch nicht abgerechneten Lose: {1}',
+  'the period has 1 open bank line of {0}': 'der Zeitraum hat 1 offenen Bankumsatz über {0}',
+  'the period has {0} open bank lines of {1}': 'der Zeitraum hat {0} offene Bankumsätze über {1}',
+  'payout run {0} of {1} on {2} is not confirmed': 'der Zahllauf {0} über {1} vom {2} ist nicht bestätigt',
+  '{0} of sale {1} is not invoiced': 'für {0} aus der Auktion {1} gibt es noch keine Rechnung',
+  'cannot check whether sale {0} is invoiced':
+    'ob die Rechnungen der Auktion {0} gestellt sind, lässt sich nicht prüfen',
+  'the books are closed through {0}, and this reopens all days, so their totals can change':
+    'die Bücher sind bis zum {0} abgeschlossen. Alle Tage werden wieder geöffnet, sodass sich ihre Summen ändern können',
+  'the books are closed through {0}, and this reopens the days after {1}, so their totals can change':
+    'die Bücher sind bis zum {0} abgeschlossen. Die Tage nach dem {1} werden wieder geöffnet, sodass sich ihre Summen ändern können',
+  'a pledge of {0} is far above every other amount in this sale':
+    'eine Spendenzusage von {0} liegt weit über allen anderen Beträgen dieser Auktion',
+  'The bank returned this transfer, and its payment is reversed.':
+    'Die Bank hat diese Überweisung zurückgebucht, und die Zahlung ist storniert.',
   'paddle {0}': 'die Bieternummer {0}',
   '{0} is not registered; check the number or register the bidder':
     '{0} ist nicht registriert; prüfen Sie die Nummer, oder registrieren Sie den Bieter',

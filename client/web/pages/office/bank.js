@@ -72,6 +72,9 @@ export const reasonText = reason =>
 const isFinished = line =>
   ['debit', 'unmatched'].includes(line.status) && line.reason !== 'reversed' && !['', 'open'].includes(line.state);
 
+/** Whether an imported credit has left again, and the books know it. @param {Line} line */
+const wasReturned = line => line.status === 'imported' && line.reason === 'returned' && !line.invoices.length;
+
 /** @param {Line} line */
 function openDebitText({ reason, runs }) {
   if (reason === 'returned' || reason === 'takes_back') return reasonText(reason);
@@ -82,6 +85,7 @@ function openDebitText({ reason, runs }) {
 
 /** @param {Line} line */
 function reasonOf(line) {
+  if (wasReturned(line)) return t('The bank returned this transfer, and its payment is reversed.');
   if (line.status === 'debit' && line.is_duplicate)
     return t('It repeats bank line {0}. If it is a further transfer, import a statement that has both.', line.id);
   if (isFinished(line)) return line.state === 'dismissed' ? reasonText('dismissed') : t('It is already recorded.');
@@ -147,6 +151,7 @@ const canConfirm = (/** @type {Line} */ line) => ['match', 'suggestion', 'record
 const isOpenCredit = (/** @type {Line} */ line) => canConfirm(line) || line.status === 'unmatched';
 const needsCheck = (/** @type {Line} */ line) =>
   !isFinished(line) &&
+  !wasReturned(line) &&
   line.status !== 'match' &&
   line.state !== 'dismissed' &&
   (isOpenCredit(line) || line.state === 'open' || ['returned', 'takes_back'].includes(line.reason));
@@ -183,6 +188,8 @@ async function bookAgain({ amount, date, invoices }) {
     },
     {
       action: t('Record payment'),
+      // The user has chosen to repeat an imported line, and its date is the bank's.
+      answers: ['already_imported', 'early_date'],
       about: t('Do this only if the money arrived twice. An overpayment pays other invoices, or is due as a refund.'),
     },
   );
@@ -503,7 +510,7 @@ class BankImport {
       const summary = [money(line.amount, true), line.name, line.text].filter(Boolean).join(', ');
       return rowAction(t('Mark as an advance'), row, () => this.updateAfter(markAdvance(line.id, summary)));
     }
-    return isOpenCredit(line) && rowAction(t('Assign'), row, () => this.editAssignment(line));
+    return (isOpenCredit(line) || wasReturned(line)) && rowAction(t('Assign'), row, () => this.editAssignment(line));
   }
 
   /** @param {Promise<unknown>} change resolves to false if nothing has changed */
