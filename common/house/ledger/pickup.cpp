@@ -1,6 +1,7 @@
 #include "common/house/ledger/pickup.hpp"
 
 #include <algorithm>
+#include <format>
 #include <map>
 
 #include "common/house/ledger/standing_lines.hpp"
@@ -21,6 +22,12 @@ std::vector<PickupRow> pickup_list(const std::vector<Statement>& statements, con
     rows.push_back({invoice.paddle, invoice.party, line.lot, line.description, line.quantity, invoice.number,
                     std::max<Amount>(received.open, 0), delivered[{line.lot, invoice.paddle}], received.is_paid()});
   }
+  std::map<std::string, const Delivery*> by_lot;
+  for (const Delivery& delivery : deliveries) by_lot[delivery.lot] = &delivery;
+  for (PickupRow& row : rows)
+    if (const auto earlier = by_lot.find(row.lot); earlier != by_lot.end() && row.delivery.state == Handover::waiting)
+      row.delivery.note =
+          std::format("already {} under paddle {}", words_for(earlier->second->state), earlier->second->paddle);
   std::ranges::sort(rows, [](const PickupRow& one, const PickupRow& other) {
     return one.paddle != other.paddle ? one.paddle < other.paddle : sale::LotNumberLess()(one.lot, other.lot);
   });

@@ -76,6 +76,7 @@ namespace gavel::sale {
   X(overlooks_reversals, "a run's file leaves after a payment was taken back")           \
   X(books_in_closed_period, "a typed date in the closed period is accepted")             \
   X(keeps_closed_dates, "a bank line or a payout run keeps its closed date")             \
+  X(passes_unnamed_doubts, "a doubtful command passes without naming its doubts")        \
   X(ignores_merges, "the ledger ignores a merge")                                        \
   X(ignores_reservations, "a settlement in a payout run can be paid again")              \
   X(trusts_namesakes, "an account gets a typed namesake's documents")

@@ -59,6 +59,19 @@ class CrossGroupRules {
         wire::encode_as<sale::Reply>(with_code("sale_has_charges"_code, sale::Done{sale::Verdict::refused, why, {}}));
   }
 
+  void apply(sale::EnterResults& enter) {
+    enter.handed_over.clear();
+    const auto* listed = sale_of(others_.metadata, group_);
+    if (!enter.replace || enter.results.empty() || enter.results.size() > sale::kMaxResults || listed == nullptr ||
+        !has(others_.level, Feature::doubts))
+      return;
+    ledger::AskSaleEntries ask{.sale = listed->id};
+    for (const sale::EnteredResult& result : enter.results) ask.lots.push_back(result.lot);
+    const auto found = read<ledger::SaleEntries, ledger::OfficeAnswer>(
+        others_.latest(ServiceKind::ledger, wire::encode_as<ledger::OfficeQuestion>(ask)));
+    for (const ledger::Delivery& one : found.deliveries) enter.handed_over.push_back(one.lot);
+  }
+
   void apply(const ledger::AddExtra& add) {
     if (is_archived(add.extra.sale))
       return refuse_entry(
@@ -76,6 +89,17 @@ class CrossGroupRules {
       return refuse_entry("sale_archived"_code, "cannot record pledges: the sale is archived");
     if (bidder_with(pledge.sale, pledge.paddle).blocked)
       refuse_entry("bidder_blocked"_code, "paddle " + std::to_string(pledge.paddle) + " is blocked; check the number");
+  }
+
+  /// The ledger does not know which people exist, and an unused ID would later belong to someone else.
+  void apply(const ledger::RecordAdvance& advance) {
+    const auto found = read<people::People, people::Answer>(others_.latest(
+        ServiceKind::people,
+        wire::encode_as<people::Question>(people::AskListedPeople{{people::PersonRef{advance.person}}})));
+    if (found.people.empty() || found.people.front().id == 0 || found.people.front().state == people::State::deleted)
+      refusal_ = wire::encode_as<ledger::Reply>(
+          with_code("unknown_person"_code,
+                    ledger::Refused{"there is no person " + std::to_string(advance.person) + "; check the ID", true}));
   }
 
   // The ledger decides holds from its copy of a sale's results, which can be a moment behind.
@@ -172,7 +196,7 @@ bool has_cross_group_rule(std::uint64_t kind, BytesView body, const customers::S
     return kind == sale::Register::kKind || kind == sale::RegisterBidders::kKind || kind == sale::Archive::kKind ||
            kind == sale::SetCurrency::kKind || kind == ledger::AddExtra::kKind || kind == ledger::AddPledge::kKind ||
            kind == ledger::RecordPayment::kKind || kind == ledger::OffsetBalances::kKind ||
-           kind == ledger::MarkLots::kKind;
+           kind == ledger::RecordAdvance::kKind || kind == ledger::MarkLots::kKind || kind == sale::EnterResults::kKind;
   const bool is_staff = log_in != nullptr ? is_admin(*log_in) || log_in->profile.clerk : rules.accounts_required;
   if (!is_staff) return false;
   const wire::Decoded<sale::Command> command(body);
@@ -194,6 +218,7 @@ Identification apply_cross_group_rules(Bytes& body, GroupId group, const OtherGr
     const wire::Decoded<ledger::TransferCommand> transfer(body);
     if (const auto* payment = entry.get_if<ledger::RecordPayment>()) rules.apply(*payment);
     if (const auto* offset = transfer.get_if<ledger::OffsetBalances>()) rules.apply(*offset);
+    if (const auto* advance = transfer.get_if<ledger::RecordAdvance>()) rules.apply(*advance);
     return rules.result();
   }
   const wire::Decoded<sale::Command> command(body);
@@ -201,6 +226,7 @@ Identification apply_cross_group_rules(Bytes& body, GroupId group, const OtherGr
   if (auto* batch = command.get_if<sale::RegisterBidders>()) rules.apply(*batch);
   if (auto* bid = command.get_if<sale::Bid>()) rules.apply(*bid);
   if (auto* archive = command.get_if<sale::Archive>()) rules.apply(*archive);
+  if (auto* enter = command.get_if<sale::EnterResults>()) rules.apply(*enter);
   if (const auto* set = command.get_if<sale::SetCurrency>()) rules.apply(*set);
   if (command && !rules.result().pending) body = wire::encode_as<sale::Command>(*command);
   return rules.result();

@@ -23,6 +23,7 @@ struct OtherGroups {
   SaleLookup in_sale;
   /// Has an open sale pass its latest results to the ledger. Returns false while the command must wait for that.
   std::function<bool(GroupId sale, IfSaleIsSilent)> pass_results;
+  Level level = kLevel;  ///< The cluster's.
 };
 
 /// For a command to `group`. Call it after identify_parties().

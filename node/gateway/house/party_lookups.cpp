@@ -27,7 +27,10 @@ access::Identification PartyLookups::identify(Now now, wire::Call& call, const c
       return pass_results(now, sale, entry->second, effects) ||
              (if_silent == access::IfSaleIsSilent::proceed && now.at >= entry->second.since + kSilentAfter);
     };
-    result = access::apply_cross_group_rules(call.body, call.group, {*metadata, look_up, read_latest, look_up, pass});
+    const auto* cluster = replicas_.find(kDirectoryGroup);
+    const Level level = cluster != nullptr ? cluster->replica->level() : kFirstLevel;
+    result =
+        access::apply_cross_group_rules(call.body, call.group, {*metadata, look_up, read_latest, look_up, pass, level});
   }
   if (!result.pending || entry->second.queries.empty()) waiting_.erase(entry);
   return result;

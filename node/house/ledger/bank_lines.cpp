@@ -1,5 +1,6 @@
 #include "node/house/ledger/bank_lines.hpp"
 
+#include <ranges>
 #include <set>
 
 #include "common/base/plain_text.hpp"
@@ -49,6 +50,8 @@ Bytes BankLines::book_all(const Context& context, const BookBankLines& command) 
     return wire::encode_as<Reply>(
         with_code("batch_too_large"_code,
                   Refused{"cannot book more than " + std::to_string(kMaxBankParts) + " payments in one request"}));
+  if (const auto sure = store_.check_doubts(); !sure)
+    return wire::encode_as<Reply>(refusal_from<Refused>(sure.error()));
   BankLinesBooked reply;
   std::set<std::string> overpaid_sales;
   PaymentTimes causes;
@@ -68,6 +71,10 @@ Bytes BankLines::book_all(const Context& context, const BookBankLines& command) 
   for (const std::string& id : overpaid_sales)
     if (!id.empty()) store_.offset(context, id, causes);
   return wire::encode_as<BankReply>(reply);
+}
+
+std::vector<TransferId> BankLines::transfers_of(const std::string& key) const {
+  return of_line_.all(key) | std::views::transform(&Row::transfer) | std::ranges::to<std::vector>();
 }
 
 Result<void> BankLines::check(const BankBooking& line) const {

@@ -20,6 +20,7 @@ class BankLines {
   std::optional<Bytes> query(BytesView bytes) const;
 
   bool has_booked(const std::string& key) const { return of_line_.first(key).has_value(); }
+  std::vector<TransferId> transfers_of(const std::string& key) const;
   std::uint64_t count() const { return rows_.count() + layouts_.count(); }
 
  private:

@@ -20,6 +20,7 @@ constexpr std::size_t kMaxIdempotencyKey = 255;
 struct MoneyCommand {
   std::string key;
   std::string content;
+  bool names_doubts = false;
   std::uint64_t refusal_kind = 0;
   Bytes (*refuse)(RefusalCode code, const std::string& why) = nullptr;
 
@@ -34,12 +35,14 @@ std::optional<MoneyCommand> read_money_command(BytesView bytes, Level level) {
   auto* message = command.template get_if<Message>();
   if (message == nullptr) return {};
   std::string key = std::exchange(message->idempotency_key, {});
+  bool names_doubts = false;
+  if constexpr (requires { message->despite; }) names_doubts = !std::exchange(message->despite, {}).empty();
   if constexpr (std::is_same_v<Message, RecordPayment>) message->force = false;
   if constexpr (requires { message->recorded_by; }) message->recorded_by.clear();
   // The gateway may fill in the party's key, and a merge may change it between two attempts.
   if constexpr (std::is_same_v<Message, AddExtra>) message->extra.party.key = {};
   return MoneyCommand{
-      std::move(key), std::to_string(digest_of(wire::encode_as<Family>(*message)).value), Refusal::kKind,
+      std::move(key), std::to_string(digest_of(wire::encode_as<Family>(*message)).value), names_doubts, Refusal::kKind,
       [](RefusalCode code, const std::string& why) { return wire::encode_as<Replies>(with_code(code, Refusal{why})); }};
 }
 
@@ -54,6 +57,8 @@ std::optional<MoneyCommand> money_command_in(BytesView bytes, Level level) {
       return read_money_command<ReverseTransfer, TransferCommand, Reply>(bytes, level);
     case OffsetBalances::kKind:
       return read_money_command<OffsetBalances, TransferCommand, Reply>(bytes, level);
+    case RecordAdvance::kKind:
+      return read_money_command<RecordAdvance, TransferCommand, Reply>(bytes, level);
     case WriteOff::kKind:
       return read_money_command<WriteOff, Command, Reply>(bytes, level);
     case AddExtra::kKind:
@@ -75,6 +80,9 @@ Bytes BookedCommands::apply_once(const Context& context, BytesView command, cons
   if (!is_plain_text(money->key, 0, kMaxIdempotencyKey))
     return money->refuse("idempotency_key_invalid"_code, "the idempotency key must be plain text of at most " +
                                                              std::to_string(kMaxIdempotencyKey) + " bytes");
+  if (money->names_doubts && money->key.empty())
+    return money->refuse("idempotency_key_required"_code,
+                         "a request with `despite` needs an idempotency key, so that a retry books nothing more");
   const bool has_key = !money->key.empty() && !sale::broken(sale::Mistake::ignores_idempotency_key);
   if (const auto earlier = has_key ? rows_.find(money->name()) : std::nullopt) {
     if (earlier->content == money->content) return earlier->reply.bytes;
@@ -86,6 +94,10 @@ Bytes BookedCommands::apply_once(const Context& context, BytesView command, cons
   put_row(rows_, rows_.find(money->content), Row{money->content, money->content, context.time});
   if (has_key) rows_.insert({money->name(), money->content, context.time, {reply}});
   return reply;
+}
+
+WallTime BookedCommands::last_identical(BytesView command, Level level) const {
+  return rows_.find(money_command_in(command, level).value().content).value_or(Row{}).time;
 }
 
 WallTime BookedCommands::last_booked(BytesView command) const {

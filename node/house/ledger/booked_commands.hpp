@@ -1,4 +1,4 @@
-// Remembers the staff commands that moved money, for idempotency keys and for warnings about repeated commands. There
+// Remembers the staff commands that moved money, for idempotency keys and for doubts about repeated commands. There
 // are at most two rows for each entry in the books, and they are kept as long as the books.
 #pragma once
 
@@ -18,6 +18,8 @@ class BookedCommands {
   /// Returns the stored reply if the command's key has been used, and otherwise the reply of `run`. A refused command
   /// does not use up its key.
   Bytes apply_once(const Context& context, BytesView command, const std::function<Bytes()>& run);
+  /// When this command was last booked, with any key. 0: never.
+  WallTime last_identical(BytesView command, Level level) const;
   /// The response to AskLastBooked.
   WallTime last_booked(BytesView command) const;
 

@@ -170,6 +170,7 @@ class Cards::State {
       return with_code(
           "partial_refund_not_supported"_code,
           CardRefused{subject + "this payment service can refund only a whole payment. Upgrade gavel-payment"});
+    if (const auto sure = invoices_.check_doubts(); !sure) return refusal_from<CardRefused>(sure.error());
     // The time keeps the key unique even if a restore has lost an earlier refund.
     const Digest digest =
         digest_of(digest_of(row.key), std::to_string(earlier) + " " + std::to_string(context.time.micros));

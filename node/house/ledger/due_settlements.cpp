@@ -93,7 +93,7 @@ Result<std::vector<payouts::PayoutCheck>> DueSettlementList::check(const std::ve
   }
   const LotFunds& funds =
       id.empty() ? in_shop.emplace(books.statements, Disputes(), kLevel) : holds.emplace(books, store_).funds();
-  LinkedFunds linked(store_, proceeds_, funds, runs);
+  LinkedFunds linked(store_, proceeds_, funds, runs, kLevel);
   std::map<DocumentId, const Statement*> settlements;
   for (const Statement& one : books.statements)
     if (one.document.kind == DocumentKind::settlement) settlements[one.document.id] = &one;

@@ -15,6 +15,7 @@
 #include "node/house/ledger/buyer_sales.hpp"
 #include "node/house/ledger/card_jobs.hpp"
 #include "node/house/ledger/customers.hpp"
+#include "node/house/ledger/doubts.hpp"
 #include "node/house/ledger/holds.hpp"
 #include "node/house/ledger/obligations.hpp"
 #include "node/house/ledger/recipients.hpp"
@@ -75,7 +76,7 @@ LedgerService::LedgerService(SQLite::Database& database)
       booked_(database, sum_),
       store_(database, sum_),
       office_(database, sum_, store_),
-      sales_(store_, office_),
+      sales_(store_, office_, advances_),
       links_(database, sum_, store_, sales_),
       moves_(database, sum_),
       proceeds_(database, sum_, store_, moves_, [this](Books& books) { office_.complete(books); }),
@@ -83,6 +84,7 @@ LedgerService::LedgerService(SQLite::Database& database)
       credits_(database, sum_, store_, proceeds_),
       transfers_(database, sum_, store_,
                  [this](const Context& context, const Document& settlement) { return hold_on(context, settlement); }),
+      advances_(database, sum_, store_, transfers_, proceeds_),
       payments_by_time_(database),
       bank_lines_(database, sum_, store_, transfers_),
       payouts_(database, sum_, store_, transfers_, office_, proceeds_),
@@ -97,7 +99,12 @@ Bytes LedgerService::apply(const Context& context, BytesView command, Events& ev
   sum_.load();
   store_.numbering().observe(context);
   const std::uint64_t last_payment = store_.documents().last_payment();
-  Bytes reply = booked_.apply_once(context, command, [&] { return dispatch(context, command, events); });
+  store_.parties().take_new_owners();  // A command that was rolled back may have left some.
+  Bytes reply = booked_.apply_once(context, command, [&] {
+    return run_with_doubts({store_, office_, transfers_, proceeds_, payouts_, bank_lines_, booked_, advances_}, context,
+                           command, [&] { return dispatch(context, command, events); });
+  });
+  advances_.deduct(context);
   reconciliation_.follow(context, command, last_payment);
   wire::fit_refusal_to_level(reply, context.level);
   sum_.store();
@@ -183,6 +190,8 @@ Bytes LedgerService::execute_transfer(const Context& context, BytesView bytes) {
       },
       [&](const OffsetBalances& offset) { return encode_or_refuse<TransferReply>(transfers_.offset(context, offset)); },
       [&](const PayOwnInvoice& pay) { return wire::encode_any(pay_own_invoice(context, pay)); },
+      [&](const RecordAdvance& advance) { return encode_or_refuse<Reply>(advances_.record(context, advance)); },
+      [&](const RemoveAdvance& advance) { return encode_or_refuse<Reply>(advances_.remove(advance)); },
       [&](const SendDeferredMail&) {
         store_.files().send_deferred_mail(context);
         return wire::encode_as<Reply>(Done{});
@@ -230,6 +239,7 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
         std::string what = first_obligation(store_, check, context.level);
         if (what.empty()) what = office_.first_obligation(check);
         if (what.empty()) what = payouts_.first_obligation(check);
+        if (what.empty()) what = advances_.first_obligation(check);
         return Unpaid{what.empty() ? proceeds_.first_obligation(check) : std::move(what)};
       },
       [&](const ExportDocuments& exported) {
@@ -253,13 +263,14 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
       context, *statement, {payment.amount, payment.refund, payment.method, payment.reference, payment.allow_excess},
       *time);
   if (!checked) return refusal_from<Refused>(checked.error());
-  if (payment.amount != 0 && payment.idempotency_key.empty())
+  if (payment.amount != 0 && payment.idempotency_key.empty() && !has(context.level, Feature::doubts))
     if (const auto is_new = check_not_repeated(*statement, *checked, payment.date, context.level); !is_new)
       return refusal_from<Refused>(is_new.error());
   const bool is_current = has(context.level, Feature::ledger_corrections);
   if (is_current && document.kind == DocumentKind::settlement && !payment.refund && !payment.force)
     if (auto why = hold_on(context, document); !why.empty())
       return with_code("payout_held"_code, Refused{std::move(why)});
+  if (const auto sure = store_.check_doubts(); !sure) return refusal_from<Refused>(sure.error());
   if (has(context.level, Feature::customer_balances))
     transfers_.add(context, {*checked}, payment.recorded_by);
   else
@@ -305,6 +316,7 @@ Reply LedgerService::write_off(const Context& context, const WriteOff& command) 
   if (const auto open = store_.closing().check_open(command.date); !open) return refusal_from<Refused>(open.error());
   const auto entry = write_off_for(*statement, command, context.time);
   if (!entry) return refusal_from<Refused>(entry.error());
+  if (const auto sure = store_.check_doubts(); !sure) return refusal_from<Refused>(sure.error());
   store_.add_payment(*entry);
   return Done{};
 }
@@ -366,6 +378,7 @@ Bytes LedgerService::query_transfers(BytesView bytes) const {
         return encode_or_refuse<TransferAnswer>(customer_balance(store_.documents(), ask));
       },
       [&](const AskBuyerSales& ask) { return encode_or_refuse<TransferAnswer>(buyer_sales(store_, office_, ask)); },
+      [&](const AskAdvances& ask) { return wire::encode_as<TransferAnswer>(advances_.list(ask)); },
       [&](const AskTransfers& ask) { return wire::encode_as<TransferAnswer>(transfers_.list(ask)); });
 }
 

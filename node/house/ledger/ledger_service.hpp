@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "node/house/ledger/advances.hpp"
 #include "node/house/ledger/bank_lines.hpp"
 #include "node/house/ledger/booked_commands.hpp"
 #include "node/house/ledger/move_table.hpp"
@@ -40,7 +41,7 @@ class LedgerService {
   Digest count_digest() const {
     return shop::digest_from(store_.count() + office_.count() + shop_.count() + proceeds_.count() + credits_.count() +
                              moves_.count() + booked_.count() + links_.count() + transfers_.count() +
-                             bank_lines_.count() + payouts_.count());
+                             bank_lines_.count() + payouts_.count() + advances_.count());
   }
 
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
@@ -78,6 +79,7 @@ class LedgerService {
   ShopInvoices shop_;
   ShopCredits credits_;
   Transfers transfers_;
+  AdvanceBook advances_;
   PaymentsByTime payments_by_time_;
   BankLines bank_lines_;
   PayoutBook payouts_;

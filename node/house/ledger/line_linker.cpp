@@ -75,6 +75,18 @@ void LineLinker::link(std::vector<StatementLine> lines, std::uint64_t last_payme
     }
 }
 
+bool LineLinker::closes_line(const Statement& statement, Payment payment) {
+  payment.id = store_.documents().last_payment() + 1;
+  const auto record = bank_record_of(statement, payment);
+  if (!record || record->amount.minor > 0) return false;
+  return std::ranges::any_of(store_.lines().fitting(), [&](const StatementLine& line) {
+    if (!std::ranges::contains(with_reissues(line.documents), statement.document.number)) return false;
+    LinkFacts facts = facts_for(line);
+    facts.records.push_back(*record);
+    return std::ranges::contains(explaining_records(line, facts), payment.id);
+  });
+}
+
 void LineLinker::link_lines_of(const std::vector<std::string>& numbers, std::uint64_t last_payment) {
   if (numbers.empty()) return;
   std::vector<StatementLine> lines = store_.lines().fitting();

@@ -22,6 +22,8 @@ class LineLinker {
   /// Tries the lines of these documents.
   void link_lines_of(const std::vector<std::string>& numbers, std::uint64_t last_payment = UINT64_MAX);
 
+  /// Whether this payment, which is not stored yet, would explain an open line.
+  bool closes_line(const Statement& statement, Payment payment);
   /// Nothing unless this is a transfer by bank or cheque.
   std::optional<BankRecord> record_of(TransferId transfer);
 

@@ -63,6 +63,17 @@ StatementLines LineTable::page(const AskStatementLines& ask) const {
   return found;
 }
 
+std::vector<StatementLine> LineTable::dismissed_debits() const {
+  std::vector<StatementLine> lines;
+  const auto keep = [&](const Row& row) {
+    if (const auto line = decoded<StatementLine>(row.record);
+        line.state == BankLineState::dismissed && line.amount.minor < 0)
+      lines.push_back(line_in(row));
+  };
+  page_.each(keep, std::int64_t{0}, std::int64_t{-1});
+  return lines;
+}
+
 std::vector<StatementLine> LineTable::fitting() const {
   std::vector<StatementLine> lines;
   for (const Row& row : fitting_.all()) lines.push_back(line_in(row));

@@ -20,6 +20,7 @@ class LineTable {
   std::vector<StatementLine> fitting() const;
   /// Oldest first.
   std::vector<StatementLine> open_debits() const;
+  std::vector<StatementLine> dismissed_debits() const;
   bool is_linked(TransferId transfer) const { return links_.find(transfer).has_value(); }
 
   /// Adds or replaces the line. A closed line and an unmatched debit lose their name and text.

@@ -16,9 +16,8 @@ std::pair<std::string, std::string> place_of_lot(const std::string& id, const st
 
 }  // namespace
 
-LinkedFunds::SaleFunds::SaleFunds(const Store& store, const std::string& sale)
-    : statements(store.documents().of_sale(sale)),
-      funds(statements, open_disputes(store, statements, kLevel), kLevel) {}
+LinkedFunds::SaleFunds::SaleFunds(const Store& store, const std::string& sale, Level level)
+    : statements(store.documents().of_sale(sale)), funds(statements, open_disputes(store, statements, level), level) {}
 
 std::vector<LotWarning> LinkedFunds::warnings_for(const Statement& settlement) {
   std::vector<LotWarning> warnings = funds_.warnings_for(settlement, runs_);
@@ -76,7 +75,7 @@ LinkedFunds::Advance LinkedFunds::own_advance(const Statement& settlement) {
   Amount funded = total_of(document) - settlement.credited;
   bool since_run = false;
   if (!document.sale.empty()) {
-    const auto [read, is_new] = sales_.try_emplace(document.sale, store_, document.sale);
+    const auto [read, is_new] = sales_.try_emplace(document.sale, store_, document.sale, level_);
     if (is_new) rows_read_ += read->second.statements.size();
     const LotFunds& funds = read->second.funds;
     for (const Line& line : document.lines) {
@@ -92,7 +91,7 @@ LinkedFunds::Advance LinkedFunds::own_advance(const Statement& settlement) {
       if (settled != funds.settled().end() && settled->second.statement->document.id == document.id)
         funded -= line.total();
     }
-  } else if (!proceeds_.hold_on_payout(document, kLevel).empty()) {
+  } else if (!proceeds_.hold_on_payout(document, level_).empty()) {
     funded = 0;
   }
   const Amount amount = paid_of(settlement) - std::max<Amount>(funded, 0);

@@ -12,11 +12,12 @@
 
 namespace gavel::ledger {
 
-/// Serves one query about the settlements of one sale, or of the shop. It reads other sales only when it needs them.
+/// Serves one request about the settlements of one sale, or of the shop. It reads other sales only when it needs them.
 class LinkedFunds {
  public:
-  LinkedFunds(const Store& store, const ProceedsBook& proceeds, const LotFunds& funds, const RunFacts& runs)
-      : store_(store), proceeds_(proceeds), funds_(funds), runs_(runs) {}
+  LinkedFunds(const Store& store, const ProceedsBook& proceeds, const LotFunds& funds, const RunFacts& runs,
+              Level level)
+      : store_(store), proceeds_(proceeds), funds_(funds), runs_(runs), level_(level) {}
 
   /// Includes those of LotFunds::warnings_for().
   std::vector<LotWarning> warnings_for(const Statement& settlement);
@@ -32,7 +33,7 @@ class LinkedFunds {
     bool since_run = false;
   };
   struct SaleFunds {
-    SaleFunds(const Store& store, const std::string& sale);
+    SaleFunds(const Store& store, const std::string& sale, Level level);
     std::vector<Statement> statements;
     LotFunds funds;
   };
@@ -46,6 +47,7 @@ class LinkedFunds {
   const ProceedsBook& proceeds_;
   const LotFunds& funds_;
   const RunFacts& runs_;
+  Level level_;
   std::set<std::string> read_;
   std::map<Place, std::set<Place>> neighbours_;
   std::map<Place, std::vector<LotWarning>> paid_out_;

@@ -18,6 +18,7 @@
 #include "common/house/ledger/standing_lines.hpp"
 #include "common/house/ledger/standing_terms.hpp"
 #include "common/house/sale/charges.hpp"
+#include "common/house/sale/lot_number.hpp"
 #include "common/house/sale/terms.hpp"
 #include "node/house/ledger/buyer_account.hpp"
 #include "node/house/ledger/holds.hpp"
@@ -213,9 +214,11 @@ Bytes Office::query(BytesView question) const {
 
 Settings Office::settings() const { return tables_->find<Settings>("settings", "", "").value_or(Settings()); }
 
+std::vector<Extra> Office::extras(const std::string& sale) const { return tables_->all<Extra>("extra", sale); }
+
 void Office::complete(Books& books) const {
   books.settings = settings();
-  books.extras = tables_->all<Extra>("extra", books.terms.sale);
+  books.extras = extras(books.terms.sale);
   books.agreements = tables_->all<Agreement>("agreement", books.terms.sale);
   const sale::Roster roster = store_.results().roster_of(books.terms.sale);
   add_keys_and_tax_tables(books, roster.all(), roster);
@@ -343,6 +346,7 @@ OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
   if (tables_->count("extra", extra.sale) >= kMaxExtras)
     return with_code("too_many_extras"_code,
                      OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxExtras) + " extra lines"});
+  if (const auto sure = store_.check_doubts(); !sure) return refusal(sure.error());
   extra.party = without_details(extra.party);
   extra.id = tables_->find<LastExtra>("last extra", extra.sale, "").value_or(LastExtra()).id + 1;
   tables_->put({"last extra", extra.sale, "", {wire::encode(LastExtra{extra.id})}});
@@ -495,6 +499,7 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
   auto correction =
       correction_of(*books, original->document.id, {correct.lots, correct.amount, correct.reason}, context.time);
   if (!correction) return refusal(correction.error());
+  if (const auto sure = store_.check_doubts(); !sure) return refusal(sure.error());
   const auto issued = store_.issue(context, *std::move(correction));
   if (!issued) return refusal(issued.error());
   store_.offset(context, sale);
@@ -531,8 +536,14 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
     if (auto why = hold_on_lots(books, store_, *selected); !why.empty())
       return with_code("lot_held"_code, OfficeRefused{std::move(why)});
   }
+  std::vector<Delivery> before;
+  for (const PickupRow& row : *selected)
+    before.push_back(tables_->find<Delivery>("delivery", mark.sale, row.lot).value_or(Delivery{.lot = row.lot}));
+  if (const auto sure = store_.check_doubts(before); !sure) return refusal(sure.error());
   OfficeDone done;
   for (const PickupRow& row : *selected) {
+    // An earlier buyer's handover stays on record.
+    if (mark.state != Handover::waiting && has(context.level, Feature::doubts)) mark_returned(mark.sale, row.lot);
     if (mark.state == Handover::waiting)
       tables_->remove("delivery", mark.sale, row.lot);
     else
@@ -677,6 +688,12 @@ OfficeAnswer Office::on(const AskTaxTable& ask) const {
 }
 
 OfficeAnswer Office::on(const AskSaleEntries& ask) const {
+  if (!ask.lots.empty()) {
+    const std::set<std::string, sale::LotNumberLess> lots(ask.lots.begin(), ask.lots.end());
+    SaleEntries found{.deliveries = tables_->all<Delivery>("delivery", ask.sale)};
+    std::erase_if(found.deliveries, [&lots](const Delivery& one) { return !lots.contains(one.lot); });
+    return found;
+  }
   SaleEntries page{tables_->all<Extra>("extra", ask.sale, kEntriesPerPage, ask.from),
                    tables_->all<Agreement>("agreement", ask.sale, kEntriesPerPage, ask.from),
                    tables_->all<Delivery>("delivery", ask.sale, kEntriesPerPage, ask.from)};

@@ -26,6 +26,7 @@ class Office {
   StandingTermsList standing_terms(std::uint64_t only = 0) const;
   /// The handovers of the lots on these documents of the sale.
   std::vector<Delivery> deliveries(const std::string& sale, const std::vector<Statement>& statements) const;
+  std::vector<Extra> extras(const std::string& sale) const;
   /// Adds the settings, and the extra lines and agreements of the books' sale.
   void complete(Books& books) const;
   /// The complete books of a part of a sale.

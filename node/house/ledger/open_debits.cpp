@@ -140,6 +140,21 @@ OpenDebits::Hold OpenDebits::hold_on(const std::string& settlement) {
       {.line = line->id, .day = line->day, .amount = {-line->amount.minor, line->amount.currency}, .is_payout = true});
 }
 
+std::vector<StatementLine> OpenDebits::dismissed_debits(const Document& settlement) {
+  // The ledger does not know when a sale opened.
+  constexpr std::chrono::days kLongestSale{60};
+  std::vector<StatementLine> lines = store_.lines().dismissed_debits();
+  if (lines.empty()) return lines;
+  compare_consignor_of(store_.documents().row(settlement.id).value(), store_.documents(), compared_, amounts_);
+  std::erase_if(lines, [&](const StatementLine& line) {
+    const WallTime day_end = line.date + std::chrono::hours(12);
+    const bool is_decided = day_end >= settlement.issued && line.dismissed_by_name >= settlement.issued;
+    return is_decided || day_end + kLongestSale < std::min(settlement.supplied, settlement.issued) ||
+           !std::ranges::contains(amounts_.equal_to(line), settlement.number);
+  });
+  return lines;
+}
+
 std::vector<std::string> OpenDebits::debited_lots(const std::string& sale) const {
   const auto found = invoiced_lots_.find(sale);
   if (found == invoiced_lots_.end()) return {};

@@ -38,6 +38,8 @@ class OpenDebits {
 
   /// Why a payout run must not pay this settlement, if it must not. The message has no name or text of the line.
   Hold hold_on(const std::string& settlement);
+  /// The dismissed debits that have this settlement's amount, and may have paid it.
+  std::vector<StatementLine> dismissed_debits(const Document& settlement);
   std::vector<std::string> debited_lots(const std::string& sale) const;
 
  private:

@@ -279,6 +279,7 @@ class PayoutBook::Runs {
   }
 
  private:
+  friend PayoutBook;
   static constexpr std::size_t kRunsPerPage = 200;
 
   struct HouseRow {
@@ -486,6 +487,10 @@ RunContents PayoutBook::contents_of(std::uint64_t run) const {
     for (const payouts::PayoutPart& part : payout.parts) contents.settlements.push_back(part.settlement);
   return contents;
 }
+
+RunFacts PayoutBook::open_runs() const { return runs_->facts_for(0); }
+
+bool PayoutBook::is_restored() const { return runs_->is_restored(); }
 
 std::string PayoutBook::first_obligation(const CheckUnpaid& check) const {
   for (const people::PersonId person : check.people)

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "common/house/ledger/lot_funds.hpp"
 #include "node/house/ledger/office.hpp"
 #include "node/house/ledger/shop_proceeds.hpp"
 #include "node/house/ledger/transfers.hpp"
@@ -29,6 +30,9 @@ class PayoutBook {
 
   /// Empty if there is no such run.
   RunContents contents_of(std::uint64_t run) const;
+  RunFacts open_runs() const;
+  /// Whether the books were restored, and staff have not checked their payouts since.
+  bool is_restored() const;
   /// Names an open run that pays the person, or returns an empty text.
   std::string first_obligation(const CheckUnpaid& check) const;
   /// Erases the bank accounts of deleted people.

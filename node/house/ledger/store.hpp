@@ -69,8 +69,13 @@ class Store final : private cards::Invoices {
   void complete_books_with(std::function<void(Books&)> complete) { complete_ = std::move(complete); }
 
   /// A command that can raise doubts calls this after its own checks, and before its first write.
-  Result<void> check_doubts() const override { return check_doubts_(); }
-  void check_doubts_with(std::function<Result<void>()> check) { check_doubts_ = std::move(check); }
+  Result<void> check_doubts() const override { return check_doubts({}); }
+  /// The same before a handover. It gets the present state of each lot.
+  Result<void> check_doubts(const std::vector<Delivery>& lots) const {
+    return check_doubts_ ? check_doubts_(lots) : Result<void>();
+  }
+  using DoubtCheck = std::function<Result<void>(const std::vector<Delivery>&)>;
+  void check_doubts_with(DoubtCheck check) { check_doubts_ = std::move(check); }
 
   /// index_of() needs the office's extra lines and agreements.
   using EntryReader = std::function<SaleIndex::Entries(const std::string& sale)>;
@@ -116,7 +121,7 @@ class Store final : private cards::Invoices {
 
   RefundListener on_refund_;
   std::function<void(Books&)> complete_;
-  std::function<Result<void>()> check_doubts_ = [] { return Result<void>(); };
+  DoubtCheck check_doubts_;
   EntryReader read_entries_;
   mutable SaleIndexes indexes_;
   Numbering numbering_;

@@ -183,12 +183,12 @@ Result<TransferBooked> Transfers::record(const Context& context, const RecordTra
       return store_.check_payment(context, *invoice, {part.amount, false, command.method, command.reference}, time);
     });
     if (!row) return fail(row.error().refusal, "cannot pay " + document.number + ": " + row.error().message);
-    if (command.idempotency_key.empty())
+    if (command.idempotency_key.empty() && !has(context.level, Feature::doubts))
       if (const auto is_new = check_not_repeated(*invoice, *row, command.date, context.level); !is_new)
         return tl::unexpected(is_new.error());
     rows.push_back(*std::move(row));
   }
-  return add(context, rows, command.recorded_by);
+  return store_.check_doubts().map([&] { return add(context, rows, command.recorded_by); });
 }
 
 // Reversals.
@@ -347,7 +347,9 @@ Result<TransferBooked> Transfers::offset(const Context& context, const OffsetBal
     for (Payment& row : offset_rows(document, other->document, amount, context.time)) rows.push_back(std::move(row));
   }
   if (command.date != WallTime{}) rows = dated_by_cause(std::move(rows), {{document.id, *time}}, documents);
-  return check_offset(context, *own, sign * sum_of(command.against)).map([&] { return add(context, rows, {}); });
+  return check_offset(context, *own, sign * sum_of(command.against))
+      .and_then([this] { return store_.check_doubts(); })
+      .map([&] { return add(context, rows, {}); });
 }
 
 }  // namespace gavel::ledger

@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "common/text/generated_names.hpp"
 #include "common/text/house/person_details.hpp"
 #include "common/text/house/person_merge.hpp"
 #include "common/text/text.hpp"
@@ -35,6 +36,12 @@ Refused too_many_people() {
 
 Refused unusable_account(const std::string& name) {
   return {Refusal::bad_field, gavel::quoted(name) + " is not the name of an account", "account"};
+}
+
+/// The reader of the old mailbox may have accepted an invitation, and a new address ends none of their logins.
+bool keeps_old_access(const Person& person, const Details& details) {
+  return person.email_verified && is_generated_name(person.account) &&
+         email_key(person.details.email) != email_key(details.email);
 }
 
 void set_details(Person& person, const Details& details) {
@@ -111,11 +118,22 @@ std::optional<Refused> PeopleService::check_put(const Put& put, bool keeps_email
 Reply PeopleService::on(const Context& context, const PutPeople& put) {
   if (put.people.size() > kPage) return too_many_people();
   std::set<PersonId> ids;
+  wire::Doubts doubts;
   for (const Put& one : put.people) {
     if (auto refused = check_put(one, put.keeps_emails)) return *std::move(refused);
     if (one.id != 0 && !ids.insert(one.id).second)
       return person_conflict("person_repeated"_code, one.id, "is listed twice");
+    if (has(context.level, Feature::doubts) && one.id != 0 &&
+        keeps_old_access(records_.find(one.id).value(), one.details))
+      doubts.push_back(wire::make_doubt(
+          "old_address_keeps_access"_code,
+          phrase("whoever logged in through the old e-mail address keeps access to person {0}, unless you unlink the "
+                 "account first",
+                 one.id)));
   }
+  if (const auto sure = wire::check_answered(doubts, put.despite); !sure)
+    return with_code(sure.error().refusal,
+                     Refused{.refusal = Refusal::conflict, .message = sure.error().message, .doubts = doubts});
   Saved saved;
   for (const Put& one : put.people) {
     const Person before = records_.find(one.id).value_or(Person{});

@@ -2,6 +2,7 @@
 #include <map>
 #include <set>
 
+#include "common/house/sale/lot_number.hpp"
 #include "common/text/text.hpp"
 #include "node/house/sale/participant.hpp"
 #include "node/house/sale/parties.hpp"
@@ -111,6 +112,34 @@ class ResultChecks {
   std::map<Paddle, Amount> added_;  ///< What the earlier results add to each buyer's total.
 };
 
+/// For a result that has passed its checks. The sale's factor applies to the price, and 0 turns that check off.
+void add_result_doubts(const SaleBook& book, const EnterResults& command, const EnteredResult& result, Level level,
+                       wire::Doubts& doubts) {
+  const Lot& lot = book.lot(book.find(result.lot).value());
+  const std::string& number = lot.terms().number;
+  const bool corrects = lot.state() == State::sold;
+  const auto is_this = [&number](const std::string& one) { return compare_lot_numbers(one, number) == 0; };
+  if (corrects && std::ranges::any_of(command.handed_over, is_this) &&
+      !Participant(book, lot.record().buyer, level).holds(result.paddle))
+    doubts.push_back(wire::make_doubt(
+        "already_handed_over"_code, phrase("lot {0} has already been collected or shipped, and its buyer is paddle {1}",
+                                           number, lot.record().buyer)));
+  const LotView view = public_view(lot, book.now());
+  const Amount usual =
+      corrects ? lot.record().price : std::max({lot.terms().start_price.minor, view.price.minor, view.enough});
+  const Amount factor = book.terms().factor;
+  if (factor == 0 || usual <= 0 || result.price <= 0 || result.price == usual) return;
+  const std::string price = format({result.price, book.terms().limit.currency});
+  const std::string before = format({usual, book.terms().limit.currency});
+  const Amount times = result.price / usual;
+  if (corrects ? times >= factor : (result.price - 1) / usual >= factor && result.price > lot.terms().estimate_high)
+    doubts.push_back(wire::make_doubt(
+        "unusual_amount"_code, phrase("lot {0}: {1} is {2} times as much as {3}", number, price, times, before)));
+  else if (corrects && result.price <= usual / factor)
+    doubts.push_back(
+        wire::make_doubt("unusual_amount"_code, phrase("lot {0}: {1} is far below {2}", number, price, before)));
+}
+
 }  // namespace
 
 Reply SaleService::on(const Context& context, const EnterResults& enter, Events& events) {
@@ -125,7 +154,14 @@ Reply SaleService::on(const Context& context, const EnterResults& enter, Events&
       return refused(checked.error().refusal, "cannot record the result of lot " +
                                                   (is_lot_number(result.lot) ? result.lot : gavel::quoted(result.lot)) +
                                                   ": " + checked.error().message);
-  if (enter.check_only) return Done{};
+  wire::Doubts doubts;
+  if (has(context.level, Feature::doubts))
+    for (const EnteredResult& result : enter.results) add_result_doubts(*book_, enter, result, context.level, doubts);
+  if (const auto sure = wire::check_answered(doubts, enter.despite); !sure || enter.check_only) {
+    Done reply = enter.check_only ? Done{} : refused(sure.error());
+    reply.doubts = std::move(doubts);
+    return reply;
+  }
 
   LotIndex index = 0;
   for (const EnteredResult& result : enter.results) {
