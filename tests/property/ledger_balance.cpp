@@ -13,6 +13,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/house/ledger/ledger_service.hpp"
+#include "tests/doubt_answers.hpp"
 #include "tests/random_cases.hpp"
 
 namespace gavel::ledger {
@@ -160,9 +161,12 @@ class Play {
   }
 
   Bytes apply(const Bytes& command) {
-    Events events;
+    const wire::Despite intended{"payment_repeated", "entry_repeated", "unpaid_lots", "paid_before", "refund_not_due"};
     now_ = now_ + std::chrono::seconds(1);
-    return service_.apply({++slot_, now_, {}, {}, kLevel}, command, events);
+    return doubt_answers::send_despite(intended, std::to_string(slot_.value), command, [this](BytesView bytes) {
+      Events events;
+      return service_.apply({++slot_, now_, {}, {}, kLevel}, bytes, events);
+    });
   }
   bool tell(wire::MessageRef<OfficeCommand> command) {
     return wire::claimed_kind(apply(wire::encode_as(command))) == OfficeDone::kKind;

@@ -284,7 +284,8 @@ class World {
   void enter_result(PaperLot& lot) {
     const auto buyer = static_cast<Paddle>(random_.between(1, 6));
     const Amount price = 5 * random_.between(10, 160);
-    const EnterResults enter{{{lot.terms.number, buyer, price}}, "on paper", random_.chance(0.7), random_.chance(0.4)};
+    EnterResults enter{{{lot.terms.number, buyer, price}}, "on paper", random_.chance(0.7), random_.chance(0.4)};
+    enter.despite = {"unusual_amount"};
     const bool sold = lot.state == State::sold;
     if (sold && lot.buyer == buyer && lot.price == price) return house(true, enter);
     const Amount start = lot.terms.kind == Kind::dutch ? lot.terms.floor

@@ -59,7 +59,7 @@ gavel_add_test(unit_parties LABEL unit
                SOURCES node/ledger/parties_test.cpp ../property/parties_gateway_test.cpp client/office/parties_review_test.cpp
                        node/ledger/transfers_test.cpp node/ledger/received_money_test.cpp node/ledger/stored_facts_test.cpp
                        node/sale/participant_test.cpp ../property/merged_bidder_test.cpp node/ledger/open_lines_test.cpp
-                       ../property/payout_months_test.cpp node/ledger/people_batches_test.cpp node/ledger/advances_test.cpp
+                       ../property/payout_months_test.cpp node/ledger/people_batches_test.cpp node/ledger/doubts_test.cpp node/ledger/advances_test.cpp
                LIBRARIES gavel_small_world gavel_people_office gavel_bank_statements)
 gavel_add_test(unit_mail LABEL unit SOURCES tools/mail/mail_message_test.cpp node/people/mail_queue_test.cpp
                LIBRARIES gavel_mail gavel_people gavel_sale_service)

@@ -31,6 +31,7 @@ Actions payment_actions();
 Actions balance_actions();
 Actions operator_actions();
 Actions correction_actions();
+Actions doubt_actions();
 
 /// An open invoice, and the open settlement of one of its lots.
 struct OpenTrade {
@@ -58,5 +59,10 @@ void confirm_payout_runs(World& world);
 bool settle_shop(World& world);
 /// Records a bank transfer. A negative amount goes in the opposite direction of the document.
 bool transfer(World& world, const Paper& paper, Amount amount);
+
+// These commands must raise a doubt, because the bank has a debit that is open, or has already credited this amount.
+void pay_out_under_debit(World& world, const Paper& settlement);
+void hand_over_under_debit(World& world, const Paper& invoice);
+void type_imported_payment(World& world, const Paper& invoice, Amount amount);
 
 }  // namespace gavel::house

@@ -59,6 +59,9 @@ bool import_statement(World& world) {
         plan_import(world, "Date,Amount,Text,Memo\n" + row + ",ID " + std::to_string(++world.serial), invoice));
   confirm_import(world, "an admin", planned);
 
+  if (world.options.draws_doubts && colleague > 0 && !planned.empty() && !planned[0].command.lines.back().parts.empty())
+    type_imported_payment(world, invoice, amount);
+
   const auto again = preview_statement(world, csv);
   const bool is_recorded = again.back().status == bank::Status::recorded;
   world.saw("a bank line is already recorded", is_recorded);

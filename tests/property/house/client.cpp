@@ -40,7 +40,7 @@ Response Client::to_sale(Group& to, wire::MessageRef<sale::Command> command, con
     objection += access::identify_parties(body, login, [this](ServiceKind service, const Bytes& question) {
                    return cluster_.group(service).machine->query(question);
                  }).objection;
-  return objection.empty() ? read(cluster_.submit(to, body)) : Response{{}, objection};
+  return objection.empty() ? read(submit(to, body)) : Response{{}, objection};
 }
 
 Response Client::await(Group& at, Response queued) {

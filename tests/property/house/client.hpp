@@ -1,6 +1,7 @@
 // Sends commands and queries as staff and visitors do, through the gateway's real decisions about names.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -34,11 +35,14 @@ struct Response {
 
 class Client {
  public:
-  explicit Client(Cluster& cluster) : cluster_(cluster) {}
+  explicit Client(Cluster& cluster) : submit(std::bind_front(&Cluster::submit, &cluster)), cluster_(cluster) {}
+
+  /// Every command goes through this function.
+  std::function<Bytes(Group&, BytesView)> submit;
 
   template <class Family>
   Response send(Group& to, wire::MessageRef<Family> command) {
-    return read(cluster_.submit(to, wire::encode_as(command)));
+    return read(submit(to, wire::encode_as(command)));
   }
   template <class Family>
   Response send(ServiceKind to, wire::MessageRef<Family> command) {

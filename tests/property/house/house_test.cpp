@@ -37,7 +37,8 @@ Options find_violation(Rule rule, const std::string& symptom, Level level, const
     options.draws_bookkeeping = bookkeeping;
     options.draws_payout_risks = rule == Rule::payout;
     options.draws_closings = rule == Rule::closing;
-    options.draws_statements = options.draws_unusual_payouts = rule == Rule::bank;
+    options.draws_statements = options.draws_unusual_payouts = rule == Rule::bank || rule == Rule::doubt;
+    options.draws_doubts = rule == Rule::doubt;
     const Report report = run(options);
     if (report.broken != rule || report.failure.find(symptom) == std::string::npos) continue;
     SUCCEED("seed " << options.seed << ": " << report.failure);
@@ -101,7 +102,7 @@ std::map<std::string, int> check_seeds(std::uint64_t first, std::uint64_t last) 
   int failures = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
     Options options = with_all_actions(seed);
-    options.draws_unusual_payouts = true;
+    options.draws_unusual_payouts = options.draws_doubts = true;
     // Many actions compete for open trades, so this one rarely finds one by chance.
     if (seed % 24 == 23) options.focus = {"consign", "sell", "pay a cancelled run"};
     const Report report = run(options);
@@ -127,6 +128,11 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   for (const auto& [name, count] : successes) {
     INFO(name);
     CHECK(count > 0);
+  }
+  for (const std::string code : {"payment_repeated", "entry_repeated", "already_imported", "unpaid_lots", "paid_before",
+                                 "open_debit", "refund_not_due", "payment_debited", "unusual_amount"}) {
+    INFO(code);
+    CHECK(successes.contains("the model foresees " + code));
   }
 }
 
@@ -296,6 +302,17 @@ TEST_CASE("the rule about the bank catches its injected bugs") {
   const Focus cheques{"consign", "sell", "pay out by cheque"};
   check_catches(Rule::bank, shop::Mistake::drops_unmatched_debits, "has no line", cheques);
   check_catches(Rule::bank, shop::Mistake::hides_unmatched_debits, "without a hold or a warning", cheques);
+}
+
+TEST_CASE("the rule about doubts catches its injected bugs") {
+  const auto check = [](const std::string& code, const Focus& focus) {
+    check_catches(Rule::doubt, sale::Mistake::passes_unnamed_doubts, "without naming " + code, focus);
+  };
+  check("payment_repeated", {"consign", "sell", "bill", "repeat a payment"});
+  check("unpaid_lots", {"consign", "sell", "settle", "pay out"});
+  check("open_debit", {"consign", "sell", "refund by hand"});
+  check_catches(Rule::doubt, sale::Mistake::ignores_idempotency_key, "does not book once",
+                {"consign", "sell", "bill", "repeat a write-off"});
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {

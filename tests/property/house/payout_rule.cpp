@@ -66,6 +66,13 @@ struct LotPapers {
   Amount proceeds = 0;
   std::string title = {};
   std::vector<const Paper*> cancelled = {};  ///< Its earlier settlements.
+
+  bool was_paid_out() const {
+    return std::ranges::any_of(cancelled,
+                               [](const Paper* one) { return money_on(*one) > std::max<Amount>(one->total, 0); });
+  }
+  /// What its invoice has received, without an excess.
+  Amount kept() const { return invoice == nullptr ? 0 : money_on(*invoice) + std::min<Amount>(invoice->balance, 0); }
 };
 
 /// By sale and lot number.
@@ -127,6 +134,17 @@ payouts::PayoutCheck shown_before_payout(World& world, const std::string& settle
       .checks.at(0);
 }
 
+std::set<std::string> payout_doubts(const Papers& papers, const Paper& settlement) {
+  std::set<std::string> codes;
+  for (const auto& [key, lot] : papers_by_lot(papers)) {
+    if (lot.settlement != &settlement) continue;
+    if (lot.was_paid_out()) codes.insert("paid_before");
+    if (lot.invoice == nullptr || !counts_as_paid(*lot.invoice) || lot.kept() < lot.proceeds)
+      codes.insert("unpaid_lots");
+  }
+  return codes;
+}
+
 void check_payouts(World& world, const Papers& papers, bool is_billed) {
   const auto lots = papers_by_lot(papers);
   std::map<const Human*, BuyerMoney> buyers;
@@ -141,14 +159,13 @@ void check_payouts(World& world, const Papers& papers, bool is_billed) {
 
   for (const auto& [key, lot] : lots) {
     const std::string name = "lot " + key.second + " of " + lot.settlement->number;
-    const bool was_paid_out = std::ranges::any_of(
-        lot.cancelled, [](const Paper* one) { return money_on(*one) > std::max<Amount>(one->total, 0); });
+    const bool was_paid_out = lot.was_paid_out();
     const bool warns_of_payout = warns_of(shown[lot.settlement], key.second, true);
     if (was_paid_out && !warns_of_payout) world.violated(Rule::payout, name + " is paid out a second time");
     if (!was_paid_out && warns_of_payout && !has_open_run && !was_paid_out_elsewhere(papers, lot, key.second))
       world.violated(Rule::payout, name + " waits for a payout that has returned");
 
-    const Amount kept = lot.invoice == nullptr ? 0 : money_on(*lot.invoice) + std::min<Amount>(lot.invoice->balance, 0);
+    const Amount kept = lot.kept();
     const bool is_funded = lot.invoice != nullptr && counts_as_paid(*lot.invoice) && kept >= proceeds[lot.invoice];
     if (warns_of(shown[lot.settlement], key.second, false)) {
       if (is_funded && buyers[&lot.invoice->human()].disputed == 0 &&

@@ -26,6 +26,11 @@ void check_fixed_terms(World& world, const Papers& papers);
 payouts::PayoutCheck shown_before_payout(World& world, const std::string& settlement, std::uint64_t run = 0);
 /// Without `is_billed`, documents can be out of date, so a paid lot may be on hold.
 void check_payouts(World& world, const Papers& papers, bool is_billed);
+/// The codes of the doubts that the documents alone justify for a payout of this one.
+std::set<std::string> payout_doubts(const Papers& papers, const Paper& settlement);
+
+/// Sends a command. If it has doubts, checks wrong answers, and returns the response to the right ones.
+Bytes send_with_doubts(World& world, Group& to, BytesView command);
 
 /// No bank line may be open.
 void check_bank_account(World& world);

@@ -68,6 +68,8 @@ class Director {
       for (Action& action : statement_actions()) actions_.push_back(std::move(action));
     if (world.options.draws_unusual_payouts)
       for (Action& action : unusual_payout_actions()) actions_.push_back(std::move(action));
+    if (world.options.draws_doubts)
+      for (Action& action : doubt_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
     for (const Action& action : actions_) {
       world.saw(action.name, false);

@@ -20,6 +20,7 @@ enum class Rule : std::uint8_t {
   balance,  ///< Every balance can be brought to zero by documented commands.
   closing,  ///< The totals of a closed period never change.
   bank,     ///< Every debit is a line, and holds or warns a run. Once none is open, the books agree with the bank.
+  doubt,    ///< No doubtful command passes unnamed, a refused one changes nothing, and a named one books once.
   payout  ///< No lot is paid out twice or without its buyer's money, except after that warning. Every paid lot can be.
 };
 
@@ -35,6 +36,7 @@ struct Options {
   bool draws_closings = false;         ///< In the same way, days pass, and staff backdate entries and close periods.
   bool draws_statements = false;       ///< In the same way, the bank moves money that staff have not recorded.
   bool draws_unusual_payouts = false;  ///< In the same way, it also pays advances, rounded sums and cheques.
+  bool draws_doubts = false;           ///< In the same way, staff repeat commands, and act despite open debits.
   bool prints_ledger = false;          ///< The story ends with the ledger even if the run passes.
   bool compares_reads = false;         ///< A second ledger reads whole sales, and must decide in the same way.
   /// These actions, by name, make up most of the run.

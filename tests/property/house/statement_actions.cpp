@@ -152,6 +152,7 @@ void check_runs_refuse(World& world, const Paper& debited, bool expects_hold = t
     payout.parts.push_back({due.number, due.balance.minor});
     if (start_payout_run(world, {payout}) || (expects_hold && due.hold.empty()))
       world.violated(Rule::bank, "a run pays " + paper.number + " despite a debit for " + debited.number);
+    if (world.options.draws_doubts) pay_out_under_debit(world, paper);
   }
 }
 
@@ -168,6 +169,7 @@ bool book_open_debit(World& world, const bank::LineChoice& choice) {
 /// Records a transfer that the bank already has. That must close its line.
 bool type_open_debit(World& world, const Paper& paper, Amount amount) {
   const ledger::RecordPayment command{.document = paper.number, .amount = amount, .refund = paper.is_invoice()};
+  world.doubts.records_debit = true;
   return world.did("staff type the debit of " + paper.number,
                    world.client.send<ledger::Command>(ServiceKind::ledger, command));
 }
@@ -256,6 +258,7 @@ bool bounce_unnoticed(World& world) {
   const std::uint64_t line = find_unrecorded_debit(world);
   if (world.random.chance(0.3)) reissue_paper(world, invoice);
   check_runs_refuse(world, invoice);
+  if (world.options.draws_doubts) hand_over_under_debit(world, invoice);
   if (world.random.chance(0.4) ? world.did("staff reverse the payment of " + invoice.number,
                                            world.client.send<ledger::TransferCommand>(ServiceKind::ledger, reversal))
                                : book_open_debit(world, {line, "reversal"})) {

@@ -4,14 +4,16 @@
 
 #include "common/house/sale/parties.hpp"
 #include "tests/property/house/compared_ledger.hpp"
+#include "tests/property/house/rules.hpp"
 
 namespace gavel::house {
 namespace {
 
-sale::Terms terms_of_sale(const std::string& id) {
+sale::Terms terms_of_sale(const std::string& id, const Options& options) {
   sale::Terms terms;
   terms.sale = terms.title = id;
   terms.steps = {{0, 100}};
+  if (options.draws_doubts) terms.factor = 1'000;  // No bid is that far above its start price.
   terms.premium = {{0, 25'000}};
   terms.commission = {{0, kUsualCommission}};
   terms.tax_treatment = id == "winter" ? "reduced" : "standard";
@@ -39,12 +41,13 @@ World::World(const Options& chosen)
     : options(chosen),
       random(chosen.seed),
       cluster(random.fork(), chosen.level, [this](const std::string& text) { narrate(text); }) {
+  if (has(chosen.level, Feature::doubts)) client.submit = std::bind_front(send_with_doubts, std::ref(*this));
   if (chosen.compares_reads) cluster.group(ServiceKind::ledger).machine = std::make_unique<ComparedLedger>();
   for (const char* name : {"Ann", "Bob", "Cleo", "Dan"})
     if (humans.size() < 3 || random.chance(0.5))
       humans.push_back({name, static_cast<sale::Rate>(5 + humans.size()) * 1'000});
   for (const char* id : {"winter", "spring", "summer"})
-    if (sales.size() < 2 || random.chance(0.2)) sales.push_back({cluster.add_sale(terms_of_sale(id))});
+    if (sales.size() < 2 || random.chance(0.2)) sales.push_back({cluster.add_sale(terms_of_sale(id, chosen))});
   client.send<ledger::OfficeCommand>(ServiceKind::ledger, ledger::PutSettings{house_settings()})
       .as<ledger::OfficeDone, ledger::OfficeReply>();
   client.send<filing::Command>(ServiceKind::ledger, filing::SetAutomaticMail{false});

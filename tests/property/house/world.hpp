@@ -48,6 +48,16 @@ struct Violation : std::runtime_error {
 /// Ends an action that has nothing to act on.
 struct NoCandidate : std::exception {};
 
+struct DoubtFacts {
+  Random random;  ///< Chooses the answers. It is separate, so that doubts do not change a seed's actions.
+  // An action sets these for its next command.
+  std::set<std::string> foreseen = {};
+  bool backs_down = false;
+  bool records_debit = false;     ///< The bank has already moved this money, so the model foresees no doubt.
+  std::set<Bytes> accepted = {};  ///< The commands as staff first sent them.
+  std::map<std::string, std::string> latest_answers = {};  ///< By code.
+};
+
 struct World : Facts {
   explicit World(const Options& chosen);
 
@@ -56,6 +66,7 @@ struct World : Facts {
   Cluster cluster;
   Client client{cluster};
   std::deque<Sale> sales;
+  DoubtFacts doubts{Random(~options.seed)};
   Report report;
   int round = 1;  ///< All jobs finish between two rounds.
   int serial = 0;

@@ -136,7 +136,7 @@ sale::Command ClusterSale::office_work() {
                      sale_bidder(random_.between(1, kBiddersOfSale))};
   if (random_.chance(0.55))
     return sale::EnterPayment{
-        static_cast<std::uint32_t>(random_.between(1, 3)), 100, random_.chance(0.2), sale::Method::cash, {}};
+        static_cast<std::uint32_t>(random_.between(1, 3)), ++last_cash_, random_.chance(0.2), sale::Method::cash, {}};
   if (random_.chance(0.45)) return sale::IssueInvoices{};
   if (random_.chance(0.15)) return sale::IssueSettlements{};
   if (random_.chance(0.7)) return sale::VoidBid{lot, static_cast<std::uint64_t>(random_.between(1, 4)), "a slip"};

@@ -51,6 +51,7 @@ class ClusterSale {
   std::deque<sale::Command> steps_;
   int left_ = 300;
   int under_way_ = 0;
+  sale::Amount last_cash_ = 100;  ///< Each payment has its own amount, because the ledger doubts an equal one.
   bool closes_ = false;
   std::map<std::string, sale::Kind> kinds_;
   std::map<std::string, sale::Amount> enough_;

@@ -11,6 +11,7 @@
 #include "node/directory/directory_state.hpp"
 #include "node/house/ledger/ledger_service.hpp"
 #include "node/house/sale/ledger_jobs.hpp"
+#include "tests/doubt_answers.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale {
@@ -40,10 +41,14 @@ struct BilledRoom : Saleroom {
   DirectoryState metadata;
   std::unique_ptr<outbox::Source> jobs = ledger_jobs(sale);
   std::vector<outbox::Command> delivered;  ///< Every step so far, so that a test can deliver one again.
+  wire::Despite intended;                  ///< Staff answer the ledger's doubts that have these codes.
 
   Bytes to_ledger(BytesView command, SessionId session = {}) {
-    Events unused;
-    return ledger->apply({++ledger_slot, now, session, {}, level}, command, unused);
+    return doubt_answers::send_despite(intended, "intended " + std::to_string(ledger_slot.value), command,
+                                       [&](BytesView bytes) {
+                                         Events unused;
+                                         return ledger->apply({++ledger_slot, now, session, {}, level}, bytes, unused);
+                                       });
   }
   Bytes deliver(const outbox::Command& step) {
     if (step.to == ServiceKind::ledger) return to_ledger(step.body);
