@@ -323,6 +323,20 @@ TEST_CASE_METHOD(BankDesk, "bank: an imported line does not match again, in any 
   CHECK(proposals(other) == Texts{"unmatched reversed winter-0002"});
 }
 
+TEST_CASE_METHOD(BankDesk, "bank: a credit that the bank has returned is booked again only if staff assign it") {
+  const std::vector<Line> file = lines({"650,,winter-0002"});
+  const ledger::Payment payment = pay(2, 650);
+  books.known = {{file[0].key, file[0].source, noon, payment.id}};
+  ledger::Payment& reversal = books.documents[1].payments.emplace_back(ledger::reversal_of(payment, noon));
+  reversal.id = ++payments;
+  CHECK(proposals(file) == Texts{"unmatched reversed"});
+  books.lines.push_back({.id = 1, .state = ledger::BankLineState::reconciled, .transfers = {reversal.id}});
+  CHECK(proposals(file) == Texts{"imported returned"});
+  CHECK(batches_for(match_lines(file, books).value(), {.accept = {1}}).value().empty());
+  const auto assigned = batches_for(match_lines(file, books, {{1, {"winter-0002"}}}).value());
+  CHECK(assigned.value().at(0).command.lines.at(0).again);
+}
+
 TEST_CASE_METHOD(BankDesk, "bank: a transfer that staff gave to another invoice does not match in a second format") {
   books.known = {{"key", "CAMT", noon, pay(2, 250).id}};
   CHECK(proposal("250,,winter-0003") == "recorded other_statement winter-0002");
