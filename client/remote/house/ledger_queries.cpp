@@ -202,9 +202,9 @@ ClusterResult<std::vector<ledger::Statement>> read_consignor_statements(Cluster&
   return all;
 }
 
-ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale, const std::string& invoice) {
+ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale) {
   ledger::Disputes disputes;
-  const auto found = cluster.call(payouts::AskDisputedInvoices{sale, invoice});
+  const auto found = cluster.call(payouts::AskDisputedInvoices{sale});
   if (!found) return fail(found.error());
   for (const payouts::DisputedInvoice& one : found->invoices) disputes[one.id] = one.amount;
   return disputes;

@@ -32,9 +32,8 @@ ClusterResult<std::map<std::string, ledger::Statement>> find_statements(Cluster&
 /// All settlements of these people, and their corrections.
 ClusterResult<std::vector<ledger::Statement>> read_consignor_statements(Cluster& cluster,
                                                                         const std::set<std::uint64_t>& people);
-/// The open card disputes of a sale, or of one invoice.
-ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale,
-                                              const std::string& invoice = {});
+/// The open card disputes of a sale.
+ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale);
 /// What the ledger would compute the sale's next documents from.
 ClusterResult<ledger::Books> read_books(Cluster& cluster, RemoteSale& sale);
 /// The copy of its documents that an archived sale keeps.
