@@ -37,6 +37,8 @@ struct Tally {
 class Months : StatementRoom {
  public:
   Months(std::uint64_t seed, Tally& tally) : random_(seed), tally_(tally) {
+    // Staff pay parts in cash whatever the bank shows, and charge the same fee again.
+    intended = {"unpaid_lots", "open_debit", "dismissed_debit", "entry_repeated"};
     for (const Consignor& one : people_) add_person(one.name);
     buyer_ = "person:" + std::to_string(add_person("Mei Abel"));
   }

@@ -560,6 +560,7 @@ TEST_CASE("a lot whose invoice was written off as a bad debt counts as unpaid") 
   ledger::RecordPayment payout{"winter-S0001"};
   CHECK_THAT(room.to_ledger(wire::encode_as<ledger::Command>(payout)), Catch::Contains("was written off"));
   payout.force = true;
+  room.intended = {"unpaid_lots"};
   room.to_ledger(wire::encode_as<ledger::Command>(payout));
   CHECK(ledger::balance_of(room.statements().back()) == 0);
 }

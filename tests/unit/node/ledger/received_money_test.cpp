@@ -75,6 +75,7 @@ TEST_CASE("money that awaits its refund does not cover a payout") {
 
 TEST_CASE("a payment can bounce after the refund of a credit note, but not after a refund that undid it") {
   MoneyRoom room(GENERATE(Level{5}, kLevel));
+  room.intended = {"refund_not_due"};
   const bool credits_first = GENERATE(false, true);
   const ledger::CorrectDocument credit{"winter-0001", {}, 0, "returned"};
   room.submit(ledger::RecordPayment{"winter-0001"});
@@ -89,6 +90,7 @@ TEST_CASE("a payment can bounce after the refund of a credit note, but not after
 
 TEST_CASE("the money of a reissued invoice or settlement waits for its replacement") {
   MoneyRoom room(GENERATE(Level{5}, kLevel));
+  room.intended = {"unpaid_lots"};
   const std::string series = GENERATE("winter-000", "winter-S000");
   room.bill_and_settle();
   room.submit(ledger::RecordPayment{series + "1"});

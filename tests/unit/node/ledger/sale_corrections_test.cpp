@@ -294,6 +294,7 @@ TEST_CASE("a later tax table reaches a lot, its royalty and an extra line only w
 
 TEST_CASE("a corrected treatment has the rates of the first invoice's table, unless it is new") {
   Bookkeeper house;
+  house.intended = {"unpaid_lots"};
   house.sell("1", "ann", 1'000);
   house.issue();
   house.issue(sale::IssueSettlements{});
@@ -426,6 +427,7 @@ TEST_CASE("a returned lot that is sold to the same paddle again can be collected
 
 TEST_CASE("a command with an idempotency key is booked once, also after the ledger restarts") {
   Bookkeeper house;
+  house.intended = {"refund_not_due"};
   house.sell("1", "ann");
   const RecordPayment payment{.document = "winter-0001", .amount = 10'00, .idempotency_key = "a"};
   CHECK_THAT(house.tell(payment), Contains("no invoice"));

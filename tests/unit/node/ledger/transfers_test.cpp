@@ -70,10 +70,12 @@ TEST_CASE("a payment is refused if no key, reference or date tells it apart from
   }
   SECTION("so does a repeated refund") {
     const ledger::RecordPayment refund{.document = "winter-0001", .amount = 500, .refund = true};
+    room.intended = {"refund_not_due"};
     room.record(refund);
     CHECK(refusal_of(refund) == "payment_repeated");
   }
   SECTION("a key, a reference, a method or a date makes it another payment") {
+    room.intended = {"early_date"};
     std::vector others(4, ten);
     others[0].idempotency_key = "second";
     others[1].reference = "receipt 7";
@@ -139,6 +141,7 @@ TEST_CASE("a reversal follows an excess to a reissued invoice, also for a paymen
 
 TEST_CASE("a payment that staff have undone with a refund is not reversed again") {
   TransferRoom room;
+  room.intended = {"refund_not_due"};
   room.record({"winter-0001"});
   room.record({"winter-0001", 10'000, true, ledger::Method::bank, "reversal-1"});
   CHECK(room.submit(ReverseTransfer{"winter-0001", "", 1}) == "no_payment_to_reverse");
@@ -149,6 +152,7 @@ TEST_CASE("a payment that staff have undone with a refund is not reversed again"
 
 TEST_CASE("a payout that was paid back on its reissued settlement is not reversed again") {
   TransferRoom room;
+  room.intended = {"unpaid_lots"};
   room.trade("3", "Sue", "person:1");
   room.bill_and_settle();
   room.record({"winter-S0001"});
@@ -208,6 +212,7 @@ TEST_CASE("a reversal has the date that staff choose, between the payment and to
 
 TEST_CASE("an offset needs one customer, opposite balances and a settlement that is not on hold") {
   TransferRoom room;
+  room.intended = {"unpaid_lots"};
   room.trade("3", "person:1", "Mei");
   room.done(IssueInvoices{});
   room.done(IssueSettlements{});

@@ -14,6 +14,7 @@
 #include "node/house/sale/move_jobs.hpp"
 #include "node/shop/ledger_jobs.hpp"
 #include "node/shop/owner_jobs.hpp"
+#include "tests/doubt_answers.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 #include "tests/unit/node/shop/shop_driver.hpp"
 
@@ -166,7 +167,9 @@ struct MovingHouse {
             ledger::Done::kKind);
   }
   void refund(const std::string& key, Amount cents) {
-    to_ledger(wire::encode_as<cards::Command>(cards::RefundCard{key, cents}));
+    doubt_answers::send_despite({"earlier_refund"}, "refund " + std::to_string(slot.value),
+                                wire::encode_as<cards::Command>(cards::RefundCard{key, cents}),
+                                [this](BytesView command) { return to_ledger(Bytes(command)); });
     const auto refunds = books.store().cards().of_document("SHOP-0001").at(0).refunds;
     for (const auto& one : refunds)
       deliver({ServiceKind::ledger, wire::encode_as<cards::Command>(
