@@ -11,8 +11,8 @@ const inPages = readdirSync(pages).filter(page => !['house', 'languages'].includ
 // The server names the details of a lot. The page has its own places for the maker and the condition.
 const lotFields = ['Category', 'Fair market value'];
 for (const label of lotFields) assert.ok(read(`${root}client/house/office/lot_fields.cpp`).includes(`"${label}"`), label);
-// The server sends an import's messages as phrases. A code is one or more adjacent literals (common/base/phrase.hpp).
-const inServer = ['client', 'common'].flatMap(folder => readdirSync(root + folder, { recursive: true }).filter(file => /\.[ch]pp$/.test(file)).flatMap(file =>
+// The server sends doubts and an import's messages as phrases. A code is one or more adjacent literals (common/base/phrase.hpp).
+const inServer = ['client', 'common', 'node'].flatMap(folder => readdirSync(root + folder, { recursive: true }).filter(file => /\.[ch]pp$/.test(file)).flatMap(file =>
   [...read(`${root}${folder}/${file}`).matchAll(/(?:\bphrase\(|\bworded_phrase\(\s*released::\w+,)((?:\s*"(?:[^"\\]|\\.)*")+)/g)]))
   .map(([, literals]) => literals.match(/"(?:[^"\\]|\\.)*"/g).map(literal => JSON.parse(literal)).join(''));
 const used = new Set([...inServer, ...inPages.map(([, words]) => words.trim()).filter(words => words.length > 1), ...lotFields]);

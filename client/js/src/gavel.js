@@ -13,6 +13,8 @@ export class Refusal extends Error {
     this.verdict = body.verdict;
     /** The stable reason, such as `payment_exceeds_balance`. @type {string} */
     this.code = body.code || body.verdict;
+    /** What the request must answer in its field `despite` to pass. @type {Api['Doubt'][]} */
+    this.doubts = body.doubts ?? [];
     this.body = body;
   }
 }
@@ -63,7 +65,12 @@ export class Gavel {
    * A command of who is logged in. It is sent until it is answered, and counts once.
    * @param {string} path @param {object} [fields] @returns {Promise<any>}
    */
-  async command(path, fields = {}) {
+  command(path, fields = {}) {
+    return this.#command(path, fields);
+  }
+
+  /** @param {string} path @param {object} fields @returns {Promise<any>} */
+  async #command(path, fields) {
     const scope = scopeOf(path);
     const known = this.#sessions.get(scope);
     const session = known ?? { opened: this.#call(`${scope}/sessions`, {}), last: 0 };
@@ -76,7 +83,7 @@ export class Gavel {
       // 400: the session may be that of a former log-in, which another tab has replaced.
       const over = error instanceof Refusal && (error.status === 410 || error.verdict === 'malformed');
       if ((over || !name) && this.#sessions.get(scope) === session) this.#sessions.delete(scope);
-      if (over && known) return this.command(path, fields);
+      if (over && known) return this.#command(path, fields);
       throw error;
     }
   }

@@ -68,10 +68,19 @@ export type Exact<Given, Shape> = [Given] extends [OnlyKnownFields<Given, Shape>
   ? Given
   : NoInfer<OnlyKnownFields<Given, Shape>>;
 
+/** Options for a request that can raise doubts. */
+export interface Asking {
+  /** Collects the user's answers. Requests that share this list do not ask the same doubt twice. */
+  answers?: string[];
+  /** Runs before the request is sent again, because the user may have taken a while. It throws to stop the request. */
+  recheck?: () => Promise<void>;
+}
+
 /** A function that sends a POST request. */
 export type Post = <Path extends string, Given extends Body<Path>>(
   path: PostPath<Path>,
   fields?: Exact<Given, Body<Path>>,
+  asking?: Asking,
 ) => Promise<PostReply<Path>>;
 
 export interface Client extends Omit<Gavel, 'get' | 'command' | 'post' | 'upload' | 'watch'> {
@@ -85,6 +94,7 @@ export interface Client extends Omit<Gavel, 'get' | 'command' | 'post' | 'upload
     path: PostPath<Path>,
     fields: Exact<Given, Body<Path>>,
     timeout?: number,
+    asking?: Asking,
   ): Promise<PostReply<Path>>;
   upload<Path extends string>(path: Known<Path, keyof UploadRoutes>, file: Blob): ReturnType<Gavel['upload']>;
   watch<Path extends string>(

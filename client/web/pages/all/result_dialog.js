@@ -3,7 +3,6 @@ import { stateCheck } from './changes.js';
 import { checkbox, el, field } from './dom.js';
 import { PaddleNames } from './paddles.js';
 import { ask, gavel, isStaff } from './site.js';
-import { checkPrice } from './slips.js';
 import { bareAmount, money, priceIn, t } from './words.js';
 
 /** @import { SalePath } from './api.js' */
@@ -22,6 +21,7 @@ export function outcomeOf({ state, leader, price, offered_to }) {
 export function correctResult(api, view) {
   const { number: lot, leader, price } = view;
   const checkState = stateCheck(view, outcomeOf);
+  const recheck = async () => checkState((await gavel.get(`${api}/catalogue`, { lot, alone: true })).lots[0].view);
   const paddle = field(t('Paddle number'), {
     name: 'paddle',
     value: leader,
@@ -47,18 +47,21 @@ export function correctResult(api, view) {
     ],
     t('Confirm'),
     async typed => {
-      if (!typed.unsold) await checkPrice(t('Hammer price'), priceIn(typed.price, price.currency), price.minor);
-      checkState((await gavel.get(`${api}/catalogue`, { lot, alone: true })).lots[0].view);
-      await gavel.command(`${api}/results`, {
-        results: [
-          typed.unsold
-            ? { lot }
-            : { lot, paddle: Number(typed.paddle), price: priceIn(typed.price, price.currency).minor },
-        ],
-        reason: typed.reason.trim(),
-        replace: true,
-        force: Boolean(typed.force),
-      });
+      await recheck();
+      await gavel.command(
+        `${api}/results`,
+        {
+          results: [
+            typed.unsold
+              ? { lot }
+              : { lot, paddle: Number(typed.paddle), price: priceIn(typed.price, price.currency).minor },
+          ],
+          reason: typed.reason.trim(),
+          replace: true,
+          force: Boolean(typed.force),
+        },
+        { recheck },
+      );
     },
   );
   paddle.querySelector('input')?.select();

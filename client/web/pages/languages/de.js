@@ -3,8 +3,6 @@
 export default {
   '1 bid': '1 Gebot',
   '1 lot': '1 Los',
-  'A bank import has already booked {0} for this buyer. Confirm only a further payment.':
-    'Ein Bankimport hat für diesen Käufer bereits {0} gebucht. Bestätigen Sie nur eine weitere Zahlung.',
   'A bid in the last {0} extends the lot’s closing time.':
     'Ein Gebot in den letzten {0} verlängert die Laufzeit des Loses.',
   'A debit can fit by its name or amount alone. If it is something else, such as a wage, dismiss it.':
@@ -371,16 +369,8 @@ export default {
   'This is a preview. When you confirm it, Gavel keeps the unfinished lines for later.':
     'Dies ist eine Vorschau. Wenn Sie bestätigen, speichert Gavel die unerledigten Umsätze für später.',
   'Finish the open lines ({0})': 'Offene Umsätze bearbeiten ({0})',
-  'Open bank lines: {0}, for {1}': 'Offene Bankumsätze: {0}, über {1}',
-  'Payout run {0} is not confirmed: {1}': 'Zahllauf {0} ist nicht bestätigt: {1}',
-  'Not invoiced in {0}: {1}': 'Nicht berechnet in {0}: {1}',
   'If you do not know the password, open the link in a browser in which you are logged in, or contact the auction house.':
     'Wenn Sie das Passwort nicht kennen, öffnen Sie den Link in einem Browser, in dem Sie angemeldet sind, oder wenden Sie sich an das Auktionshaus.',
-  'If you finish this work later, it is booked after the closing date.':
-    'Was Sie später erledigen, wird nach dem Abschlussdatum gebucht.',
-  'This period has open work': 'In diesem Zeitraum ist noch etwas offen',
-  'Close the period anyway': 'Zeitraum trotzdem abschließen',
-  'The period was not closed.': 'Der Zeitraum wurde nicht abgeschlossen.',
   'The bank may have taken back the payment for these lots: {0}. Ask an admin to check it.':
     'Die Bank hat die Zahlung für diese Lose möglicherweise zurückgebucht: {0}. Lassen Sie das von einem Admin prüfen.',
   'Bank statement': 'Kontoauszug',
@@ -511,7 +501,6 @@ export default {
   'Confirm': 'Bestätigen',
   'Confirm all ({0})': 'Alle bestätigen ({0})',
   'Confirm line {0}': 'Umsatz {0} bestätigen',
-  'Confirm only if this is a further payout.': 'Bestätigen Sie nur, wenn dies eine weitere Auszahlung ist.',
   'Confirm that you entered this address for your account at {0}.':
     'Bestätigen Sie, dass Sie diese Adresse für Ihr Konto bei {0} angegeben haben.',
   'Confirm your bid on lot {0}': 'Gebot auf Los {0} bestätigen',
@@ -1400,8 +1389,6 @@ export default {
     'Jede neue Auktion beginnt mit diesen Konditionen. Bestehende behalten ihre.',
   'Standing terms': 'Feste Konditionen',
   'Use each sale’s commission instead': 'Stattdessen die Provision der jeweiligen Auktion verwenden',
-  'It also applies to lots that are sold but not settled in: {0}.':
-    'Es gilt auch für verkaufte, noch nicht abgerechnete Lose in: {0}.',
   'This applies to all future settlements, unless you agree on another commission for a sale or a lot.':
     'Das gilt für alle künftigen Abrechnungen, sofern Sie für eine Auktion oder ein Los nichts anderes vereinbaren.',
   'Bank account': 'Bankverbindung',
@@ -1417,8 +1404,6 @@ export default {
   'This date is before the sale on {0}.': 'Dieses Datum liegt vor dem Verkauf am {0}.',
   'Set the closing date': 'Abschlussdatum festlegen',
   'Last closed day (empty: none)': 'Letzter abgeschlossener Tag (leer: keiner)',
-  'This reopens closed days, so their totals can change.':
-    'Damit öffnen Sie abgeschlossene Tage wieder. Deren Summen können sich dann ändern.',
   'Choose a day before today. No new entry can have that date or an earlier one.':
     'Wählen Sie einen Tag vor heute. Keine neue Buchung kann dieses oder ein früheres Datum haben.',
   'Closing date': 'Abschlussdatum',
@@ -1528,7 +1513,6 @@ export default {
     'Diese Bieternummer ist gesperrt. Wenden Sie sich an das Auktionshaus.',
   'This permanently deletes the record and the account, as soon as no bid or invoice is open. Issued documents are kept.':
     'Eintrag und Konto werden endgültig gelöscht, sobald kein Gebot und keine Rechnung offen ist. Ausgestellte Belege bleiben erhalten.',
-  'This payment already has refunds of {0}.': 'Für diese Zahlung gibt es bereits Erstattungen über {0}.',
   'This sends money, and cannot be undone. The payment was {0}.':
     'Das Geld wird unwiderruflich gesendet. Die Zahlung betrug {0}.',
   'Transfer {0}: {1}': 'Überweisung {0}: {1}',
@@ -2018,7 +2002,6 @@ export default {
   'Amount for each paddle': 'Betrag je Bieternummer',
   'Not registered: {0}. Correct or remove these paddles.':
     'Nicht registriert: {0}. Korrigieren oder entfernen Sie diese Bieternummern.',
-  '{0} is far above every other amount in this sale.': '{0} liegt weit über allen anderen Beträgen dieser Auktion.',
   'New pledges of {0}: {1}': 'Neue Zusagen über {0}: {1}',
   'The earlier settlement {0} is paid out, or is in an open payout run.':
     'Die frühere Abrechnung {0} ist ausgezahlt oder in einem offenen Zahllauf.',
@@ -2225,7 +2208,6 @@ export default {
   '{0} is below the minimum bid of {1}.': '{0} liegt unter dem Mindestgebot von {1}.',
   '{0} is credited, but not replaced yet. Select Issue invoices.':
     '{0} ist korrigiert, aber noch nicht ersetzt. Wählen Sie „Rechnungen ausstellen“.',
-  '{0} is more than the {1} that is due back on {2}.': '{0} ist mehr als die {1}, die zu {2} zurückzuzahlen sind.',
   '{0} is still in use, so it was not removed. First change it under: {1}.':
     '{0} wird noch verwendet und wurde daher nicht entfernt. Ändern Sie das zuerst unter: {1}.',
   '{0} items, sold as one lot.': '{0} Stück, als ein Los verkauft.',
@@ -3006,4 +2988,47 @@ export default {
     'diese Einlieferer erhalten Umsatzsteuer nur, weil sie eine USt-IdNr. haben: {0}',
   'this payment is already recorded on {0}': 'diese Zahlung ist bereits auf {0} erfasst',
   'the lot is listed twice; keep one result': 'das Los steht zweimal in der Liste; behalten Sie ein Ergebnis',
+  'these lots have no current invoice: {0}': 'diese Lose haben keine gültige Rechnung: {0}',
+  'invoice {0} is unpaid, and has these lots: {1}': 'die Rechnung {0} ist unbezahlt und enthält diese Lose: {1}',
+  'the payment of invoice {0} is disputed, and covers these lots: {1}':
+    'die Zahlung der Rechnung {0} ist angefochten und betrifft diese Lose: {1}',
+  'the money received for invoice {0} does not cover the payout of these lots: {1}':
+    'der Zahlungseingang für die Rechnung {0} deckt die Auszahlung dieser Lose nicht: {1}',
+  'settlement {0} has paid out these lots, or is in an open payout run: {1}':
+    'die Abrechnung {0} ist schon ausgezahlt oder in einem offenen Zahllauf und enthält diese Lose: {1}',
+  'a card payment of {0} is disputed, so the buyer may get this money twice':
+    'eine Kartenzahlung zu {0} ist angefochten, daher erhält der Käufer dieses Geld vielleicht doppelt',
+  'the date is before the sale of {0}, which was at {1}': 'das Datum liegt vor dem Verkauf zu {0} am {1}',
+  'a bank statement has already booked {0} on {1}, whose balance is now {2}':
+    'aus einem Kontoauszug wurden bereits {0} auf {1} gebucht. Der Saldo beträgt jetzt {2}',
+  '{0} is already recorded in the same way on {1}, whose balance is now {2}':
+    'auf {1} ist bereits eine gleiche Zahlung über {0} erfasst. Der Saldo beträgt jetzt {2}',
+  'the books were restored from a backup, so this money may have left already':
+    'die Buchhaltung wurde aus einer Sicherung wiederhergestellt, daher ist dieses Geld vielleicht schon gezahlt',
+  "bank line {0}, a debit of {1} on {2}, may have paid {3} already, or may take back a buyer's payment for it":
+    'der Bankumsatz {0}, ein Ausgang über {1} vom {2}, hat {3} vielleicht schon bezahlt oder bucht die Zahlung eines Käufers dafür zurück',
+  'these bank lines are open debits that name no consignor, and one may be an advance: {0}':
+    'diese offenen Ausgänge nennen keinen Einlieferer, und einer davon kann ein Vorschuss sein: {0}',
+  'the dismissed bank line {0}, a debit of {1} on {2}, may have paid {3} already':
+    'der verworfene Bankumsatz {0}, ein Ausgang über {1} vom {2}, hat {3} vielleicht schon bezahlt',
+  '{0} is more than the {1} that is due back on {2}': '{0} ist mehr als die {1}, die zu {2} zurückzuzahlen sind',
+  'the money on {0} pays the next invoice, because these lots are still sold: {1}':
+    'das Geld auf {0} begleicht die nächste Rechnung, denn diese Lose sind weiterhin verkauft: {1}',
+  'this card payment already has refunds of {0}': 'für diese Kartenzahlung gibt es bereits Erstattungen über {0}',
+  'the same entry was already booked at {0}': 'dieselbe Buchung wurde bereits am {0} erfasst',
+  'this customer already has the same charge, as extra line {0}':
+    'dieser Kunde hat denselben Betrag bereits als Zusatzposten {0}',
+  'the bank may have taken back the payment for these lots: {0}':
+    'die Bank hat die Zahlung für diese Lose möglicherweise zurückgebucht: {0}',
+  'another buyer has already collected or been sent these lots: {0}':
+    'diese Lose wurden bereits an einen anderen Käufer übergeben oder versandt: {0}',
+  'the bank has returned this payment of {0} for {1}': 'die Bank hat diese Zahlung über {0} für {1} zurückgebucht',
+  'whoever logged in through the old e-mail address keeps access to person {0}, unless you unlink the account first':
+    'wer sich über die alte E-Mail-Adresse angemeldet hat, behält den Zugriff auf Person {0}, wenn Sie das Konto nicht zuerst trennen',
+  'lot {0} has already been collected or shipped, and its buyer is paddle {1}':
+    'Los {0} wurde bereits abgeholt oder versandt, und sein Käufer ist Bieter {1}',
+  'lot {0}: {1} is {2} times as much as {3}': 'Los {0}: {1} ist {2}-mal so viel wie {3}',
+  'lot {0}: {1} is far below {2}': 'Los {0}: {1} liegt weit unter {2}',
+  'Tick each change that you want. The others are left out.':
+    'Haken Sie jede gewünschte Änderung an. Die übrigen werden nicht übernommen.',
 };

@@ -4,7 +4,7 @@ import { gavel, notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { showBooked } from './booking.js';
 import { balanceCheck, readDocuments } from './data.js';
-import { amount, calendarDay, choice, doubleCheck, editMoney, required, text } from './forms.js';
+import { amount, calendarDay, choice, editMoney, required, text } from './forms.js';
 
 /** @import { Body } from '../all/api.js' */
 /** @import { Book } from './booking.js' @import { Api } from '../all/words.js' */
@@ -177,20 +177,6 @@ export const methodName = (/** @type {string} */ method) => paymentMethods().fin
 
 /** @param {Issued} one */
 const classifiedPayments = ({ payments, payment_kinds }) => payments.map((one, i) => ({ ...one, ...payment_kinds[i] }));
-
-/** The amounts that bank imports have booked, and staff have not reversed. @param {Issued} one */
-export const importedAmounts = one =>
-  classifiedPayments(one)
-    .filter(row => row.kind === 'imported' && row.reversible)
-    .map(row => row.amount);
-
-/** Asks before staff type a transfer again. @param {number[]} imported @param {Issued['total']} typed @param {string} method */
-export async function checkNotImported(imported, typed, method) {
-  if (['bank', 'cheque'].includes(method) && imported.includes(typed.minor))
-    await doubleCheck(
-      t('A bank import has already booked {0} for this buyer. Confirm only a further payment.', money(typed, true)),
-    );
-}
 
 /** The entries that staff have recorded and not reversed yet, latest first. @param {Issued} issued @returns {[string, string][]} */
 export function reversible(issued) {

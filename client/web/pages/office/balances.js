@@ -4,7 +4,7 @@ import { confirmed, gavel, verdictOf, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { showBooked } from './booking.js';
 import { refundCheck } from './card_refunds.js';
-import { doubleCheck, editMoney, tick } from './forms.js';
+import { editMoney, tick } from './forms.js';
 import { payoutNotes } from './payout_warnings.js';
 import { figures } from './view.js';
 
@@ -32,18 +32,6 @@ export async function requireNoPayoutRun({ number, kind }) {
 /** @param {string[]} lots */
 export const stillSold = lots =>
   t('These lots are still sold: {0}. Issue invoices, and this money pays the new invoice.', lots.join(', '));
-
-/**
- * Asks about a refund that the house does not owe.
- * @param {string} number @param {Api['Money']} typed @param {number} due
- */
-export async function confirmRefund(number, typed, due) {
-  const shown = (/** @type {number} */ minor) => money({ ...typed, minor: Math.max(minor, 0) }, true);
-  if (typed.minor > Math.max(due, 0))
-    return doubleCheck(t('{0} is more than the {1} that is due back on {2}.', shown(typed.minor), shown(due), number));
-  const lots = typed.minor > 0 ? (await readStatus(number)).lots_to_invoice_again : [];
-  if (lots.length) await doubleCheck(stillSold(lots));
-}
 
 /** As readBalance, with the open payout run of each settlement. @param {Issued} one @returns {Promise<Open[]>} */
 export async function readBalanceOf({ number }) {

@@ -29,6 +29,11 @@ export class Booking {
   wasUsed = false;
   isClosed = false;
 
+  /** @param {string[]} [answers] to the doubts that the user has already confirmed */
+  constructor(answers = []) {
+    this.answers = answers;
+  }
+
   /** Once money may have been booked, the form can only repeat the same commands. */
   get isFixed() {
     return this.isUncertain || this.booked.length > 0;
@@ -47,7 +52,7 @@ export class Booking {
   async withKey(path, fields) {
     this.wasUsed = true;
     const key = `${this.key}-${this.position}`;
-    return this.send(() => untypedGavel.command(path, { ...fields, idempotency_key: key }));
+    return this.send(() => untypedGavel.command(path, { ...fields, idempotency_key: key }, { answers: this.answers }));
   }
 
   /**
@@ -96,6 +101,7 @@ export class Booking {
   /** @param {unknown} error */
   explain(error) {
     if (!this.wasUsed) return error;
+    if (error instanceof Refusal && error.code === 'not_confirmed') return new Error(this.outcome());
     return new Error(`${mayHaveRun(error) ? t('The server did not respond.') : explain(error)} ${this.outcome()}`);
   }
 }

@@ -4,9 +4,8 @@ import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { confirmRefund, readBalance } from './balances.js';
 import { showBooked } from './booking.js';
-import { askAboutEarlierRefunds, refundToCard } from './card_refunds.js';
+import { refundToCard } from './card_refunds.js';
 import { closingSection, readClosedPeriod } from './closing.js';
 import { amount, choice, edit, editMoney, required, text } from './forms.js';
 import { documentTable } from './money.js';
@@ -98,24 +97,16 @@ function cardActions(card) {
       },
       { about: `${money(card.amount, true)}, ${card.description || payment}` },
     );
-  const refunded = amount(t('Amount'), 0, card.amount.currency);
-  const checkRefund = async () => {
-    await askAboutEarlierRefunds(card);
-    if (!card.document) return;
-    const own = (await readBalance({ document: card.document })).find(one => one.number === card.document);
-    await confirmRefund(card.document, { ...card.amount, minor: refunded.read() }, -(own?.owed ?? 0));
-  };
   const refund = async () =>
     editMoney(
       `${t('Refund to the card')}: ${name}`,
-      { amount: refunded },
+      { amount: amount(t('Amount'), 0, card.amount.currency) },
       (values, book) => {
         if (!values.amount) throw new Error(t('Enter an amount above zero.'));
         return refundToCard(payment, values.amount, money({ ...card.amount, minor: values.amount }, true), book);
       },
       {
         action: t('Refund'),
-        check: checkRefund,
         about: el(
           'div',
           t('This sends money, and cannot be undone. The payment was {0}.', money(card.amount, true)),

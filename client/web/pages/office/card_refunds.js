@@ -43,10 +43,3 @@ export function refundCheck(seen) {
       );
   };
 }
-
-/** The list of card payments shows neither a balance nor refunds. @param {Api['CardPayment']} card */
-export async function askAboutEarlierRefunds({ key, amount }) {
-  const refunds = (await readCardPayments(key)).flatMap(card => card.refunds);
-  const minor = sum(refunds, one => (one.state === 'failed' ? 0 : one.amount));
-  if (minor > 0) await doubleCheck(t('This payment already has refunds of {0}.', money({ ...amount, minor }, true)));
-}

@@ -3,15 +3,14 @@ import { url } from '../all/config.js';
 import { $, el, fill } from '../all/dom.js';
 import { ask, explain, gavel, isStaff, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
-import { checkNotImported, methodName } from './adjustments.js';
+import { methodName } from './adjustments.js';
 import { titleOf } from './agreements.js';
 import { showBooked } from './booking.js';
 import { BuyerSearch } from './buyer_search.js';
 import { sum } from './data.js';
 import { describeHolder, duplicatesOfBuyer, mergeHolders } from './duplicate_bidders.js';
-import { amount, choice, doubleCheck, edit, editMoney, text, tick } from './forms.js';
+import { amount, choice, edit, editMoney, text, tick } from './forms.js';
 import { debitWarning, lostCorrections } from './payout_warnings.js';
-import { noTaxWarning } from './previews.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -156,7 +155,7 @@ class CashiersDesk {
   }
 
   /** @param {Buyer} buyer */
-  bill({ bidder, name, lines, uninvoiced, has_address, lacks_tax_treatment, credited_before_restore = [] }) {
+  bill({ bidder, name, lines, uninvoiced, has_address, credited_before_restore = [] }) {
     const row = (/** @type {string} */ label, /** @type {number} */ minor) =>
       el('p.spread', el('span', label), el('span.fig', this.money(minor)));
     return ask(
@@ -169,9 +168,10 @@ class CashiersDesk {
       ],
       t('Issue'),
       async () => {
-        if (lacks_tax_treatment && !this.acceptsNoTax) await doubleCheck(noTaxWarning());
-        this.acceptsNoTax ||= lacks_tax_treatment;
-        await gavel.post(`${this.api(bidder.paddle)}/bill`, { uninvoiced, all_sales: this.allSales });
+        const answers = this.acceptsNoTax ? ['missing_tax'] : [];
+        const fields = { uninvoiced, all_sales: this.allSales };
+        await gavel.post(`${this.api(bidder.paddle)}/bill`, fields, undefined, { answers });
+        this.acceptsNoTax = answers.some(answer => answer.startsWith('missing_tax'));
       },
     );
   }
@@ -195,8 +195,6 @@ class CashiersDesk {
         const { method } = how;
         if (!received) throw new Error(t('Enter an amount above zero.'));
         if (received > balance && method !== 'cash') throw new Error(t('Only {0} is due.', this.money(balance)));
-        const imported = invoices.flatMap(one => (one.balance > 0 ? one.imported : []));
-        await checkNotImported(imported, { minor: received, currency: this.sale.currency }, method);
         const parts = this.spread(received, invoices);
         await book('/api/ledger/transfers', { ...how, parts });
         const paid = sum(parts, part => part.amount);
@@ -251,7 +249,11 @@ class CashiersDesk {
         if (!chosen.length) throw new Error(t('Select at least one lot.'));
         for (const sale of new Set(chosen.map(one => one.sale))) {
           const lots = chosen.filter(one => one.sale === sale).map(one => one.lot);
-          if (!handedOver.has(sale)) await gavel.command('/api/ledger/deliveries', { ...values, sale, lots });
+          if (!handedOver.has(sale))
+            await gavel.command('/api/ledger/deliveries', { ...values, sale, lots }).catch(error => {
+              if (error.code !== 'not_confirmed' || !handedOver.size) throw error;
+              throw new Error(t('Only a part was booked. Submit it again to book the rest.'));
+            });
           handedOver.add(sale);
         }
       },

@@ -69,17 +69,16 @@ async function warnAboutStaffOrConsignor(person, email) {
   return (await confirmed(t('The account stays linked'), content, t('Save'))) ? 'keep' : '';
 }
 
-/** @param {Api['Person']} person @param {Change} change @returns {Promise<boolean>} */
-async function choosesToUnlink(person, change) {
+/** @param {Api['Person']} person @param {Change} change @returns {Promise<string>} 'unlink', 'keep', or '' if no access is at stake */
+async function chooseAccess(person, change) {
   const { email } = change.details;
   // Only an admin can replace an address.
-  if (!isStaff() || !person.email_verified || !isGenerated(person.account) || email === person.details.email)
-    return false;
+  if (!isStaff() || !person.email_verified || !isGenerated(person.account) || email === person.details.email) return '';
   const { holder } = await runTask('/api/people/correct-address', { person: change, dry_run: true });
-  if (!holder) return false;
+  if (!holder) return '';
   const chosen = await (holder === 'guest' ? askAboutGuest(person, email) : warnAboutStaffOrConsignor(person, email));
   if (!chosen) throw new Error(t('Nothing was saved.'));
-  return chosen === 'unlink';
+  return chosen;
 }
 
 /** @param {Api['Person']} person @param {Change} change */
@@ -101,8 +100,10 @@ async function unlinkAndSave(person, change) {
 
 /** @param {Change} change @param {Api['Person']} [current] absent for a new person */
 export async function savePerson(change, current) {
-  if (!current || !(await choosesToUnlink(current, change)))
-    return void (await gavel.command('/api/people', { people: [change] }).catch(error => {
+  const access = current && (await chooseAccess(current, change));
+  const answers = access === 'keep' ? ['old_address_keeps_access'] : [];
+  if (!current || access !== 'unlink')
+    return void (await gavel.command('/api/people', { people: [change] }, { answers }).catch(error => {
       const isAdminsField = !isStaff() && current?.details.email && error.body?.field === 'email';
       throw isAdminsField ? new Error(t('Only an admin can change an e-mail address.')) : error;
     }));

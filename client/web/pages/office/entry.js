@@ -2,7 +2,6 @@
 import { PaddleNames } from '../all/paddles.js';
 import { correctResult, overrideLabel } from '../all/result_dialog.js';
 import { explain, gavel, isStaff, notice } from '../all/site.js';
-import { checkBid } from '../all/slips.js';
 import { priceIn, t } from '../all/words.js';
 import { sum } from './data.js';
 import { encodingChoice } from './encodings.js';
@@ -57,7 +56,6 @@ class TypedResults {
         paddle: Number(typed.paddle),
         price: priceIn(typed.price, sale.currency).minor,
       };
-      if (seen) await checkBid(seen, result.price, sale.view.terms.factor);
       const enter = (/** @type {NonNullable<Body<`${SalePath}/results`>['results']>[number]} */ entered) =>
         gavel.command(`${sale.api}/results`, { results: [entered], reason: typed.reason.trim(), force });
       const done =

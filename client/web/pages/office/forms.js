@@ -279,10 +279,10 @@ export async function edit(
  * As `edit`, for a form whose `save` moves money through `book`. The form stays open until the outcome is known.
  * @template {Record<string, Field<unknown>>} Fields @param {string} title @param {Fields} fields
  * @param {(values: Values<Fields>, book: import('./booking.js').Book) => unknown} save
- * @param {Wording & {check?: () => Promise<void>}} [options]
+ * @param {Wording & {check?: () => Promise<void>, answers?: string[]}} [options] for `answers`, see Booking
  */
 export function editMoney(title, fields, save, options) {
-  const booking = new Booking();
+  const booking = new Booking(options?.answers);
   return edit(title, fields, values => save(values, booking.begin()), { ...options, booking });
 }
 

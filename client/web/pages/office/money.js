@@ -5,9 +5,7 @@ import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { dayIn, money, t } from '../all/words.js';
 import {
   cancelSettlement,
-  checkNotImported,
   credit,
-  importedAmounts,
   lotsIn,
   paymentMethods,
   reverse,
@@ -17,7 +15,6 @@ import {
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
 import {
   bookOffset,
-  confirmRefund,
   offsetParts,
   opposites,
   otherBalances,
@@ -29,10 +26,22 @@ import {
 } from './balances.js';
 import { showBooked } from './booking.js';
 import { refundCheck, refundToCard } from './card_refunds.js';
-import { paymentDay } from './closing.js';
+import { earlyNote } from './closing.js';
 import { Sale, balanceCheck, nameOf, personFinder, readDocuments, readPeople } from './data.js';
-import { amount, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
-import { confirmDespiteDebits, debitWarning, payoutNotes, refundNotes } from './payout_warnings.js';
+import {
+  amount,
+  calendarDay,
+  choice,
+  count,
+  doubleCheck,
+  edit,
+  editMoney,
+  reason,
+  required,
+  text,
+  tick,
+} from './forms.js';
+import { payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
@@ -95,7 +104,9 @@ async function recordPayout(one, title) {
   const deduct = tick(
     t('Deduct {0} now, and pay out {1}', money({ ...rest, minor: deducted }, true), money(rest, true)),
   );
-  const date = paymentDay(one);
+  const date = calendarDay(t('Date, if not today'));
+  /** @type {string[]} */
+  const answers = [];
   /** It stays unset if the outcome of the deduction is unknown. @type {Issued | undefined} */
   let payable;
   /** @param {unknown} _ @param {import('./booking.js').Book} book */
@@ -103,18 +114,26 @@ async function recordPayout(one, title) {
     if (deduct.read()) await bookOffset(one, debts, book, date.read());
     payable = deduct.read() ? { ...one, balance: rest } : one;
   };
+  // The ledger checks the date of the payout, but the deduction is booked first.
+  const check = async () => {
+    if (!deduct.read() || !date.read() || new Date(date.read()).toLocaleDateString('sv') >= one.sale_day) return;
+    await doubleCheck(earlyNote(one.sale_day));
+    answers.push('early_date');
+  };
   const restored = await restoreNote();
   const about = otherBalances(one, open);
   const saved = await editMoney(`${title}: ${one.number}`, { deduct, date }, save, {
     action: t('Confirm'),
+    answers,
+    check,
     about: el('div', restored, ...(await payoutNotes(one.number)), about),
   });
-  if (payable?.balance.minor) await recordPayment(payable, title, false, date.read());
+  if (payable?.balance.minor) await recordPayment(payable, title, false, date.read(), answers);
   return saved;
 }
 
-/** @param {Issued} one @param {string} title @param {boolean} refund */
-async function recordPayment(one, title, refund, chosenDay = 0) {
+/** @param {Issued} one @param {string} title @param {boolean} refund @param {string[]} [answers] */
+async function recordPayment(one, title, refund, chosenDay = 0, answers) {
   const byCard = refund && (await isPaidByCard(one));
   const about = otherBalances(one, await readBalanceOf(one));
   const leavesHouse = isSettlement(one) ? !refund : refund;
@@ -125,13 +144,7 @@ async function recordPayment(one, title, refund, chosenDay = 0) {
   const methods = paymentMethods();
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
   const paidBy = refund && !byCard ? await methodOfPayment(one) : undefined;
-  const typed = amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency);
-  const checkBalance = refund ? refundCheck(one) : balanceCheck(one);
-  const check = async () => {
-    await checkBalance();
-    if (refund) await confirmRefund(one.number, { ...one.total, minor: typed.read() }, -one.balance.minor);
-    else if (isSettlement(one)) await confirmDespiteDebits(one.number);
-  };
+  const due = Math.abs(one.balance.minor);
   /** @type {Record<string, ReturnType<typeof tick>>} */
   const exceptions = {};
   if (!refund && isSettlement(one)) exceptions.force = tick(t('Even if it is out of date or a payment is disputed'));
@@ -140,16 +153,15 @@ async function recordPayment(one, title, refund, chosenDay = 0) {
   return editMoney(
     `${title}: ${one.number}`,
     {
-      amount: typed,
+      // The ledger asks about a refund that is too high.
+      amount: amount(t('Amount'), due, one.total.currency, refund && leavesHouse ? 0 : due),
       method: choice(t('Method'), methods, paidBy),
       reference: text(t('Reference')),
-      date: paymentDay(one, chosenDay),
+      date: calendarDay(t('Date, if not today'), chosenDay),
       ...exceptions,
     },
     async ({ amount, method, reference, ...rest }, book) => {
       if (!amount) throw new Error(t('Enter an amount above zero.'));
-      if (!refund && !isSettlement(one))
-        await checkNotImported(importedAmounts(one), { ...one.total, minor: amount }, method);
       const shown = money({ ...one.total, minor: amount }, true);
       // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
       if (refund && amount === -one.balance.minor) amount = 0;
@@ -157,7 +169,11 @@ async function recordPayment(one, title, refund, chosenDay = 0) {
       await book('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
       showBooked(shown, new Map(methods).get(method), one.number, one.recipient);
     },
-    { about: restored || notes.length ? el('div', restored, ...notes, about) : about, check },
+    {
+      about: restored || notes.length ? el('div', restored, ...notes, about) : about,
+      check: balanceCheck(one),
+      answers,
+    },
   );
 }
 
@@ -375,12 +391,7 @@ const handOver = sale =>
         lots: lotsIn(values.lots),
         sale: sale.id,
       });
-      const warning = await debitWarning(lots.map(lot => ({ sale: sale.id, lot })));
-      notice(
-        warning ? 'out' : 'lead',
-        t('Done'),
-        [t('Lots: {0}', lots.join(', ')), warning].filter(Boolean).join('. '),
-      );
+      notice('lead', t('Done'), t('Lots: {0}', lots.join(', ')));
     },
   );
 

@@ -1,7 +1,6 @@
 // Why a payout, a refund or an invoice needs a second look, in the user's language.
 import { el } from '../all/dom.js';
 import { gavel } from '../all/site.js';
-import { doubleCheck } from '../all/slips.js';
 import { t, wordsFor } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -64,12 +63,6 @@ export async function refundNotes(invoice) {
       t('A card payment is disputed. If you refund it and lose the dispute, the buyer gets the money twice.'),
     ),
   );
-}
-
-/** Asks before a payout that a debit may have made already. The hold names its bank line. @param {string} number */
-export async function confirmDespiteDebits(number) {
-  const { hold, has_debit } = await gavel.get(`/api/ledger/settlements/${encodeURIComponent(number)}/warnings`);
-  if (has_debit) await doubleCheck(`${wordsFor({ message: hold })} ${t('Confirm only if this is a further payout.')}`);
 }
 
 /** @param {string[]} lots */

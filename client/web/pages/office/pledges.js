@@ -6,15 +6,15 @@ import { t } from '../all/words.js';
 import { cancelPledge } from './adjustments.js';
 import { askForRetry, mayHaveRun } from './booking.js';
 import { sum } from './data.js';
-import { amount, doubleCheck, edit, editMoney, required, text } from './forms.js';
+import { amount, edit, editMoney, required, text } from './forms.js';
 import { ListState, action, figures, h, orEmpty, rowAction, runTask, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 const list = new ListState();
 
-/** @param {Sale} sale @param {PaddleNames} paddles @param {Api['Pledge'][]} earlier */
-async function recordPledges(sale, paddles, earlier) {
+/** @param {Sale} sale @param {PaddleNames} paddles */
+async function recordPledges(sale, paddles) {
   const field = text(t('Paddles, separated by spaces'), '', { rows: 2, required: '' });
   const read = () => [...new Set(field.read().match(/[^\s,;]+/g))];
   const nameOf = (/** @type {string} */ word) => /^\d+$/.test(word) && paddles.names.get(Number(word));
@@ -23,10 +23,6 @@ async function recordPledges(sale, paddles, earlier) {
     fill(holders, ...read().map(word => el('div', el('b.fig', word), ' ', nameOf(word) || t('Not registered'))));
   field.element.addEventListener('input', draw);
   void paddles.refresh().then(draw);
-  const highest = Math.max(
-    ...earlier.map(one => one.amount),
-    ...sale.lots.map(({ terms, view }) => Math.max(view.price.minor, terms.fair_value)),
-  );
   // The task can fail after some paddles, so the form cannot say that nothing was booked.
   let wasSent = false;
   await edit(
@@ -40,8 +36,6 @@ async function recordPledges(sale, paddles, earlier) {
       const unknown = words.filter(word => !nameOf(word));
       if (unknown.length)
         throw new Error(t('Not registered: {0}. Correct or remove these paddles.', unknown.join(', ')));
-      if (highest > 0 && minor >= 10 * highest)
-        await doubleCheck(t('{0} is far above every other amount in this sale.', sale.money(minor)));
       wasSent = true;
       /** @type {Api['RaisedPaddles']} */
       const done = await runTask(`${sale.api}/pledges`, { amount: minor, paddles: words.map(Number) }).catch(error =>
@@ -99,10 +93,7 @@ export async function pledgesTab(sale) {
     ]),
     section(
       t('Paddle raise'),
-      [
-        list.search(t('Search')),
-        action(t('Record pledges'), () => recordPledges(sale, paddles, pledges), 'button.main'),
-      ],
+      [list.search(t('Search')), action(t('Record pledges'), () => recordPledges(sale, paddles), 'button.main')],
       list.paged(
         pledges.filter(one => list.matches(one.paddle, paddles.names.get(one.paddle))),
         some =>

@@ -4,7 +4,7 @@ import { ask, explain, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { askForRetry, mayHaveRun } from './booking.js';
 import { personFinder, readPeople, sum } from './data.js';
-import { doubleCheck, tick } from './forms.js';
+import { tick } from './forms.js';
 import { describeLots, lostCorrections } from './payout_warnings.js';
 import { render } from './preact.js';
 import { h, runTask, table } from './view.js';
@@ -13,7 +13,7 @@ import { h, runTask, table } from './view.js';
 /** @import { Sale } from './data.js' @import { Field } from './forms.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DraftSummary']} Draft */
 
-export const noTaxWarning = () =>
+const noTaxWarning = () =>
   t(
     'The sale has no tax treatment and no tax rate, so its lots are invoiced without tax. An admin can change that under Edit terms.',
   );
@@ -86,7 +86,6 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
     /** @type {Selection} */ (Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()])));
   const preview = el('div.preview.stack');
   let shown = '';
-  let [lacksTax, acceptsNoTax] = [false, false];
   /** Returns whether the same documents were already shown. @param {Selection} values */
   const refresh = async values => {
     const {
@@ -100,9 +99,8 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
     const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
     const withoutVatId = drafts.filter(one => one.lacks_vat_id).map(one => one.recipient);
-    lacksTax = drafts.some(one => one.lacks_tax_treatment);
     const warnings = [
-      lacksTax && noTaxWarning(),
+      drafts.some(one => one.lacks_tax_treatment) && noTaxWarning(),
       warning(drafts, left_out),
       credited_before_restore.length > 0 && lostCorrections(credited_before_restore),
       lost.length > 0 &&
@@ -140,17 +138,18 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
   // A double click starts this twice.
   if (document.querySelector('dialog .preview')) return false;
   let isUncertain = false;
-  const issue = async () => {
-    const values = valuesOf(selection);
-    if (lacksTax && !acceptsNoTax) await doubleCheck(noTaxWarning());
-    acceptsNoTax ||= lacksTax;
-    if (!(await refresh(values)))
+  const recheck = async () => {
+    if (!(await refresh(valuesOf(selection))))
       throw new Error(
         isUncertain
           ? t('Your earlier attempt may have issued documents. The preview now shows what is left.')
           : t('The preview has changed, so nothing was issued. Check it again.'),
       );
-    const { issued } = await runTask(path, values).catch(cause => {
+  };
+  const issue = async () => {
+    const values = valuesOf(selection);
+    await recheck();
+    const { issued } = await runTask(path, values, { recheck }).catch(cause => {
       if (!mayHaveRun(cause)) throw cause;
       isUncertain = true;
       throw askForRetry(cause);

@@ -1,10 +1,10 @@
 // The terms of a sale, the house's defaults for them, and a consignor's standing terms and bank account.
 import { gavel } from '../all/site.js';
 import { date, duration, money, rate, t } from '../all/words.js';
-import { Sale, currentPerson, listSales, personFinder } from './data.js';
+import { currentPerson } from './data.js';
 import { amount, choice, count, editRecord, lines, rare, taxRate, text, tick, tiers } from './forms.js';
 import { termsVersion, treatmentOptions } from './tax.js';
-import { action, facts, h, orEmpty, section } from './view.js';
+import { action, facts, h, orEmpty, runTask, section } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
@@ -88,24 +88,6 @@ export async function defaultTermsSection(tax, currency) {
   return () => section(t('Default terms'), action(t('Edit default terms'), change), termFacts(terms));
 }
 
-/** The sales in which this person has sold lots that are not settled. @param {Api['Person']} person */
-async function salesAwaitingSettlement(person) {
-  const isTheirs = personFinder([person]);
-  const titles = [];
-  for (const listed of await listSales()) {
-    const sale = await Sale.load(listed.sale);
-    const sold = sale.lots.filter(({ terms, view }) => view.state === 'sold' && isTheirs(terms.seller));
-    if (sold.length === 0) continue;
-    const settled = new Set();
-    for (const { kind, lots } of await sale.documents()) {
-      if (kind === 'settlement') lots.forEach(lot => settled.add(lot));
-      if (kind === 'settlement_correction') lots.forEach(lot => settled.delete(lot));
-    }
-    if (sold.some(lot => !settled.has(lot.terms.number))) titles.push(sale.view.terms.title);
-  }
-  return titles;
-}
-
 /** @param {Api['Person']} person @returns {Promise<Api['StandingTerms'] | undefined>} */
 async function readStandingTerms(person) {
   await currentPerson(person);
@@ -127,7 +109,7 @@ const editVat = (person, standing) =>
     () => readStandingTerms(person),
     stored => ({ vat: choice(t('VAT on payouts'), vatChoices(), stored?.vat ?? 'by_vat_id') }),
     ({ vat }, stored, seen) =>
-      gavel.command('/api/ledger/standing-terms', {
+      runTask('/api/ledger/standing-terms', {
         terms: { commission: null, currency: '', ...stored, person: person.id, vat },
         seen,
       }),
@@ -142,12 +124,6 @@ const editVat = (person, standing) =>
 /** @param {Api['Person']} person @param {Api['StandingTerms']} [standing] */
 async function editStandingTerms(person, standing) {
   const currency = standing?.currency || (await gavel.get('/api/settings')).rules.limit.currency;
-  const unsettled = await salesAwaitingSettlement(person);
-  const about = [
-    t('This applies to all future settlements, unless you agree on another commission for a sale or a lot.'),
-  ];
-  if (unsettled.length > 0)
-    about.push(t('It also applies to lots that are sold but not settled in: {0}.', unsettled.join(', ')));
   return editRecord(
     t('Standing terms'),
     standing,
@@ -157,11 +133,15 @@ async function editStandingTerms(person, standing) {
       usual: tick(t('Use each sale’s commission instead')),
     }),
     ({ commission, usual }, _, seen) =>
-      gavel.command('/api/ledger/standing-terms', {
+      runTask('/api/ledger/standing-terms', {
         terms: { person: person.id, commission: usual ? null : commission, currency },
         seen,
       }),
-    { about: about.join(' '), together: true, version: termsVersion },
+    {
+      about: t('This applies to all future settlements, unless you agree on another commission for a sale or a lot.'),
+      together: true,
+      version: termsVersion,
+    },
   );
 }
 

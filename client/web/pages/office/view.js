@@ -40,7 +40,8 @@ export function rethrowLost(error) {
  * Runs a task of several requests, such as an import, which can take minutes.
  * @type {Post}
  */
-export const runTask = (path, fields) => untypedGavel.post(path, fields ?? {}, 30 * 60000).catch(rethrowLost);
+export const runTask = (path, fields, asking) =>
+  untypedGavel.post(path, fields ?? {}, 30 * 60000, asking).catch(rethrowLost);
 
 export const report = (/** @type {unknown} */ error) => notice('out', t('Error'), explain(error));
 
