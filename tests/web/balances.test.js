@@ -37,7 +37,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(desk, '.figures', 'Not invoiced€40.00');
     await shows(desk, '.cashier', 'Also to pay in London: £15.00');
     await look(desk, 'office-cashier-sales');
-    await confirming(desk, 'without tax', fillIn(desk, /^Issue invoice/));
+    await fillIn(desk, /^Issue invoice/);
     await shows(desk, '.figures', 'Open on invoices€70.00To pay€70.00');
     await fillIn(desk, /^Take payment/, { Method: 'cheque', Reference: '77' });
     await shows(desk, '#notice', 'Booked €70.00, Cheque, Joy Young');
@@ -81,7 +81,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual(await joyOwes(), unpaid);
   });
 
-  await claim('a payout offers to deduct the consignor\'s debts', async () => {
+  await claim('a payout offers to deduct the consignor\'s debts, and asks once about its unpaid lot', async () => {
     const ann = await house.client(url, 'ann', 'night');
     const { paddle } = await ann.get('/api/sales/night/mine');
     await run(`lot sell night/2 --paddle ${paddle} --price 90 --reason Sheet`, 'sale bill night', 'ledger settle night', 'sale paid day-0001 --by cash');
@@ -90,10 +90,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, 'dialog', 'Deduct €60.00 now, and pay out €30.00');
     await look(office, 'office-deduct');
     assert.equal(await office.getByLabel(/^Deduct/).isChecked(), false);
-    await submit(office, { Deduct: true });
+    await confirming(office, 'is unpaid, and has these lots: 2.', submit(office, { Deduct: true }));
     await submit(office);
     assert.deepEqual(await joyOwes(), {});
-    await run('ledger reverse night-S0001', 'ledger reverse day-0001', 'ledger payout night-S0001 --by bank --deduct');
+    await run('ledger reverse night-S0001', 'ledger reverse day-0001', 'ledger payout night-S0001 --by bank --deduct --despite unpaid_lots');
     assert.equal((await house.gavel('ledger show night-S0001')).payments.at(-1).amount_minor, 2000);
     assert.deepEqual(await joyOwes(), {});
   });
@@ -124,7 +124,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, '.cashier', /same person\?Paddle 1, Nina@example.org, Not verified. To pay: €10.00.*Paddle 2, Never, Nina.*€20.00/);
     await fillIn(office, 'Merge: Paddle 1');
     await shows(office, '.figures', 'To pay€40.00');
-    await confirming(office, 'without tax', fillIn(office, /^Issue invoice/));
+    await fillIn(office, /^Issue invoice/);
     await shows(office, 'tbody', /party-0001.*party-0001/);
     await follow(office, 'Invoices');
     await office.getByRole('searchbox', { name: 'Search', exact: true }).fill('308');

@@ -37,7 +37,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.getByLabel('Confirm line 2').check();
     await shows(page, 'td', '<b>Gallery</b>');
     await look(page, 'office-bank');
-    await house.gavel(`sale paid winter-0001 --by bank --date ${day}`);
+    await house.gavel(`sale paid winter-0001 --by bank --date ${day} --despite early_date`);
     await press(page, 'Book the selected lines');
     await shows(page, '.st', 'Already recorded?');
     assert.deepEqual(await balances(), [0, 200, 300]);

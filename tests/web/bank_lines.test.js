@@ -63,10 +63,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Set the closing date');
     await page.getByLabel('Last closed day').fill(daysAgo(2));
     await press(page, 'Save');
-    await read(page, 'dialog', /Open bank lines: 2.*Open bank lines: 3.*Not invoiced in may: €15\.00/);
+    await read(page, 'dialog', /has 2 open bank lines.*has 3 open bank lines.*€15\.00 of sale may is not invoiced/);
     await look(page, 'office-open-work');
     assert.equal((await house.gavel('ledger close')).last_day, null);
-    await press(page, 'Close the period anyway');
+    await press(page, 'Confirm');
     await shows(page, 'p', 'The books are closed through');
   });
 
@@ -170,9 +170,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'tr', 'The dismissed bank line 8 may have paid this');
     await page.goto(`${url}/office#/sales/june/settlements`);
     await press(page, 'Record payout: june-S0003');
-    await shows(page, 'dialog', 'dismissed bank line 8 may have paid june-S0003');
     await page.locator('dialog button.main').click();
-    await read(page, 'dialog[aria-label="Is this correct?"]', 'dismissed bank line 8');
+    await read(page, 'dialog[aria-label="Is this correct?"]', /dismissed bank line 8, a debit of €300\.00 on \d+ \w+ \d{4}, may have paid june-S0003/);
     await look(page, 'office-payout-dismissed-debit');
     await page.goto(`${url}/office#/books/payouts`);
     await page.reload();

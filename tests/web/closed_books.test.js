@@ -1,7 +1,7 @@
 // An admin closes a period and records a consignor's VAT, in the browser and in the CLI.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { browserFor, fillIn, logIn, look, press, read, shows, submit } from './browser.js';
+import { browserFor, confirming, fillIn, logIn, look, press, read, shows, submit } from './browser.js';
 import { inHouse } from './house.js';
 
 const started = Date.now();
@@ -23,7 +23,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(page, 'Set the closing date', { 'Last closed day': daysAgo(5) });
     await shows(page, 'p', 'The books are closed through');
     await look(page, 'office-closing-date');
-    await assert.rejects(house.gavel(`sale paid may-0002 --by cash --date ${daysAgo(5)}`), RegExp(`before the sale[^]*first open day, ${daysAgo(4)}`));
+    await assert.rejects(house.gavel(`sale paid may-0002 --by cash --date ${daysAgo(5)}`), RegExp(`first open day, ${daysAgo(4)}`));
     await assert.rejects(house.gavel(`ledger close ${daysAgo(-1)}`), /before today/);
     await page.goto(`${url}/office#/log`);
     await shows(page, 'tr', RegExp(`office.*Closed the books.*${daysAgo(5)}`));
@@ -41,12 +41,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('a payment before its sale needs a confirmation', async () => {
-    assert.equal((await house.gavel('ledger close --remove')).last_day, null);
+    assert.equal((await house.gavel('ledger close --remove --despite reopens_period')).last_day, null);
     await page.goto(`${url}/office#/sales/may/invoices`);
     await press(page, 'Record payment: may-0002');
     await page.getByLabel('Date, if not today').fill(daysAgo(300));
     await press(page, 'Save');
-    await shows(page, 'dialog', 'This date is before the sale');
+    await shows(page, 'dialog', /The date is before the sale of may-0002, which was at \d+ \w+ \d{4}, /);
     await page.reload();
   });
 
@@ -54,7 +54,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.goto(`${url}/office#/sales/may/settlements`);
     await press(page, 'Issue settlements');
     await shows(page, 'dialog', 'Jan gets €190.00 of VAT');
-    await submit(page);
+    await confirming(page, 'a VAT number: Jan (€190.00).', submit(page));
     assert.deepEqual((await house.gavel('ledger show may-S0001')).waiting_lots, ['2']);
     await page.goto(`${url}/office#/people/1`);
     await press(page, 'Set VAT');
@@ -65,7 +65,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual(await house.gavel('person terms 1'), { id: 1, commission: null, vat: 'no' });
     for (const option of ['--preview', '--net'])
       assert.deepEqual((await house.gavel(`ledger settle may --paid-only --reissue ${option}`)).map(row => row.total_minor), [-119000, 100000]);
-    await house.gavel('person terms 1 --commission 10');
+    await house.gavel('person terms 1 --commission 10 --despite new_commission');
     assert.deepEqual(await house.gavel('person terms 1 --vat yes'), { id: 1, commission: '10%', vat: 'yes' });
   });
 

@@ -151,7 +151,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await office.getByLabel('E-mail address').fill('hal@example.net');
     await press(office, 'Save');
     await office.getByLabel('Unlink that account').check();
-    await house.gavel(`person set ${id} --email hal@example.net --yes`);
+    await house.gavel(`person set ${id} --email hal@example.net --despite old_address_keeps_access`);
     await office.locator('dialog[open]').last().locator('button.main').click();
     await shows(office, '.wrong', 'the old account is still linked');
     await office.close();
@@ -266,7 +266,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, 'p', /still has access to their record: Eve Lin$/);
     await shows(office, 'p', new RegExp(`neither address logs in.*${(await recordOf('Eve Lin')).account} \\(Eve Lin\\)`));
     assert.ok(await office.getByRole('button', { name: 'Import', exact: true }).isDisabled());
-    await assert.rejects(admin.post('/api/people/import', { file: buffer.toString('base64'), sale: 'second', commit: true }), /old address would keep/);
+    await assert.rejects(admin.post('/api/people/import', { file: buffer.toString('base64'), sale: 'second', commit: true }), { code: 'old_address_keeps_access' });
     assert.equal((await recordOf('Eve Lin')).details.email, 'eve@example.org');
     await office.getByLabel('Unlink their accounts').check();
     await look(office, 'guest-import');

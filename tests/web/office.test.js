@@ -1,7 +1,7 @@
 // Staff run a house's week in the back office, from a spreadsheet to the settlements.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, confirming, fillIn, follow, logIn, look, press, read, shows, submit, submitWithoutResponse } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit, submitWithoutResponse } from './browser.js';
 import { eur, inHouse, root, until } from './house.js';
 
 const sample = `${root}tools/docs/sample`;
@@ -163,15 +163,20 @@ await inHouse({}, async (house, claim) => {
     house.payment.kill('SIGSTOP');
     try {
       await fillIn(page, `Refund: ${anns}`);
-      for (const [method, amount] of [['cash', '10'], ['service', '9'], ['service', '10']]) {
+      const refund = async (/** @type {string} */ method, /** @type {string} */ amount) => {
         await colleague.getByLabel('Method').selectOption(method);
         await colleague.getByLabel('Amount').fill(amount);
         await press(colleague, 'Save');
-        const question = colleague.getByRole('dialog', { name: 'Is this correct?' });
-        await question.getByText('A card refund of €10.00 is in progress').waitFor();
-        if (method === 'cash') await look(colleague, 'office-pending-refund');
-        await question.getByRole('button', { name: 'Cancel' }).click();
-        await shows(colleague, 'dialog .wrong', 'in progress');
+      };
+      await refund('cash', '10');
+      const question = colleague.getByRole('dialog', { name: 'Is this correct?' });
+      await question.getByText('€10.00 is more than the €0.00 that is due back').waitFor();
+      await look(colleague, 'office-pending-refund');
+      await question.getByRole('button', { name: 'Cancel' }).click();
+      await shows(colleague, 'dialog .wrong', /^Nothing was booked\.$/);
+      for (const [amount, refusal] of [['9', 'already being refunded'], ['10', 'not overpaid']]) {
+        await refund('service', amount);
+        await shows(colleague, 'dialog .wrong', refusal);
       }
     } finally {
       house.payment.kill('SIGCONT');
@@ -304,7 +309,7 @@ await inHouse({}, async (house, claim) => {
     assert.deepEqual(await admin.post(`${winter}/bill`, {}), { issued: false });
     await Promise.all([
       fillIn(page, `Refund: ${number}`, { Amount: '207', Date: new Date(Date.now() - 3 * 86400000).toLocaleDateString('sv') }),
-      read(page, 'dialog', 'This date is before the sale').then(() => press(page, 'Confirm')),
+      read(page, 'dialog', 'The date is before the sale').then(() => press(page, 'Confirm')),
     ]);
     await fillIn(page, `Write off: ${number}`, { Reason: 'Rounding' });
     const { balance, payments } = (await documents()).find(one => one.number === number);
@@ -316,10 +321,10 @@ await inHouse({}, async (house, claim) => {
     await page.goto(`${url}/office#/books`);
     await press(page, 'Refund to the card: winter-0001');
     await page.getByLabel('Amount').fill('5');
-    await confirming(page, 'already has refunds', page.click('dialog[open] button.main'));
+    await page.click('dialog[open] button.main');
     await shows(page, 'dialog', '€5.00 is more than the €0.00 that is due back on winter-0001.');
     await page.getByRole('button', { name: 'Cancel', exact: true }).last().click();
-    await shows(page, 'dialog .wrong', 'is more than');
+    await shows(page, 'dialog .wrong', 'Nothing was booked.');
     await press(page, 'Cancel');
   });
 

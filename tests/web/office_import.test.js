@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
+import { browserFor, confirming, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
 import { inHouse } from './house.js';
 
 /** @param {string[]} lines */
@@ -78,7 +78,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(page, 'Import options', { 'Skip rows': true });
     await shows(page, 'main', /line 3 has 'Passed'.*Skipped.*Tractor/);
     await look(page, 'office-results-checked');
-    await press(page, 'Record the results');
+    await confirming(page, 'Lot 1: €400.00 is 40 times as much as €10.00.', press(page, 'Record the results'));
     await shows(page, '#notice', 'Results recorded: 1');
     assert.deepEqual((await house.gavel('sale export gala results')).flatMap(row => row.hammer_minor ?? []), [40000]);
   });

@@ -46,6 +46,7 @@ const sentByTasks = {
   '/api/ledger/payout-runs': ['payouts::CreatePayoutRun'],
   '/api/ledger/house-account': ['payouts::SetHouseAccount'],
   '/api/ledger/closing-date': ['ledger::SetClosingDate', 'ledger::AskClosingDate'],
+  '/api/ledger/standing-terms': ['ledger::SetStandingTerms'],
   '/api/ledger/shop/settle': ['consigned::SettleShop'],
   '/api/ledger/shop/proceeds': ['consigned::AskShopProceeds'],
 };
@@ -59,7 +60,7 @@ const exceptions = {
   'A node sends this to maintain a chat room.': ['chat::Sweep', 'chat::Call'],
   'The pages read the documents of an archived sale from the ledger.': ['sale::AskArchivedDocuments'],
   'This is a one-time report for the upgrade to version 1.2.0.': ['products::AskSalesForOthers'],
-  'The CLI asks this to notice a command that was typed twice. A page retries in its session instead.': ['ledger::AskLastBooked'],
+  'The CLI asks this to report that a key was used before. A page retries in its session instead.': ['ledger::AskLastBooked'],
 };
 
 /** @param {string} folder @param {string} ending */
@@ -104,7 +105,7 @@ test('no page names a command or an option, not even in an error from the cluste
 const termNames = { 'soft-close': 'window', disclosure: 'full_disclosure' };
 /**
  * Each command that edits a record, with the screen and the buttons of its forms. An option needs a field of its own name,
- * unless `names` has another one, or `without` says why it has none.
+ * unless `names` has another one, or `without` says why it has none. One dialog replaces every `--despite`.
  * @type {{command: string, screen: string, forms: string[], names?: Record<string, string>, without?: Record<string, string>}[]}
  */
 const records = [
@@ -140,7 +141,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   for (const { command, screen, forms, names = {}, without = {} } of records)
     await claim(`the office has a field for each option of gavel ${command}`, async () => {
       const [help] = String(execFileSync(`${programs}/gavel`, [...command.split(' '), '--help'])).split('Global options:');
-      const options = [...help.matchAll(/^ {2}--([a-z-]+)/gm)].map(found => found[1]);
+      const options = [...help.matchAll(/^ {2}--([a-z-]+)/gm)].map(found => found[1]).filter(option => option !== 'despite');
       assert.ok(options.length > 1, help);
       await page.goto(`${url}/office#/${screen}`);
       const fields = [];

@@ -164,7 +164,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Issue invoices');
     await shows(page, 'dialog', 'VAT ID, which is missing for: Eva');
     await look(page, 'office-missing-vat-id');
-    await submit(page);
+    await confirming(page, 'requires the VAT ID of Eva.', submit(page));
     await go('/sales/spring/settlements');
     await look(page, 'office-sellerless-lots');
     await press(page, 'Set the owner');

@@ -35,8 +35,8 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     assert.doesNotMatch(await house.outputOf('ledger list --open'), /restored/);
     await house.gavel('login cleo');
     for (const line of ['sale bill winter --paddle 301', 'sale cashier winter 301 --bill'])
-      await assert.rejects(house.outputOf(line), /credited before the sale was restored: 1\.[^]*To bill them again, add --yes/);
-    await house.gavel('sale bill winter --paddle 301 --yes');
+      await assert.rejects(house.outputOf(line), /credited before the sale was restored: 1\.[^]*add --despite credited_before_restore/);
+    await house.gavel('sale bill winter --paddle 301 --despite credited_before_restore');
   });
 
   await claim('billing warns that it credits the fee of a lost buyer, until staff register the buyer again', async () => {
@@ -47,7 +47,7 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
       'cluster restore spring.gavel spring --force', 'sale register spring --person 1 --paddle 7',
       'ledger extra add spring shipping 9 --paddle 7', 'lot sell spring/1 --paddle 7 --price 10 --reason Sheet']) await house.gavel(line);
     assert.match(await house.outputOf('sale bill spring --preview'), /lost their paddles in a restore: Lena Late\./);
-    await assert.rejects(house.outputOf('sale bill spring'), /To bill without these lines, add --yes/);
+    await assert.rejects(house.outputOf('sale bill spring'), /add --despite buyers_lost/);
     const page = await visit('sales/spring/invoices', 'office');
     await press(page, /^Issue invoices/);
     await shows(page, 'dialog', 'lost their paddles in a restore: Lena Late.');
@@ -65,8 +65,9 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     house.startNode(1, '--bootstrap', '--restore', 'cancelled.gavel');
     await until(() => house.client(url, 'office'));
     await house.gavel('login office');
-    for (const line of ['ledger list --open', 'ledger show winter-0001', 'ledger summary', 'sale paid winter-0001 10 --refund --by bank'])
+    for (const line of ['ledger list --open', 'ledger show winter-0001', 'ledger summary'])
       assert.match(await house.outputOf(line), /a refund that is due may already have left/, line);
+    await assert.rejects(house.outputOf('sale paid winter-0001 10 --refund --by bank'), /may have left already[^]*add --despite after_restore/);
     const page = await visit('books', 'office');
     await shows(page, '.spread[role=alert]', 'refunds may already have left');
     await look(page, 'office-books-restored');

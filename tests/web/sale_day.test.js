@@ -1,7 +1,7 @@
 // A clerk knocks down, corrects and enters results, a cashier checks a buyer out, and an admin previews the rest.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, confirming, fillIn, follow, logIn, look, loseResponse, press, read, shows, submit } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, loseResponse, press, read, shows, submit } from './browser.js';
 import { eur, guests, inHouse, password } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
@@ -96,7 +96,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '.figures', 'Not invoiced€480.00');
     await inDialog('d', '20\n');
     await shows(page, '.figures', 'Not invoiced€500.00');
-    await confirming(page, 'without tax', inDialog('i', '\n'));
+    await inDialog('i', '\n');
     await shows(page, '.figures', 'Open on invoices€500.00To pay€500.00');
     await look(page, 'office-cashier');
     await inDialog('p', '550\n');
@@ -128,7 +128,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(office, 'Issue invoices');
     await shows(office, '.preview', /Di DahlInvoice3€240.00.*Without an address/);
     await house.gavel('lot sell live/5 --paddle 71 --price 50 --force --reason After-sale');
-    await confirming(office, 'without tax', press(office, 'Issue'));
+    await press(office, 'Issue');
     await shows(office, 'dialog', /3, 5€300.00.*nothing was issued/);
     await look(office, 'office-billing-preview');
     await submit(office);
@@ -245,9 +245,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const attempts = await Promise.allSettled([cleo, admin].map(user => user.command('/api/ledger/payments', { ...payment, amount: 300 })));
     assert.deepEqual(attempts.map(one => one.reason?.code).sort(), ['payment_repeated', undefined]);
     await cleo.command('/api/ledger/payments', payment);
-    await assert.rejects(house.gavel('sale cashier live 304 --pay cheque --amount 7'), /already recorded on .*To book it again, add --yes/);
+    await assert.rejects(house.gavel('sale cashier live 304 --pay cheque --amount 7'), /7\.00 EUR is already recorded.*add --despite payment_repeated/);
     await house.gavel('sale cashier live 304 --donation 4');
-    await assert.rejects(house.gavel('sale cashier live 304 --donation 4'), /already has a donation line of 4.00 EUR/);
+    await assert.rejects(house.gavel('sale cashier live 304 --donation 4'), /already has the same charge.*add --despite entry_repeated/);
 
     const cheques = async () => Object.fromEntries((await house.gavel('ledger report takings --from 2020-01-01'))
       .filter(row => row.method === 'cheques').map(row => [row.cashier, row.takings_minor]));
