@@ -95,6 +95,7 @@ class AfterRestore(FileStoreTest):
             self.gavel(line)
         for option in ("--preview", "--yes"):
             self.assertIn("credited before the sale was restored: 1.", self.client.run("sale", "bill", "winter", option)[2])
+        self.gavel("sale bill winter --despite credited_before_restore")
         self.assertIn("may have a new series", self.gavel("sale show winter"))
         self.gavel("ledger credit winter-0003 --reason Address")
         self.assertNotIn("restored", self.client.run("sale", "bill", "winter")[2])

@@ -51,7 +51,7 @@ class Bank(ManualTest):
             "ledger buyer winter 2 --tax-status eu-business")])
         (self.directory / "early.csv").write_text(f"Date,Amount\n{days_ago(1)},5.00\n")
         self.assertEqual(self.data("ledger bank import early.csv")[0]["amount"], "5.00 EUR")
-        self.data("sale bill winter")
+        self.data("sale bill winter --despite missing_vat_id")
         self.data("sale paid winter-0003 500 --by bank")
         self.assertEqual(self.balances(), [1100, 1100, 619, 1119, 1309])
         self.check_imports()
@@ -137,12 +137,13 @@ class Bank(ManualTest):
         self.assertIn("--booked-word '4=Held'", self.shell(f"gavel --timeout {PATIENCE} ledger bank import held.csv --dry-run").stderr)
         typed = self.shell(f"gavel --timeout {PATIENCE} sale paid winter-0003 9 --by bank")
         self.assertEqual(typed.returncode, 3, typed.stderr)
-        self.assertIn("already has an imported payment of 9.00 EUR", typed.stderr)
-        self.data("sale paid winter-0003 9 --by bank --yes")
+        self.assertIn("already booked 9.00 EUR on winter-0003", typed.stderr)
+        self.data("sale paid winter-0003 9 --by bank --despite already_imported")
 
     def check_reports(self) -> None:
         for line in ("sale paid winter-0005 300 --by cash", "ledger credit winter-0001 --amount 50 --reason chipped",
-                     "ledger settle winter --consignor 1", "ledger payout winter-S0001 200 --by cash",
+                     "ledger settle winter --consignor 1 --despite unconfirmed_vat",
+                     "ledger payout winter-S0001 200 --by cash --despite unpaid_lots,open_debit",
                      "ledger accounts premium=4400 premium:export=4120", "ledger journal books.csv"):
             self.data(line)
         page = (ROOT / "tools/docs/how-to/export-the-journal.md").read_text()

@@ -59,10 +59,11 @@ class Billing(ManualTest):
             if shown:
                 self.assertEqual(done.stdout.split(), shown.split(), line)
 
-    def answer(self, line: str, question: str, reply: str) -> None:
+    def answer(self, line: str, doubt: str, reply: str) -> None:
         terminal = Terminal([f"{self.cluster.programs}/gavel", "--timeout", str(PATIENCE), *line.split()], HOME=str(self.directory),
                             **self.cluster.environment())
-        terminal.wait_for(f"{question} [y/N]")
+        terminal.wait_for(doubt)
+        terminal.wait_for("continue anyway? [y/N]")
         terminal.type(f"{reply}\n")
         self.assertEqual(terminal.wait_for_end(), 0 if reply == "y" else REJECTED)
 
@@ -94,7 +95,7 @@ class Billing(ManualTest):
         self.follow("Write off a balance")
         self.follow("Hand over the lots")
         self.kill(self.leader("house/ledger"))
-        self.answer("ledger settle winter", "pay it to them?", "n")
+        self.answer("ledger settle winter", "only because they have a VAT number", "n")
         self.follow("Settle with consignors")
 
         settled = self.data("ledger show winter-S0001")
@@ -121,14 +122,15 @@ class Billing(ManualTest):
 
     def check_repeats_and_dates(self) -> None:
         credit = "ledger credit winter-0001 --amount 1 --reason dusty"
-        for options, note in (("--idempotency-key k", "^$"), ("--idempotency-key k", "not booked again"), ("--yes", "^$")):
+        for options, note in (("--idempotency-key k", "^$"), ("--idempotency-key k", "not booked again"),
+                              ("--despite entry_repeated --idempotency-key again", "^$")):
             self.assertRegex(self.shell(f"gavel --timeout {PATIENCE} {credit} {options}").stderr, note)
-        self.assertIn("To book it again, add --yes", self.gavel(credit, REJECTED))
-        self.answer(credit, "book it again?", "n")
-        self.answer("sale paid winter-0001 20 --by cash --refund", "is 2.00 EUR; refund 20.00 EUR anyway?", "n")
+        self.assertIn("add --despite entry_repeated --idempotency-key KEY", self.gavel(f"{credit} --yes", REJECTED))
+        self.answer(credit, "the same entry was already booked", "n")
+        self.answer("sale paid winter-0001 20 --by cash --refund", "20.00 EUR is more than the 2.00 EUR that is due back", "n")
         day = datetime.date.today() - datetime.timedelta(days=3)
         self.gavel("sale paid winter-0001 --by bank --refund --date 2026-02-30", USAGE)
-        self.gavel(f"sale paid winter-0001 --by bank --refund --date {day}")
+        self.gavel(f"sale paid winter-0001 --by bank --refund --date {day} --despite early_date")
         refund = self.data("ledger show winter-0001")["payments"][-1]
         self.assertEqual((refund["amount_minor"], refund["time"][:10]), (-200, str(day)))
         self.assertIn("8.1875%", self.gavel("ledger tax treatment local --hammer 8.1875"))
@@ -138,29 +140,29 @@ class Billing(ManualTest):
                      "sale register may --person 1 --paddle 1",
                      "lot sell may/1 --paddle 1 --price 100 --reason Sheet"):
             self.gavel(line)
-        self.answer("sale bill may", "issue the invoices without tax?", "n")
-        self.answer("sale cashier may 1 --bill", "without tax?", "n")
+        self.answer("sale bill may", "invoiced without tax", "n")
+        self.answer("sale cashier may 1 --bill --yes", "invoiced without tax", "n")
         self.assertEqual(self.data("ledger list may"), [])
-        self.answer("sale bill may", "issue the invoices without tax?", "y")
+        self.answer("sale bill may", "invoiced without tax", "y")
         self.gavel("ledger settle may")
-        self.answer("ledger payout may-S0001 --by bank", "record the payout anyway?", "n")
+        self.answer("ledger payout may-S0001 --by bank", "invoice may-0001 is unpaid", "n")
 
         payment = "sale paid may-0001 10 --by cash"
         self.gavel(payment)
-        self.assertIn("already recorded. To book it again, add --yes", self.gavel(payment, REJECTED))
-        self.answer(payment, "book it again?", "y")
-        for option in ("--yes", "--idempotency-key till", "--idempotency-key till"):
+        self.assertIn("add --despite payment_repeated --idempotency-key KEY", self.gavel(payment, REJECTED))
+        self.answer(payment, "10.00 EUR is already recorded", "y")
+        for option in ("--despite payment_repeated --idempotency-key third", "--idempotency-key till", "--idempotency-key till"):
             self.gavel(f"{payment} {option}")
         self.assertEqual(self.data("ledger show may-0001")["paid_minor"], 4000)
         self.gavel("ledger credit may-0001 --reason Address")
-        self.answer("sale paid may-0001 --by cash --refund", "refund 40.00 EUR anyway?", "n")
+        self.answer("sale paid may-0001 --by cash --refund", "the money on may-0001 pays the next invoice", "n")
 
-        for line in ("sale bill may", "ledger extra add may fee 200 --paddle 1", "sale bill may"):
+        for line in ("sale bill may --despite missing_tax", "ledger extra add may fee 200 --paddle 1", "sale bill may"):
             self.gavel(line)
         closing = "sale cashier may 1 --pay cash --amount 60"  # This closes the older of two invoices.
         due = self.data(closing)["balance_minor"]
         self.assertIn("already recorded on may-0003", self.gavel(closing, REJECTED))
-        self.assertEqual(self.data(f"{closing} --yes")["balance_minor"], due - 6000)
+        self.assertEqual(self.data(f"{closing} --idempotency-key desk")["balance_minor"], due - 6000)
 
     def check_documents(self) -> None:
         for number, present, absent in (("winter-0001", ["Halvorsen Interiors", "Beispielweg 8", "293.19", "1,836.32"], []),
@@ -219,8 +221,8 @@ class Billing(ManualTest):
                                    ("ledger collected winter 1", REJECTED, "already marked")):
             self.assertIn(advice, self.gavel(line, code))
         self.gavel("ledger buyer winter 105 --tax-status eu-business")
-        self.assertIn("missing for paddle 105", self.shell(f"gavel --timeout {PATIENCE} sale bill winter --preview").stderr)
-        self.answer("sale bill winter", "VAT ID of Tom Adler; issue the invoices without it?", "n")
+        self.assertIn("VAT ID of Tom Adler", self.shell(f"gavel --timeout {PATIENCE} sale bill winter --preview").stderr)
+        self.answer("sale bill winter", "VAT ID of Tom Adler", "n")
         self.gavel("ledger buyer winter 105 --tax-status none")
         self.gavel("lot add winter/9 --title Urn --start 10 --tax-treatment reducd")
         self.assertIn("no treatment 'reducd'", self.shell(f"gavel --timeout {PATIENCE} sale start winter --duration 1h").stderr)

@@ -124,10 +124,11 @@ class StripeTrouble(StripeTest):
         self.assertEqual((self.balances(), self.flags()), ({refused: "100.00 EUR", lost: "0.00 EUR"}, {}))
 
         for _ in range(2):
-            self.typed(f"ledger card refund {lost} 10 --idempotency-key scratch")
-        self.typed(f"ledger card refund {lost} 5")
-        self.assertIn("an identical command", self.typed(f"ledger card refund {lost} 5", REJECTED))
-        self.typed(f"ledger card refund {lost} 5 --yes")
+            self.typed(f"ledger card refund {lost} 10 --despite refund_not_due --idempotency-key scratch")
+        refund = f"ledger card refund {lost} 5 --despite refund_not_due"
+        self.typed(refund)
+        self.assertIn("the same entry was already booked", self.typed(refund, REJECTED))
+        self.typed(f"{refund},entry_repeated --idempotency-key again")
         self.assertEqual(self.stripe.movements("Invoice old-0002"), [10000, -1000, -500, -500])
 
 
@@ -161,7 +162,7 @@ class WithStripe(StripeTest):
             self.assertTrue(self.stripe.do("pay", checkouts[name]))
         self.typed(f"sale paid {cancelling} --by cash")
         self.assertEqual(commands[refunding].result()[0], 0)
-        refund = Paying(self, f"ledger card refund {refunding} 30")
+        refund = Paying(self, f"ledger card refund {refunding} 30 --despite refund_not_due")
         self.until("every step is reached", self.stripe.has_hit_all_faults)
 
         for command in (*commands.values(), refund):
@@ -212,7 +213,9 @@ class WithSimulator(CardTest):
         [key] = [row["key"] for row in self.data("ledger card list") if row["state"] == "paid"]
         self.simulate("dispute", key)
         self.until("the dispute is open", lambda: self.flags() == {paid: "disputed"})
-        self.assertIn("is disputed", self.typed("sale paid may-0003 1 --by bank --refund"))
+        refund = "sale paid may-0003 1 --by bank --refund --despite refund_not_due"
+        self.assertIn("is disputed", self.typed(refund, REJECTED))
+        self.typed(f"{refund},refund_disputed")
         self.typed("sale paid may-0003 --by bank")
         self.simulate("lose-dispute", key)
         self.until("the dispute is lost", lambda: self.flags() == {paid: "dispute lost"})
@@ -272,7 +275,7 @@ class WithSimulator(CardTest):
         self.typed(f"ledger card refund {paid} 0", USAGE)
         self.typed(f"ledger card refund {declined} 1", REJECTED)
         self.typed("ledger card refund winter-0099 1", NOT_FOUND)
-        self.assertIn("has succeeded", self.typed(f"ledger card refund {paid} 40"))
+        self.assertIn("has succeeded", self.typed(f"ledger card refund {paid} 40 --despite refund_not_due"))
         self.simulate("dispute", keys[paid])
         self.until("health reports both", lambda: self.findings() == ["payment_disputed", "payment_flagged"])
         self.simulate("lose-dispute", keys[paid])

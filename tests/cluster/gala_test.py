@@ -116,15 +116,16 @@ class Gala(mail_test.MailTest):
         moved = self.warnings_of("office", "person set 1 --email ann@example.net --unlink-changed")
         self.assertIn("invited ann@example.net to gala", moved)
         self.assertIn("paddle number is 1", self.inbox.wait_for("ann@example.net", "invitation")["text"])
-        self.assertIn("To keep that access, add --yes", self.warnings_of("office", "person set 2 --email bo@example.net", 3))
-        kept = self.warnings_of("office", "person set 2 --email bo@example.net --yes")
+        advice = "add --despite old_address_keeps_access"
+        self.assertIn(advice, self.warnings_of("office", "person set 2 --email bo@example.net --yes", 3))
+        kept = self.warnings_of("office", "person set 2 --email bo@example.net --despite old_address_keeps_access")
         self.assertRegex(kept, r"bo@example.org keeps its access.*person unlink 2")
         lockout = r"neither address logs in or gets a login link.* user name {} .*verify the new address"
         self.assertRegex(kept, lockout.format(logins["bo"]) + ".*no password, unlink")
 
         write_list("example.net", "flo")
-        self.assertIn("nothing was imported", self.warnings_of("office", "person import guests.csv", 3))
-        self.assertIn("add --keep-linked", self.warnings_of("office", "person import guests.csv --yes", 3))
+        self.assertIn(advice, self.warnings_of("office", "person import guests.csv", 3))
+        self.assertIn(advice, self.warnings_of("office", "person import guests.csv --yes", 3))
         self.assertEqual(self.office("person show 6")["email"], "flo@example.org")
         self.office("person import guests.csv --keep-linked --unlink-changed", USAGE)
         self.assertIn("flo@example.org keeps its access", self.warnings_of("office", "person import guests.csv --keep-linked"))

@@ -51,8 +51,8 @@ class InvoiceRecords(SaleTest):
         self.typed("cluster backup --to all.gavel")
         self.typed("cluster restore all.gavel winter --force")
         number = self.sell("7.10", 50, "ann")
-        for typed in (number.lower(), number.upper(), number.title()):
-            self.assertEqual(self.data(f"sale paid {typed} 1 --by cash --yes")["invoice"], number)
+        for amount, typed in enumerate((number.lower(), number.upper(), number.title()), 1):
+            self.assertEqual(self.data(f"sale paid {typed} {amount} --by cash")["invoice"], number)
         lookalike = number.lower().removesuffix("-0001")
         self.typed(f"sale add {lookalike} Other")
         for line in (f"lot add {lookalike}/1 --title Lamp --start 10", f"sale start {lookalike} --duration 1h",
@@ -60,7 +60,7 @@ class InvoiceRecords(SaleTest):
                      f"lot end {lookalike}/1 --reason late", f"sale bill {lookalike}"):
             self.typed(line)
         for typed in (number, number.lower()):
-            self.assertEqual(self.data(f"sale paid {typed} 1 --by cash --yes")["invoice"], typed)
+            self.assertEqual(self.data(f"sale paid {typed} 4 --by cash")["invoice"], typed)
 
     def test_restores(self) -> None:
         """a restored sale keeps the ledger, a recovered or restored ledger starts a new series, and every buyer is charged once"""

@@ -9,7 +9,7 @@ from typing import Any
 from xml.etree import ElementTree
 
 import metrics
-from cli import NOT_FOUND, REJECTED, USAGE, USER
+from cli import NOT_FOUND, REJECTED, USAGE
 from patient_cluster import PATIENCE
 from processes import wait_until
 from sales_test import SaleTest
@@ -37,7 +37,7 @@ class PayoutTest(SaleTest):
     def hold_sale(self, sale: str, lots: list[tuple[int, int, int]], options: str = "") -> None:
         """Sells and bills lots, each given as its seller, buyer and price. The commission is 10%."""
         self.typed(f"sale add {sale} {sale} --commission 10 {options}")
-        catalogue = [f"{i},Vase {i},10,person:{seller}" for i, (seller, _, _) in enumerate(lots, 1)]
+        catalogue = [f"{i},Vase {i},{price},person:{seller}" for i, (seller, _, price) in enumerate(lots, 1)]
         self.typed(f"sale import {sale} " + self.write("lots.csv", "lot,title,start,seller", catalogue))
         buyers = [f"Jörg Weiß {buyer},p{buyer}@example.org" for _, buyer, _ in lots]
         self.typed(f"person import --sale {sale} --yes " + self.write("buyers.csv", "name,email", buyers))
@@ -45,6 +45,11 @@ class PayoutTest(SaleTest):
         self.typed(f"sale import-results {sale} --reason Sheets --yes " + self.write("results.csv", "lot,price,email", results))
         self.data(f"sale bill {sale}")
         self.data(f"ledger settle {sale}")
+
+    def confirm(self, line: str, doubts: str, fact: str) -> None:
+        """The command is refused with this fact, and passes despite these doubts."""
+        self.assertIn(fact, self.typed(line, REJECTED))
+        self.typed(f"{line} --despite {doubts}")
 
     def bank_file(self, run: int, options: str = "") -> bytes:
         return (self.directory / str(self.data(f"ledger payouts export {run} {options}")["file"])).read_bytes()
@@ -146,13 +151,14 @@ class OpenBankLines(PayoutTest):
         self.assertEqual(self.data(f"ledger bank dismiss --before {today}"), {"dismissed": [3, 4], "skipped": [1, 2]})
         self.assertRegex(self.typed("ledger payouts create --new-accounts"), r"(?s)may-S0001: bank line 1.*may-S0002: bank line 2")
         self.assertEqual(self.transfers(1), {iban(3): 270})
-        for line in ("sale cashier may 2", "ledger collected may 2"):
-            warning = self.typed(line)
-            self.assertIn("take back the payment for lot 2", warning)
+        for line, code, words in (("sale cashier may 2", 0, "take back the payment for lot 2"),
+                                  ("ledger collected may 2", REJECTED, "taken back the payment for these lots: 2")):
+            warning = self.typed(line, code)
+            self.assertIn(words, warning)
             self.assertNotIn("Secret", warning)
-        self.assertIn("bank book 2 --as reversal", self.typed("ledger payout may-S0002 10 --by cash", REJECTED))
-        self.assertRegex(self.typed("ledger payout may-S0002 10 --by cash --yes"), "warning: .*may-S0002: bank line 2")
-        self.assertIn("2 open bank lines", self.run_as(USER, f"ledger close {day}").stderr)
+        self.typed("ledger collected may 2 --despite payment_debited")
+        self.confirm("ledger payout may-S0002 10 --by cash", "open_debit", "bank line 2, a debit of 208.00 EUR")
+        self.confirm(f"ledger close {day}", "open_work", "2 open bank lines")
 
         self.typed("ledger bank advance 4 2")
         before = self.data("ledger bank lines")
@@ -346,7 +352,7 @@ class OpenBankLines(PayoutTest):
         self.assertIn("after you have settled", self.typed("ledger bank advance 4 5"))
 
         refusal = self.typed("ledger payout may-S0001 --by bank", REJECTED)
-        self.assertRegex(refusal, "gavel ledger bank book 1 may-S0001\\. .*add --yes")
+        self.assertRegex(refusal, "bank line 1, .* may have paid may-S0001 .*add --despite open_debit")
         self.assertNotIn("single payout", self.typed("ledger payouts due"))
 
         self.typed("ledger bank dismiss 2")
@@ -357,23 +363,21 @@ class OpenBankLines(PayoutTest):
         due = {row["person"]: row for row in self.data("ledger payouts due --new-accounts")}
         self.assertEqual([row["selected"] for row in due.values()], [False] * 4)
         doubted = f"ledger payout {due[3]['settlement']} --by bank"
-        self.assertIn("dismissed bank line 2 may have paid", self.typed(doubted, REJECTED))
         terminal = self.terminal(doubted)
-        terminal.wait_for("record the payout anyway?")
+        terminal.wait_for("continue anyway?")
         terminal.type("n\n")
         self.assertEqual(terminal.wait_for_end(), REJECTED)
-        self.typed(doubted + " --yes")
+        self.confirm(doubted + " --yes", "open_debit,dismissed_debit", "the dismissed bank line 2,")
 
         for line, choice in ((1, -1), (3, 0)):
             refusal = self.typed(f"ledger bank book {line}", REJECTED)
             self.typed(re.findall(r"gavel (ledger bank book \d+ \S+\d(?: --as \w+)?)", refusal)[choice])
         self.assertEqual(sorted(self.balances().values()), [-2500, 90000, 140000])
-        self.assertIn("imported payout of 400.00 EUR", self.typed("ledger payout may-S0004 400 --by bank", REJECTED))
-        self.typed("ledger payout may-S0004 400 --by bank --yes")
+        self.confirm("ledger payout may-S0004 400 --by bank", "already_imported", "already booked 400.00 EUR on may-S0004")
 
         self.typed("ledger bank import --yes " + self.write("bank.csv", "Date,Amount,Name,Text", [f"{today},-20.00,,may-0001"]))
         self.typed("ledger bank book 5 --as refund")
-        self.assertIn("imported refund of 20.00 EUR", self.typed("sale paid may-0001 20 --by bank --refund", REJECTED))
+        self.assertIn("already booked 20.00 EUR on may-0001", self.typed("sale paid may-0001 20 --by bank --refund", REJECTED))
 
 
 class PayoutRuns(PayoutTest):
@@ -425,7 +429,7 @@ class PayoutRuns(PayoutTest):
         self.assertNotIn("may-0002", self.balances())
         self.typed("ledger payouts cancel 2")
         self.typed("ledger payouts export 2", REJECTED)
-        self.typed(f"ledger payout {reissued} 790 --by cash")
+        self.typed(f"ledger payout {reissued} 790 --by cash --despite unpaid_lots")
 
     def test_later_changes(self) -> None:
         """the desk pays its own sale first, and a returned payout or a returned lot leaves a warning and the handover note"""
@@ -441,7 +445,7 @@ class PayoutRuns(PayoutTest):
         later = self.data("ledger payouts due --new-accounts")[-1]
         self.assertIn("payout returned", later["warnings"])
         self.assertFalse(later["selected"])
-        self.typed("ledger payout may-S0001 --by bank")
+        self.typed("ledger payout may-S0001 --by bank --despite unpaid_lots")
         self.typed("ledger payouts create --new-accounts")
 
         self.typed("ledger collected june 1 --note Signed")
@@ -493,14 +497,15 @@ class PayoutRuns(PayoutTest):
             self.assertIn("left out " + unpaid, self.typed("ledger settle may " + options))
         for options in ("--preview", "", "--net --consignor 1"):
             self.assertIn("warning: " + unpaid, self.typed("ledger settle may " + options))
-        self.assertIn(unpaid, self.typed("ledger payout may-S0004 1 --by cash"))
+        doubt = "invoice may-0001 is unpaid, and has these lots: 1"
+        self.confirm("ledger payout may-S0004 1 --by cash", "unpaid_lots", doubt)
         self.hold_sale("june", [(2, 1, 100)])
-        self.assertIn(unpaid, self.typed("ledger offset june-0001 --yes"))
+        self.confirm("ledger offset june-0001 --yes", "unpaid_lots", doubt)
         self.typed("ledger credit may-0001 --amount 1000 --reason Forgery")
         self.assertEqual({row["settlement"]: row["lot_warnings"] for row in self.data("ledger payouts due --sale may")},
                          {"may-S0002": [{"risk": "uncovered", "document": "may-0002", "lots": ["2"]}],  # It was netted.
                           "may-S0004": [{"risk": "uncovered", "document": "may-0001", "lots": ["1"]}]})
-        self.assertIn("does not cover", self.typed("ledger payout may-S0004 --by bank --deduct"))
+        self.confirm("ledger payout may-S0004 --by bank --deduct", "unpaid_lots", "does not cover")
         self.hold_sale("winter", [(1, 2, 100)])
         self.typed("ledger write-off winter-0001 100 --reason Insolvent")
         self.assertEqual([row["buyer_paid"] for row in self.exported("settlements")], ["no"])
@@ -527,7 +532,8 @@ class PayoutRuns(PayoutTest):
         self.assertEqual(warnings(), [])
         self.assertIn("write-off of 5.00 EUR does not move", self.typed("ledger credit may-0001 --reason Address"))
 
-        for line in ("sale bill may", "ledger payout may-S0003 --by bank", "ledger payout june-S0001 --by bank",
+        for line in ("sale bill may", "ledger payout may-S0003 --by bank --despite unpaid_lots",
+                     "ledger payout june-S0001 --by bank --despite unpaid_lots",
                      "lot cancel may/1 --reason Returned", "lot move may/1 june --number 2a",
                      "sale register june --person 3 --paddle 9", "lot sell june/2a --paddle 9 --price 1000 --reason Sheet --yes",
                      "sale bill june", "sale paid june-0004 --by bank", "ledger settle june"):

@@ -21,9 +21,6 @@ class Preparation(mail_test.MailTest):
     def office(self, line: str, code: int = 0) -> Any:
         return self.typed("office", *shlex.split(line), code=code)
 
-    def warnings(self, line: str) -> str:
-        return self.run_as("office", line).stderr
-
     def test_simultaneous_edits(self) -> None:
         """of simultaneous commands, only one adds a number, and no other addition or correction is refused or lost"""
         def exit_codes(lines: list[str]) -> list[int]:
@@ -72,11 +69,11 @@ class Preparation(mail_test.MailTest):
 
         wait_until("the ledger knows of the merge", lambda: self.office("person terms 1")["commission"], PATIENCE)
         self.office("sale end winter --reason Done --yes")
-        self.assertIn("not settled in: winter.", self.warnings("person terms 1 --commission 10"))
+        self.assertIn("in the sale winter, the commission changes", self.office("person terms 1 --commission 12", REJECTED))
         self.office("sale bill winter")
         for line in ("ledger settle winter --preview", "ledger settle winter"):
             self.assertIn("900.00", str(self.office(line)))
-        self.assertNotIn("winter", self.warnings("person terms 1 --commission 12"))
+        self.assertEqual(self.office("person terms 1 --commission 12")["commission"], "12%")
 
         for line in ("person add --name 'Tom Gone'", f"person bank 4 --holder Tom --number {IBAN}", "person delete 4 --yes"):
             self.office(line)

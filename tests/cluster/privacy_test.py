@@ -191,5 +191,5 @@ class Secrets(UsersTest):
         self.close()
         self.assert_no_secret("the released CLI", self.by_cli("rival", old), "3700.00 EUR")
         self.assertIn("the hash chain is intact", self.typed("office", "audit winter/1", program=old))
-        self.typed("office", "lot sell winter/5 --paddle 2 --price 10000 --reason Sheet --yes")
+        self.typed("office", "lot sell winter/5 --paddle 2 --price 10000 --reason Sheet --despite unusual_amount")
         self.assertIn("Upgrade gavel", self.run_as("office", "audit winter/5", None, program=old).stderr)

@@ -70,6 +70,15 @@ class UpgradeWithBooks(CliTest, RollingUpgradeTest):
         self.gavel("account details --name 'Sue Roth'", "sue")
         self.gavel("shop add Lamp --category Lamps --price 25 --units 9", "sue")
 
+    def give_money_back(self, line: str) -> None:
+        """Today's client credits and pays out only after the upgrade, so the released one runs the command."""
+        was_released = self.uses_released_client
+        if not was_released:
+            self.assertIn('"code":"needs_upgrade"', self.gavel(line, code=REJECTED))
+        self.uses_released_client = True
+        self.gavel(line)
+        self.uses_released_client = was_released
+
     def bill_sale(self, sale: str) -> None:
         """An account and a walk-in buy from a person, an account and a typed name. The amounts make the tax round."""
         self.sales.append(sale)
@@ -84,17 +93,13 @@ class UpgradeWithBooks(CliTest, RollingUpgradeTest):
             self.gavel(f"bid {sale}/{lot} 103", "ann")
         for line in (f"bid {sale}/4 103 --bidder person:{duplicate}", f"sale end {sale} --reason over",
                      f"ledger consignor {sale} {consignor} --commission 10", f"ledger extra add {sale} shipping 12.13 --paddle 900",
-                     f"sale bill {sale}", f"ledger credit {sale}-0002 4 --amount 5 --reason chipped",
-                     f"sale paid {sale}-0002 50 --by cash"):
+                     f"sale bill {sale}"):
             self.gavel(line)
+        self.give_money_back(f"ledger credit {sale}-0002 4 --amount 5 --reason chipped")
+        self.gavel(f"sale paid {sale}-0002 50 --by cash")
         self.gavel(f"sale pay {sale}-0001", "ann")
         self.gavel(f"ledger settle {sale}")
-        payout, was_released = f"ledger payout {sale}-S0001 --by bank", self.uses_released_client
-        if not was_released:
-            self.gavel(payout, code=REJECTED)  # Today's client pays out only after the upgrade.
-        self.uses_released_client = True
-        self.gavel(payout)
-        self.uses_released_client = was_released
+        self.give_money_back(f"ledger payout {sale}-S0001 --by bank")
         self.assertEqual(self.gavel(f"ledger summary {sale}")[0]["unsettled_minor"], 0)
         self.gavel(f"person merge {duplicate} {walk_in}")
 

@@ -61,7 +61,7 @@ class OneMachine(ServeTest):
         self.assertEqual((restored.folder / "keys/cluster.pub").read_text(), (house.folder / "keys/cluster.pub").read_text())
         self.assertEqual(restored.still_open(), "0.00 EUR")
         self.assertGreater(restored.ask("files verify")["files"], 0)
-        restored.ask(f"ledger card refund {invoice} 10", "office")
+        restored.ask(f"ledger card refund {invoice} 10 --despite refund_not_due,after_restore", "office")
         until("the restored journal allows the refund", lambda: restored.still_open() == "10.00 EUR")
         restored.ask("cluster settings --accounts free")
         self.assertIn("accounts_optional", restored.gaps())

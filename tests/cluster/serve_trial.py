@@ -78,7 +78,7 @@ class SeveralMachines(ServeTest):
         self.assertEqual(spare.api("account", token=ann)["account"], "ann")
         self.assertIn('"bids":3,', spare.http("/api/sales/may")[1])
         self.assertGreater(spare.ask("files verify")["files"], 0)
-        spare.ask(f"ledger card refund {invoice} 10", "office")
+        spare.ask(f"ledger card refund {invoice} 10 --despite refund_not_due,after_restore", "office")
         until("the restored journal allows the refund", lambda: spare.still_open() == "10.00 EUR")
 
     def test_outside_services(self) -> None:
@@ -134,7 +134,7 @@ keep = 2
         until("the invoice is paid", lambda: north.still_open() == "0.00 EUR")
 
         north.ask("cluster move-payment north")
-        north.ask(f"ledger card refund {invoice} 10", "office")
+        north.ask(f"ledger card refund {invoice} 10 --despite refund_not_due", "office")
         until("the refund is booked", lambda: north.still_open() == "10.00 EUR")
         self.assertEqual(len(stripe.do("state")["sessions"]), 1)
         backups = [north.ask(f"serve {north.folder} --back-up")["backup"] for _ in range(3)]

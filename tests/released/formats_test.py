@@ -437,7 +437,10 @@ class Format10(Format9):
         for debit in debits:
             self.assertRaisesRegex(AssertionError, f"bank line {debit}", self.answer_to, payout)
             self.answer_to(f"ledger bank dismiss {debit} --yes")
-        self.answer_to(payout)
+        with self.assertRaisesRegex(AssertionError, "open debits that name no consignor") as refusal:
+            self.answer_to(payout)
+        self.assertNotIn("may have paid", str(refusal.exception))
+        self.answer_to(f"{payout} --despite open_debit")
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes the fixtures of a release with that release's programs. README.md describes the files.
 
-    write_samples.py build/release/bin tests/released/format-10
+    write_samples.py build/release/bin tests/released/format-11
 """
 
 import argparse
@@ -266,11 +266,11 @@ lot sell estate/2 --paddle 2 --price 200 --reason Sheet
 lot sell estate/3 --paddle 3 --price 40 --reason Sheet
 sale bill estate
 ledger credit estate-0003 3 --amount 5.95 --reason Foxed
-ledger close {CLOSING_DATE} --yes
+ledger close {CLOSING_DATE} --despite open_work
 ledger bank import old-bank.csv --currency EUR --map "Info 3=text" --assign 1=estate-0002
 ledger bank import savings.csv --currency EUR --map "Info 2=text" --date-order mdy --decimal cents --booked-word Status=Zugeteilt
 ledger settle estate --paid-only
-ledger payout estate-S0001 --by bank --deduct --date {CLOSING_DATE + datetime.timedelta(days=2)}
+ledger payout estate-S0001 --by bank --deduct --date {CLOSING_DATE + datetime.timedelta(days=2)} --despite early_date
 """
 
 HARVEST = """

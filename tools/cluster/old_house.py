@@ -184,8 +184,10 @@ class House:
         noon = int(datetime.datetime.combine(day, datetime.time(12), datetime.timezone.utc).timestamp()) * 1000
         self.ask("sale", "bill", sale, "--yes")
         self.ask("ledger", "settle", sale)
+        despite = ["early_date"] if weeks % 5 else ["early_date", "unpaid_lots"]
         for document in self.users["office"].get(f"sales/{sale}/documents")["documents"][0 if weeks % 5 else 1:]:
-            self.users["office"].post("ledger/payments", document=document["number"], date=noon, force=True)
+            number = document["number"]
+            self.users["office"].post("ledger/payments", document=number, date=noon, force=True, despite=despite, idempotency_key=number)
 
     def hosted_sales(self) -> int:
         return len(set(re.findall(r'group="(week\d+)"', metrics.read(self.cluster.node(1).metrics_url))))
