@@ -235,14 +235,18 @@ Failed Cluster::explain_refusal(BytesView request, const ClusterError& error) {
 }
 
 ClusterResult<wire::Despite> Cluster::resolve(const wire::Doubts& doubts) {
+  const auto is_answered = [this](const wire::Doubt& one) { return !wire::answer_to(one, answers_.despite).empty(); };
   wire::Doubts open = doubts;
-  std::erase_if(open, [this](const wire::Doubt& one) { return !wire::answer_to(one, answers_.despite).empty(); });
+  std::erase_if(open, is_answered);
   if (!open.empty() && answers_.ask) answers_.despite.append_range(answers_.ask(open));
-  if (const auto answered = wire::check_answered(doubts, answers_.despite); !answered)
-    return fail(ClusterError{.kind = ErrorKind::rejected,
-                             .message = harmless(answered.error().message),
-                             .code = answered.error().refusal.name,
-                             .doubts = doubts});
+  std::erase_if(open, is_answered);
+  if (!open.empty()) {
+    // Each interface adds its own advice.
+    std::string facts;
+    for (const wire::Doubt& one : open) facts += (facts.empty() ? "" : ". ") + harmless(one.message);
+    return fail(
+        ClusterError{.kind = ErrorKind::rejected, .message = facts, .code = open.front().code, .doubts = doubts});
+  }
   wire::Despite given;
   for (const wire::Doubt& one : doubts) given.push_back(wire::answer_to(one, answers_.despite));
   return given;

@@ -111,7 +111,7 @@ bool is_about_repeat(std::string_view answer) {
   return code == "payment_repeated" || code == "entry_repeated";
 }
 
-/// Replaces the cluster's advice, which names the field of a request, with the options that the script has to add.
+/// Names the options that the script has to add.
 void advise_on_doubts(Failure& failure, const wire::Despite& given, bool lacks_key) {
   std::vector<std::string> codes;
   std::vector<std::string> others;
@@ -124,13 +124,7 @@ void advise_on_doubts(Failure& failure, const wire::Despite& given, bool lacks_k
   std::string advice = "If this is intended, add --despite " + joined(codes, ",");
   if (lacks_key && std::ranges::any_of(codes, is_about_repeat)) advice += " --idempotency-key KEY, with a new key";
   if (others != codes) advice += ". To continue without that change, add --despite " + joined(others, ",") + " instead";
-  constexpr std::string_view kEnd = "`despite`";
-  std::string& message = failure.message;
-  const std::size_t from = message.rfind("If this is intended");
-  if (const std::size_t end = message.find(kEnd, from); end != std::string::npos)
-    message.replace(from, end + kEnd.size() - from, harmless(advice));
-  else
-    message += ". " + harmless(advice);
+  failure.message += ". " + harmless(advice);
 }
 
 void run_with_answers(Context& context, bool lacks_key, const std::function<void()>& action) {

@@ -62,7 +62,10 @@ Response malformed_response(const TaskFailure& failure) {
 
 Response response_for(const TaskFailure& failure) {
   using enum cli::ErrorKind;
-  if (!failure.doubts.empty()) return refusal_with_doubts(failure.what(), failure.code, failure.doubts);
+  if (!failure.doubts.empty())
+    return refusal_with_doubts(
+        failure.what() + std::string(". If this is intended, send the request again with `despite`"), failure.code,
+        failure.doubts);
   switch (failure.kind) {
     case misused:
       return malformed_response(failure);
