@@ -337,9 +337,13 @@ class OpenBankLines(PayoutTest):
         self.hold_sale("may", [(1, 3, 1000), (2, 3, 200)])
         self.assertEqual(self.data("ledger advance list"), [])
         self.assertIn("Record a payout", self.typed("ledger advance add 1 100 --by cash", REJECTED))
+        self.typed("ledger credit may-S0002 --reason Address")
+        self.typed("ledger advance add 2 50 --by cash")
+        self.assertIn("Weiß 2 has an advance of 50.00 EUR", self.typed("ledger settle may --preview"))
+        self.typed("ledger settle may")
         self.typed("sale paid may-0001 --by cash")
         self.typed("ledger payouts create --new-accounts")
-        self.assertEqual(self.transfers(1), {iban(1): 600, iban(2): 180})
+        self.assertEqual(self.transfers(1), {iban(1): 600, iban(2): 130})
 
     def test_single_payouts(self) -> None:
         """a later fee ends no hold, a script does not repeat what a debit has paid, and the advice on a debit works"""

@@ -163,6 +163,26 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal((await payout.json()).code, 'payout_held');
   });
 
+  await claim('an admin records an advance, and removes it', async () => {
+    await page.goto(`${url}/office#/books/payouts`);
+    await follow(page, 'Advances');
+    await press(page, 'Record an advance');
+    await page.getByLabel('Consignor').selectOption('2');
+    await page.getByLabel('Amount').fill('300');
+    await page.locator('dialog button.main').click();
+    await shows(page, 'dialog', 'settlement may-S0002 is not paid out yet');
+    await look(page, 'office-advance-form');
+    await page.getByLabel('Consignor').selectOption('3');
+    await submit(page, { Reference: '100234' });
+    await shows(page, 'tr', /Ann.*100234.*€300\.00/);
+    await look(page, 'office-advances');
+    assert.equal((await (await page.request.get(`${url}/api/ledger/advances`)).json()).advances[0].recorded_by, 'office');
+    const unknown = await page.request.post(`${url}/api/ledger/advances`, { data: { person: 999, amount: { minor: 100, currency: 'EUR' } } });
+    assert.equal((await unknown.json()).code, 'unknown_person');
+    await fillIn(page, 'Remove: Ann, €300.00');
+    await shows(page, 'main', 'No advance is waiting for a settlement.');
+  });
+
   await claim('a customer sees a cancelled settlement as cancelled, and dates in the zone of the document', async () => {
     await house.gavel('ledger credit may-S0002 --reason Typo');
     await house.client(url, 'tom');
