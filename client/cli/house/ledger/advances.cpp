@@ -105,8 +105,8 @@ void add_ledger_advances(args::Command& ledger, Context& context) {
           .takes("--reference TEXT", "The reference of the bank, terminal or cheque")
           .takes("--date DATE", "The day on which you paid it, such as 2026-12-20 (default: today)")
           .takes("--currency CODE", "The currency of the amount (default: the house's, if it has only one)"));
-  SaleCommand(noun, context, list_advances, "list", "List the advances that no settlement has deducted yet",
-              "ledger advance list");
+  const SaleCommand list(noun, context, list_advances, "list", "List the advances that no settlement has deducted yet",
+                         "ledger advance list");
   SaleCommand(noun, context, remove_advance, "remove", "Remove an advance that was repaid or recorded by mistake",
               "ledger advance remove 3")
       .needs("ID", "An ID from gavel ledger advance list");
