@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <ranges>
 
 #include "client/house/staff/cashier.hpp"
 #include "client/remote/house/ledger_queries.hpp"
 #include "common/house/ledger/drafts.hpp"
+#include "common/house/ledger/lot_doubts.hpp"
 #include "common/house/ledger/lot_funds.hpp"
 #include "common/house/ledger/released.hpp"
 #include "common/house/ledger/replacements.hpp"
@@ -95,21 +97,22 @@ ClusterResult<BillingCheck> check_before_billing(cli::Cluster& cluster, cli::Rem
 }
 
 /// Consignors can enter a VAT number themselves, and an issued settlement never changes. Only a tax table pays VAT out.
-ClusterResult<void> resolve_settling_doubts(cli::Cluster& cluster,
-                                            const std::function<ClusterResult<Statements>()>& preview) {
+ClusterResult<void> resolve_settling_doubts(cli::Cluster& cluster, bool nets,
+                                            const std::function<ClusterResult<Settled>()>& preview) {
   const auto has_table = has_tax_table(cluster);
   if (!has_table) return fail(has_table.error());
-  if (!*has_table) return {};
-  const auto drafts = preview();
+  if (!*has_table && !nets) return {};
+  auto drafts = preview();
   if (!drafts) return fail(drafts.error());
+  wire::Doubts& doubts = drafts->netting_doubts;
   std::vector<std::string> paid;
-  for (const UnconfirmedVat& one : unconfirmed_vat_in(*drafts))
+  for (const UnconfirmedVat& one : unconfirmed_vat_in(drafts->settlements))
     if (!one.omitted) paid.push_back(one.name + " (" + format(one.tax) + ")");
-  if (paid.empty()) return {};
-  const Phrase words =
-      phrase("these consignors get VAT only because they have a VAT number: {0}", wire::listed_facts(paid));
-  return cluster.resolve({wire::make_doubt("unconfirmed_vat"_code, words)}).map([](const wire::Despite& /*answers*/) {
-  });
+  if (!paid.empty())
+    doubts.push_back(wire::make_doubt(
+        "unconfirmed_vat"_code,
+        phrase("these consignors get VAT only because they have a VAT number: {0}", wire::listed_facts(paid))));
+  return cluster.resolve(doubts).map([](const wire::Despite& /*answers*/) {});
 }
 
 ledger::SettleOptions settle_options(const ledger::Books& books, const SettleRequest& request) {
@@ -153,6 +156,20 @@ void list_settlement_warnings(const ledger::Books& books, const std::set<ledger:
   settled.warnings = ledger::grouped_warnings(std::move(settled.warnings));
 }
 
+/// Netting pays out a settlement, so it has the doubts of a payout. `netted` has the IDs of the invoices that it pays.
+wire::Doubts netting_doubts(const ledger::Books& books, const std::set<ledger::DocumentId>& netted) {
+  const ledger::LotFunds funds(books.statements, books.disputes, books.level);
+  std::vector<ledger::LotWarning> warnings;
+  for (const ledger::Statement& invoice : books.statements) {
+    if (invoice.document.kind != ledger::DocumentKind::invoice || !netted.contains(invoice.document.id)) continue;
+    for (const ledger::Statement& one : books.statements)
+      if (ledger::is_same_party(one.document.party, invoice.document.party) && ledger::balance_of(one) > 0)
+        warnings.append_range(funds.warnings_for(one));
+  }
+  return ledger::grouped_warnings(std::move(warnings)) | std::views::transform(ledger::doubt_about_lots) |
+         std::ranges::to<std::vector>();
+}
+
 ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request) {
   auto books = cli::read_books(cluster, sale);
   if (!books) return fail(books.error());
@@ -176,6 +193,7 @@ ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::RemoteSal
   if (request.net)
     for (const ledger::Payment& row : ledger::nettings_due(books->statements, options.only, *now))
       concerned.insert(row.document);
+  if (request.net) settled.netting_doubts = netting_doubts(*books, concerned);
   list_left_out_lots(*books, request, settled);
   list_settlement_warnings(*books, concerned, settled);
   return settled;
@@ -331,10 +349,11 @@ ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale,
   const auto preview = [&] {
     SettleRequest same = request;
     same.preview = true;
-    return settle_sale(cluster, sale, same).map([](Settled all) { return std::move(all.settlements); });
+    return settle_sale(cluster, sale, same);
   };
   if (!request.preview)
-    if (const auto answered = resolve_settling_doubts(cluster, preview); !answered) return fail(answered.error());
+    if (const auto answered = resolve_settling_doubts(cluster, request.net, preview); !answered)
+      return fail(answered.error());
   auto settled = request.preview
                      ? preview_settlements(cluster, sale, request)
                      : issue_settlements(cluster, sale, request, in_step(progress, "issuing the settlements"));
@@ -349,7 +368,9 @@ ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale,
 }
 
 ClusterResult<Statements> settle_shop(cli::Cluster& cluster, const ProceedsFilter& filter, const Progress& progress) {
-  const auto answered = resolve_settling_doubts(cluster, [&] { return preview_shop(cluster, filter); });
+  const auto answered = resolve_settling_doubts(cluster, false, [&] {
+    return preview_shop(cluster, filter).map([](Statements drafts) { return Settled{std::move(drafts)}; });
+  });
   if (!answered) return fail(answered.error());
   return issue_shop_settlements(cluster, filter, progress);
 }

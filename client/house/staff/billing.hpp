@@ -57,6 +57,7 @@ struct Settled {
   std::map<std::string, sale::Amount> netted = {};
   std::vector<payouts::LotWarning> warnings = {};  ///< About the settlements that are new or were netted.
   std::vector<payouts::LotWarning> left_out = {};  ///< Why sold lots with a consignor are still not settled.
+  wire::Doubts netting_doubts = {};                ///< Only in a preview.
 };
 /// Resolves the doubts, and issues the settlements that are due, also for the sale's lots that the shop has sold.
 cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,

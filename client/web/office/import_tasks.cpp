@@ -211,7 +211,7 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
   }
   const bool is_undecided = !plan.changed_addresses.empty() && !request.unlink_changed.has_value();
   plan.ready = people.can_be_imported() && !is_undecided;
-  if (request.unlink_changed.has_value()) staff::accept_old_access(call.cluster);
+  if (request.unlink_changed == false) staff::accept_old_access(call.cluster);
   if (request.commit) must(staff::import_people(call.cluster, std::move(people), addresses, registrar));
   return plan;
 }

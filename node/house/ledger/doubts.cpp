@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <chrono>
 #include <format>
+#include <ranges>
 
+#include "common/house/ledger/balances.hpp"
+#include "common/house/ledger/lot_doubts.hpp"
 #include "common/house/ledger/payment_kinds.hpp"
 #include "common/house/ledger/repeated_payments.hpp"
 #include "common/house/ledger/replacements.hpp"
@@ -14,6 +17,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/house/ledger/customers.hpp"
 #include "node/house/ledger/disputes.hpp"
 #include "node/house/ledger/line_linker.hpp"
 #include "node/house/ledger/linked_funds.hpp"
@@ -28,29 +32,6 @@ using wire::make_doubt;
 std::string in_utc(WallTime time) {
   const std::chrono::sys_seconds at{std::chrono::seconds(time.micros / 1'000'000)};
   return std::format("{:%F %T} UTC", at);
-}
-
-wire::Doubt doubt_about_lots(const LotWarning& warning) {
-  const std::string lots = wire::listed_facts(warning.lots);
-  const std::string& number = warning.document;
-  switch (warning.risk) {
-    case LotRisk::not_invoiced:
-      return make_doubt("unpaid_lots"_code, phrase("these lots have no current invoice: {0}", lots));
-    case LotRisk::unpaid:
-    case LotRisk::written_off:
-      return make_doubt("unpaid_lots"_code, phrase("invoice {0} is unpaid, and has these lots: {1}", number, lots));
-    case LotRisk::disputed:
-      return make_doubt("unpaid_lots"_code,
-                        phrase("the payment of invoice {0} is disputed, and covers these lots: {1}", number, lots));
-    case LotRisk::uncovered:
-      return make_doubt(
-          "unpaid_lots"_code,
-          phrase("the money received for invoice {0} does not cover the payout of these lots: {1}", number, lots));
-    case LotRisk::paid_before:
-      break;
-  }
-  return make_doubt("paid_before"_code,
-                    phrase("settlement {0} has paid out these lots, or is in an open payout run: {1}", number, lots));
 }
 
 /// The doubts of one command, which has passed its own checks.
@@ -130,13 +111,16 @@ class CommandDoubts : DoubtSources {
   }
 
   void on(const RecordTransfer& command) {
-    for (const bool for_repeats : {false, true})
-      for (const TransferPart& part : command.parts) {
-        const Payment payment{.amount = part.amount, .method = command.method, .reference = command.reference};
-        const Statement invoice = statement_of(part.document);
-        for_repeats ? check_repeated_payment(invoice, payment, command.date)
-                    : check_payment(invoice, payment, command.date);
-      }
+    std::vector<Statement> invoices;
+    for (const TransferPart& part : command.parts) {
+      const Statement& invoice = invoices.emplace_back(statement_of(part.document));
+      // The desk spreads a payment over invoices, so its parts can differ from those of the import.
+      for (const Amount amount : {part.amount, sum_of(command.parts)})
+        check_payment(invoice, {.amount = amount, .method = command.method}, command.date);
+    }
+    for (const auto& [invoice, part] : std::views::zip(invoices, command.parts))
+      check_repeated_payment(invoice, {.amount = part.amount, .method = command.method, .reference = command.reference},
+                             command.date);
   }
 
   void on(const RunSaleRequest& run) {
@@ -159,13 +143,17 @@ class CommandDoubts : DoubtSources {
   }
 
   void check_payment(const Statement& statement, const Payment& payment, WallTime date) {
+    check_date(statement.document, date);
+    check_imported(statement, payment, {});
+  }
+
+  void check_imported(const Statement& statement, const Payment& payment, WallTime since) {
     const Document& document = statement.document;
-    check_date(document, date);
     if (payment.method != Method::bank && payment.method != Method::cheque) return;
     const auto is_imported = [&](const Payment& one) {
       // The ledger gives this reference to the payouts and refunds that it books from open lines.
       const bool is_from_bank = classify(one).kind == PaymentKind::imported || one.reference.starts_with("bank line ");
-      return is_from_bank && one.amount == payment.amount && is_reversible(statement, one);
+      return is_from_bank && one.amount == payment.amount && one.time >= since && is_reversible(statement, one);
     };
     if (std::ranges::any_of(statement.payments, is_imported))
       add(make_doubt("already_imported"_code,
@@ -229,11 +217,17 @@ class CommandDoubts : DoubtSources {
                             amount_of(line), line.day, settlement.number)));
   }
 
+  void check_earlier_refunds(Money refunded) {
+    if (refunded.minor > 0)
+      add(make_doubt("earlier_refund"_code, phrase("this card payment already has refunds of {0}", format(refunded))));
+  }
+
   /// A shop's invoice is credited only by its refund, so none is ever due.
   void check_refund(const Statement& invoice, Amount amount) {
     const Document& document = invoice.document;
-    if (document.sale.empty()) return;
-    const Amount due = std::max<Amount>(-balance_of(invoice) - store.cards().pending_refunds(document.number), 0);
+    const Amount pending = store.cards().pending_refunds(document.number);
+    if (document.sale.empty()) return check_earlier_refunds({pending, document.currency});
+    const Amount due = std::max<Amount>(-balance_of(invoice) - pending, 0);
     if (amount > due)
       return add(make_doubt("refund_not_due"_code, phrase("{0} is more than the {1} that is due back on {2}",
                                                           format({amount, document.currency}),
@@ -262,8 +256,8 @@ class CommandDoubts : DoubtSources {
     const auto invoice = store.find(paid.front().key == command.payment ? paid.front().document : command.payment);
     if (invoice && !invoice->document.sale.empty())
       check_refund(*invoice, command.amount);
-    else if (refunded.minor > 0 && command.amount != 0)
-      add(make_doubt("earlier_refund"_code, phrase("this card payment already has refunds of {0}", format(refunded))));
+    else if (command.amount != 0)
+      check_earlier_refunds(refunded);
     check_restore();
     if (refunded.minor > 0 && command.amount != 0) check_repeated_entry();
   }
@@ -292,11 +286,22 @@ class CommandDoubts : DoubtSources {
   }
 
   void on(const RecordAdvance& command) {
+    // A bank statement may have booked it on an earlier settlement.
+    constexpr std::chrono::days kLongestTransfer{14};
+    const WallTime paid = command.date == WallTime{} ? context_.time : command.date;
+    const PartyKey payee = store.parties().resolve(PartyKey::of_person(command.person));
+    for (const DocumentRow& row : documents_of_customer(store.documents(), payee)) {
+      const Statement one = store.documents().statement(row);
+      if (is_for_consignor(one.document.kind) && one.document.currency == command.amount.currency)
+        check_imported(one, {.amount = command.amount.minor, .method = command.method}, paid + -kLongestTransfer);
+    }
     if (advances.has_equal(command)) check_repeated_entry();
   }
 
   void on(const WriteOff& command) {
-    if (command.amount != 0 && written_off_of(statement_of(command.document)) != 0) check_repeated_entry();
+    const Statement statement = statement_of(command.document);
+    check_date(statement.document, command.date);
+    if (command.amount != 0 && written_off_of(statement) != 0) check_repeated_entry();
   }
 
   void on(const AddExtra& command) {

@@ -130,7 +130,9 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
   if (filing::is_filing_kind(kind)) return store_.files().apply(context, command);
   if (has(context.level, Feature::lot_handover) && wire::claims_to_be<consigned::Command>(command))
     return execute_consigned(context, command);
-  if (has(context.level, Feature::customer_balances) && wire::claims_to_be<TransferCommand>(command))
+  const bool is_advance = kind == RecordAdvance::kKind || kind == RemoveAdvance::kKind;
+  if (has(context.level, is_advance ? Feature::recorded_advances : Feature::customer_balances) &&
+      wire::claims_to_be<TransferCommand>(command))
     return execute_transfer(context, command);
   if (auto reply = bank_lines_.apply(context, command)) return *std::move(reply);
   if (auto reply = reconciliation_.apply(context, command)) return *std::move(reply);

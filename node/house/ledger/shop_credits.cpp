@@ -81,6 +81,7 @@ Result<Document> ShopCredits::correct(const Context& context, const Document& or
   if (command.amount < 0 || command.amount > left)
     return fail("credit_out_of_range"_code, "the amount must be above 0, and at most the " +
                                                 format({left, original.currency}) + " that can still be credited");
+  if (const auto sure = store_.check_doubts(); !sure) return fail(sure.error());
   return credit(context, original, refunded_parts(std::move(lines), command.amount == 0 ? left : command.amount),
                 command.reason);
 }

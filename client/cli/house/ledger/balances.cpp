@@ -115,7 +115,7 @@ void offset_customer_balances(Context& context, const TypedWords& typed) {
   for (const ledger::OpenDocument& one : open)
     if (is_for_consignor(one.kind) && one.owed < 0 &&
         (one.number == own.number || std::ranges::count(parts, one.number, &ledger::TransferPart::document) > 0))
-      need(staff::pass_results(context.cluster(), {one.sale}));
+      need(context.cluster().require_level(level_of(Feature::doubts)));  // This pays out a settlement.
   confirm(context, what + "?");
   print_booked_documents(context, book_offsets(context, {own.number, parts, typed[kIdempotencyKey]}), what);
 }

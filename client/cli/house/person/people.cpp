@@ -119,7 +119,6 @@ void set_person(Context& context, const TypedWords& typed) {
   const auto changed = need(staff::find_changed_addresses(context.cluster(), {put}, unlinks));
   const bool is_guest = !changed.empty() && changed.front().holder == staff::AccountHolder::guest;
   if (unlinks && is_guest) return move_access_to_new_address(context, changed.front().person, put);
-  if (unlinks) staff::accept_old_access(context.cluster());
   if (is_guest && context.cluster().answers().despite.empty())
     std::cerr << "gavel: to end the access of the old address, add --unlink-changed\n";
   change_person(context, people::PutPeople{{put}}, "changed {}");

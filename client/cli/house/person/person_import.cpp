@@ -104,7 +104,7 @@ void import_people(Context& context, const TypedWords& typed) {
   if (asks &&
       !agrees(context, sum + (keeps_access ? "; import, and let the old addresses keep their access?" : "; import?")))
     fail_with(Exit::rejected, "nothing was imported");
-  if (unlinks || typed.has("--keep-linked") || (asks && keeps_access)) staff::accept_old_access(context.cluster());
+  if (typed.has("--keep-linked") || (asks && keeps_access)) staff::accept_old_access(context.cluster());
   {
     ProgressLine progress("importing");
     const auto show = [&progress](std::size_t done, std::size_t all) { progress.show(done, all); };

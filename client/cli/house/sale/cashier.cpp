@@ -22,6 +22,19 @@ class CashiersDesk {
       : context_(context), typed_(typed), opened_(open_sale(context, typed["SALE"])) {}
 
   void run() {
+    try {
+      run_steps();
+    } catch (Failure& failure) {
+      if (failure.doubts.empty() || finished_.empty()) throw;
+      const std::string done = "these steps are done, so do not repeat them: " + joined(finished_, "; ");
+      if (somebody_is_there(context_)) fail_with(Exit::rejected, "cancelled; " + done);
+      failure.message = done + ". But " + failure.message;
+      throw;
+    }
+  }
+
+ private:
+  void run_steps() {
     if ((typed_.has("--amount") || typed_.has("--reference")) && !typed_.has("--pay"))
       fail_with(Exit::usage, "--amount and --reference require --pay");
     const sale::Amount donation = amount_of("--donation");
@@ -40,7 +53,6 @@ class CashiersDesk {
     show();
   }
 
- private:
   sale::Amount amount_of(const std::string& option) const {
     const sale::Amount amount = typed_.amount(option, opened_.currency());
     if (typed_.has(option) && amount <= 0) fail_with(Exit::usage, option + " must be above 0");
@@ -58,6 +70,7 @@ class CashiersDesk {
 
   /// A later step can fail, so each one reports at once.
   void finish_step(const std::string& what) {
+    finished_.push_back(what);
     if (context_.output().for_people()) context_.output().text(what);
     // While a prompt was waiting, the buyer may have won another lot or changed their details.
     if (needs_confirmation(context_)) return refresh();
@@ -222,6 +235,7 @@ class CashiersDesk {
   const TypedWords& typed_;
   OpenedSale opened_;
   staff::CashierAccount account_;
+  std::vector<std::string> finished_;
 };
 
 void find_buyers_by_name(Context& context, const TypedWords& typed) {
