@@ -137,7 +137,8 @@ class Gala(mail_test.MailTest):
             self.assertRegex(preview, lockout.format(logins[name]) + ending)
         self.office("person import guests.csv --unlink-changed --dry-run")
         self.assertEqual(linked(), ["bo", "cy", "di", "ed", "flo"])
-        self.office("person import guests.csv --unlink-changed")
+        self.office("person import guests.csv --unlink-changed", 3)  # Staff and consignors would stay linked.
+        self.office("person import guests.csv --unlink-changed --despite old_address_keeps_access")
         self.assertEqual(linked(), ["bo", "cy", "di", "flo"])
         self.assertEqual([one["email"] for one in self.office("person list")], [f"{name}@example.net" for name in names])
 

@@ -499,9 +499,10 @@ class PayoutRuns(PayoutTest):
         self.typed("ledger credit may-S0001 --reason Address")
         for options in ("--paid-only --preview", "--paid-only"):
             self.assertIn("left out " + unpaid, self.typed("ledger settle may " + options))
-        for options in ("--preview", "", "--net --consignor 1"):
+        for options in ("--preview", ""):
             self.assertIn("warning: " + unpaid, self.typed("ledger settle may " + options))
         doubt = "invoice may-0001 is unpaid, and has these lots: 1"
+        self.confirm("ledger settle may --net --consignor 1", "unpaid_lots", doubt)
         self.confirm("ledger payout may-S0004 1 --by cash", "unpaid_lots", doubt)
         self.hold_sale("june", [(2, 1, 100)])
         self.confirm("ledger offset june-0001 --yes", "unpaid_lots", doubt)
