@@ -1,7 +1,7 @@
 // An admin closes a period and records a consignor's VAT, in the browser and in the CLI.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { browserFor, confirming, fillIn, logIn, look, press, read, shows, submit } from './browser.js';
+import { browserFor, confirming, fillIn, logIn, look, press, shows, submit } from './browser.js';
 import { inHouse } from './house.js';
 
 const started = Date.now();
@@ -87,12 +87,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const deductOn = async (/** @type {string} */ day) => {
       await page.getByLabel('Date, if not today').fill(day);
       await press(page, 'Confirm');
-      await read(page, 'dialog', 'This date is before the sale');
-      await submit(page);
     };
     await deductOn(daysAgo(7));
     await shows(page, 'dialog .wrong', /That day is closed\. Use the first open day, \d+ \w+ \d{4}, .*Nothing was booked/);
-    await deductOn(daysAgo(2));
+    await confirming(page, 'The date is before the sale', deductOn(daysAgo(2)));
     await shows(page, 'dialog[open]', 'Reference');
     assert.equal(await page.getByLabel('Date, if not today').last().inputValue(), daysAgo(2));
     await submit(page);

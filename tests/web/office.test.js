@@ -163,20 +163,13 @@ await inHouse({}, async (house, claim) => {
     house.payment.kill('SIGSTOP');
     try {
       await fillIn(page, `Refund: ${anns}`);
-      const refund = async (/** @type {string} */ method, /** @type {string} */ amount) => {
+      for (const [method, amount, refusal] of [['cash', '10', 'the rest is being refunded to a card'], ['service', '9', 'already being refunded'],
+        ['service', '10', 'not overpaid']]) {
         await colleague.getByLabel('Method').selectOption(method);
         await colleague.getByLabel('Amount').fill(amount);
         await press(colleague, 'Save');
-      };
-      await refund('cash', '10');
-      const question = colleague.getByRole('dialog', { name: 'Is this correct?' });
-      await question.getByText('€10.00 is more than the €0.00 that is due back').waitFor();
-      await look(colleague, 'office-pending-refund');
-      await question.getByRole('button', { name: 'Cancel' }).click();
-      await shows(colleague, 'dialog .wrong', /^Nothing was booked\.$/);
-      for (const [amount, refusal] of [['9', 'already being refunded'], ['10', 'not overpaid']]) {
-        await refund('service', amount);
         await shows(colleague, 'dialog .wrong', refusal);
+        if (method === 'cash') await look(colleague, 'office-pending-refund');
       }
     } finally {
       house.payment.kill('SIGCONT');

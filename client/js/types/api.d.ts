@@ -58,6 +58,19 @@ export interface components {
         AddressChange: {
             email: string;
         };
+        Advance: {
+            id: number;
+            person: number;
+            amount: components["schemas"]["Money"];
+            /** @enum {string} */
+            method: "bank" | "cash" | "service" | "offset" | "terminal" | "cheque" | "netting";
+            reference: string;
+            date: components["schemas"]["Time"];
+            recorded_by: string;
+        };
+        Advances: {
+            advances: components["schemas"]["Advance"][];
+        };
         Agreement: {
             sale: string;
             paddle: number;
@@ -614,6 +627,15 @@ export interface components {
             invoice: number;
             remaining: number;
             code: string;
+            doubts: components["schemas"]["Doubt"][];
+        };
+        Doubt: {
+            code: string;
+            message: string;
+            wording: string;
+            facts: string[];
+            answer: string;
+            otherwise: string;
         };
         DraftSummaries: {
             drafts: components["schemas"]["DraftSummary"][];
@@ -1858,6 +1880,8 @@ export interface components {
             /** @description A human-readable explanation, which may change between releases */
             message: string;
             phrase?: components["schemas"]["Phrase"];
+            /** @description With status 409, all doubts of a request that may be a mistake. If it is intended, send it again with each doubt's `answer` in `despite`, and with an `idempotency_key` if the request has that field. An `answer` passes only while the facts stay the same, and a `code` passes whatever they are. If `otherwise` is set, it is a second answer, which continues without the doubtful part. */
+            doubts?: components["schemas"]["Doubt"][];
         };
         RegistrationRules: {
             /** @description A verified e-mail address */
@@ -1904,6 +1928,7 @@ export interface components {
             unclear: number[];
             problem_phrase: components["schemas"]["Phrase"];
             remark_phrases: components["schemas"]["Phrase"][];
+            doubts: components["schemas"]["Doubt"][];
         };
         RoomReply: {
             /** @enum {string} */

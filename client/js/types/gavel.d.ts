@@ -12,6 +12,8 @@ export class Refusal extends Error {
     verdict: string;
     /** The stable reason, such as `payment_exceeds_balance`. @type {string} */
     code: string;
+    /** What the request must answer in its field `despite` to pass. @type {Api['Doubt'][]} */
+    doubts: Api["Doubt"][];
     body: {
         verdict: string;
         message: string;

@@ -207,6 +207,7 @@ class ImportedResults {
       remarks: [],
       remark_phrases: [],
       unclear: [],
+      doubts: [],
       problem: error.message,
       problem_phrase: { code: '', values: [importError(error)] },
     }));

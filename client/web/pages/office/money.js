@@ -26,21 +26,8 @@ import {
 } from './balances.js';
 import { showBooked } from './booking.js';
 import { refundCheck, refundToCard } from './card_refunds.js';
-import { earlyNote } from './closing.js';
 import { Sale, balanceCheck, nameOf, personFinder, readDocuments, readPeople } from './data.js';
-import {
-  amount,
-  calendarDay,
-  choice,
-  count,
-  doubleCheck,
-  edit,
-  editMoney,
-  reason,
-  required,
-  text,
-  tick,
-} from './forms.js';
+import { amount, calendarDay, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
 import { payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
@@ -114,18 +101,11 @@ async function recordPayout(one, title) {
     if (deduct.read()) await bookOffset(one, debts, book, date.read());
     payable = deduct.read() ? { ...one, balance: rest } : one;
   };
-  // The ledger checks the date of the payout, but the deduction is booked first.
-  const check = async () => {
-    if (!deduct.read() || !date.read() || new Date(date.read()).toLocaleDateString('sv') >= one.sale_day) return;
-    await doubleCheck(earlyNote(one.sale_day));
-    answers.push('early_date');
-  };
   const restored = await restoreNote();
   const about = otherBalances(one, open);
   const saved = await editMoney(`${title}: ${one.number}`, { deduct, date }, save, {
     action: t('Confirm'),
     answers,
-    check,
     about: el('div', restored, ...(await payoutNotes(one.number)), about),
   });
   if (payable?.balance.minor) await recordPayment(payable, title, false, date.read(), answers);

@@ -72,7 +72,7 @@ function vatWarnings(unconfirmed) {
   ];
 }
 
-/** @typedef {Body<`${SalePath}/settle`>} Selection */
+/** @typedef {Omit<Body<`${SalePath}/settle`>, 'despite'>} Selection */
 
 /**
  * Returns false if the user cancels.
