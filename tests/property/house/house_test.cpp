@@ -103,8 +103,9 @@ std::map<std::string, int> check_seeds(std::uint64_t first, std::uint64_t last) 
   for (std::uint64_t seed = first; seed <= last; ++seed) {
     Options options = with_all_actions(seed);
     options.draws_unusual_payouts = options.draws_doubts = true;
-    // Many actions compete for open trades, so this one rarely finds one by chance.
+    // Many actions compete for open trades, so this one rarely finds one by chance. Card refunds are rare too.
     if (seed % 24 == 23) options.focus = {"consign", "sell", "pay a cancelled run"};
+    if (seed % 24 == 1) options.focus = {"list an item", "buy", "refund to a card", "fail a refund"};
     const Report report = run(options);
     for (const auto& [name, count] : report.successes) successes[name] += count;
     if (seed % 100 == 0) std::cout << "reached seed " << seed << " of " << last << std::endl;

@@ -126,7 +126,7 @@ std::vector<DoubtCase> repeats() {
              room.insist(transfer_of("winter-0002", 30));
              return encoded(ledger::RecordTransfer{{{"winter-0001", 1'000}, {"winter-0002", 3'000}}});
            },
-           book_it_again},
+           [](DoubtRoom& room, const Bytes&) { room.insist(transfer_of("winter-0002", 5)); }},
           {"entry_repeated", "an extra line",
            [](DoubtRoom& room) {
              return room.insist(encoded(ledger::AddExtra{
@@ -154,7 +154,7 @@ std::vector<DoubtCase> repeats() {
            book_it_again},
           {"entry_repeated", "an advance",
            [](DoubtRoom& room) {
-             return room.insist(encoded(ledger::RecordAdvance{1, euros(20)}));
+             return room.insist(encoded(ledger::RecordAdvance{3, euros(20)}));
            },
            book_it_again, level_of(Feature::recorded_advances)}};
 }

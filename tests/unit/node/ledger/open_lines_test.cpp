@@ -12,6 +12,7 @@ using Euros = std::vector<Amount>;
 /// Mei owes 100 euros on each of winter-0001 and winter-0002. Jan is owed winter-S0001, and Eva winter-S0002.
 struct BankRoom : StatementRoom {
   BankRoom() {
+    intended = {"unpaid_lots", "open_debit", "dismissed_debit"};  // Staff type payouts whatever else is open.
     holders[2] = "Eva Dean";
     for (const char* name : {"Jan Roe", "Eva Maria Dean", "Mei Abel"}) add_person(name);
     for (const std::string number : {"1", "2"}) {
@@ -695,6 +696,7 @@ TEST_CASE("the refund of an excess that has paid another invoice reopens that in
 TEST_CASE("a refund that staff have recorded on the invoice that the excess paid is not booked again") {
   BankRoom room;
   room.import_csv(room.csv_of({"180.00,Mei Abel,winter-0001"}), {{1, {"winter-0001"}}});
+  room.intended = {"refund_not_due"};
   room.type("winter-0002", 80, true);
   room.type("winter-0002");
   const bool has_number = GENERATE(false, true);

@@ -147,6 +147,7 @@ TEST_CASE("an automatic entry has the date of its payment, but does not precede 
     CHECK(room.last_row_of(1) == from_level_7(room.day(2)));
   }
   SECTION("a payment before the second invoice") {
+    room.intended = {"early_date"};
     room.pay_first(150, room.day(-2));
     CHECK(room.last_row_of(1) == from_level_7(just_after(room.statements().at(1).document.issued)));
   }
