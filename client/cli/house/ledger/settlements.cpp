@@ -92,7 +92,7 @@ void settle_sale(Context& context, const TypedWords& typed) {
   staff::SettleRequest request{
       {}, typed.has("--paid-only"), typed.has("--net"), typed.has("--preview"), typed.has("--reissue")};
   if (typed.has("--consignor")) request.consignor = consignor_named(context, opened, typed["--consignor"]).account;
-  const auto [statements, netted, warnings, left_out] =
+  const auto [statements, netted, warnings, left_out, netting_doubts] =
       need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
   if (!request.preview) {
     // An interrupted run may have left settlements without their files. The shop's settlements belong to no sale.
