@@ -170,21 +170,23 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.match(terminal('office', `person confirm ${sale} --paddle 5 --person ${id}`).stderr, /also covers paddle 6/);
   });
 
-  await claim('the CLI warns of a price that is probably mistyped, and records it', async () => {
+  await claim('a first price, a far lower correction and an imported price are doubts, but a small correction is none', async () => {
     const sale = await newSale();
     await prepare(`sale register ${sale} --bidder Walker --limit 99000`, `lot add ${sale}/2 --title Vase --start 100`,
       `sale end ${sale} --reason over --yes`);
     writeFileSync(`${house.directory}/results.csv`, 'lot,price,paddle\n2,4500,1\n');
-    for (const [line, warning] of [
+    for (const [line, doubt] of [
       [`lot sell ${sale}/1 --paddle 1 --price 45000`, /lot 1: 45000\.00 EUR is 450 times as much as 100\.00 EUR/],
       [`lot change-result ${sale}/1 --price 450`, /lot 1: 450\.00 EUR is far below 45000\.00 EUR/],
-      [`lot change-result ${sale}/1 --price 460`, /^$/],
       [`sale import-results ${sale} results.csv`, /lot 2: 4500\.00 EUR is 45 times/],
     ]) {
       const { status, stderr } = terminal('office', `${line} --reason Sheet`);
-      assert.equal(status, 0, stderr);
-      assert.match(stderr, warning);
+      assert.equal(status, 3, stderr);
+      assert.match(stderr, doubt);
+      await prepare(`${line} --reason Sheet --despite unusual_amount`);
     }
+    await prepare(`lot change-result ${sale}/1 --price 460 --reason Sheet`);
+    assert.deepEqual((await office.get(`${api(sale)}/catalogue`)).lots.map(lot => lot.view.price.minor), [46000, 450000]);
   });
 
   await claim('a request that staff send for a bidder never defaults to their own name', async () => {
