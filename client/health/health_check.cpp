@@ -59,11 +59,9 @@ ClusterResult<HealthReport> check_health(Cluster& cluster, const HealthCheck& ch
   if (!seen && seen.error().kind != ErrorKind::unavailable) return fail(seen.error());
   if (!seen) return HealthReport{{no_sight(seen.error())}, summary_row(seen.error())};
   const auto groups = groups_in(*seen);
-  auto findings = findings_in(*seen, groups, check.most_lag, check.expected);
-  for (Finding& one : findings) {
-    if (check.upgrading && one.kind == "versions") one.health = Health::healthy;
+  auto findings = findings_in(*seen, groups, check.most_lag, check.expected, check.upgrading);
+  for (Finding& one : findings)
     if (check.production && wire::finding::is_for_production(one.code)) one.health = Health::degraded;
-  }
   if (const auto added = add_production_findings(cluster, *seen, check.production, findings); !added)
     return fail(added.error());
   std::ranges::stable_sort(findings, std::greater(), &Finding::health);

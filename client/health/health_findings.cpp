@@ -1,6 +1,7 @@
 #include "client/health/health_findings.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -118,10 +119,27 @@ bool is_hidden_by_key(const Sight& sight, const GroupView& group) {
          std::ranges::none_of(group.members, is_leaderless);
 }
 
+/// Whether the finding shows that a node is not up, or that a group lacks its leader or a current replica.
+bool concerns_replication(const Finding& one) {
+  using namespace finding;
+  // clang-format off
+  static constexpr auto kCodes = std::to_array<std::string_view>({
+      kNoLeader, kNoQuorum, kQuorumLost, kReplicasLost, kStalled, kReplicaLag, kReplicaMoving, kNoSpareNode,
+      kTooFewReplicas, kTooFewNodes, kNodeRemoved, kVersionTooOld, kRestartWaiting, kAlarm, kDiskStalled, kDiskFailed,
+      kDataDirectoryMissing, kReplicaCorrupt, kReplicaDiverged, kStaleData, kHistoryConflict, kDuplicateNode,
+      kIsolated, kAddressUnreachable, kHeartbeatsMissing, kClockUnconfirmed});
+  // clang-format on
+  return one.kind == "node" || one.kind == "silent" || std::ranges::contains(kCodes, one.code);
+}
+
 class Search {
  public:
-  Search(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag)
-      : sight_(sight), groups_(groups), most_lag_(most_lag), clocks_(clock_agreement(sight, groups.front())) {}
+  Search(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag, bool upgrading)
+      : sight_(sight),
+        groups_(groups),
+        most_lag_(most_lag),
+        upgrading_(upgrading),
+        clocks_(clock_agreement(sight, groups.front())) {}
 
   void look_at(const NodeAnswer& one);
   void look_at(const GroupView& group);
@@ -165,6 +183,7 @@ class Search {
   /// Any other node is reported once, and not again in each of its groups.
   std::set<Uid> responding_;
   std::uint64_t most_lag_;
+  bool upgrading_;
   std::optional<ClockAgreement> clocks_;
   std::vector<Finding> found_;
 };
@@ -387,8 +406,9 @@ void Search::look_at(const GroupView& group) {
             std::to_string(possible) + "; if no replica is added soon, read the log of its leader, " +
             leader_of(group));
   const std::size_t chosen = group.sale || group.auction ? sight_.placement.replicas_of(group.title) : 0;
+  // The group has every replica that the nodes allow, so an upgrade has nothing to wait for.
   if (group.leader && group.healing.empty() && possible < chosen)
-    add(Health::degraded, "smaller", finding::kTooFewReplicas, "", group.title,
+    add(upgrading_ ? Health::healthy : Health::degraded, "smaller", finding::kTooFewReplicas, "", group.title,
         "has " + std::to_string(possible) + " of the " + std::to_string(chosen) +
             " replicas that were chosen; add nodes, evenly across any failure domains, or choose a lower number");
 }
@@ -518,6 +538,8 @@ void Search::look_at_keys() {
 }
 
 std::vector<Finding> Search::take() {
+  for (Finding& one : found_)
+    if (upgrading_ && !concerns_replication(one)) one.health = Health::healthy;
   std::stable_sort(found_.begin(), found_.end(),
                    [](const Finding& a, const Finding& b) { return a.health > b.health; });
   return std::move(found_);
@@ -560,9 +582,9 @@ std::string word_for(Health health) {
 }
 
 std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag,
-                                 std::size_t nodes_expected) {
+                                 std::size_t nodes_expected, bool upgrading) {
   if (!sight.any_answer()) return {{Health::broken, "no_answer", "", "", kNobodyAnswers, finding::kNoResponse}};
-  Search search(sight, groups, most_lag);
+  Search search(sight, groups, most_lag, upgrading);
   search.look_at_data_directories();  // This finding must come first, because it overrides the advice of others.
   for (const NodeAnswer& one : sight.nodes) search.look_at(one);
   for (const GroupView& group : groups) search.look_at(group);

@@ -34,9 +34,10 @@ struct Finding {
 /// are compared are some milliseconds apart.
 inline constexpr std::uint64_t kUsualLag = 2000;
 
-/// The worst first.
+/// The worst first. With `upgrading`, a finding that is not about replication counts as healthy.
 std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView>& groups,
-                                 std::uint64_t most_lag = kUsualLag, std::size_t nodes_expected = 0);
+                                 std::uint64_t most_lag = kUsualLag, std::size_t nodes_expected = 0,
+                                 bool upgrading = false);
 Health worst_of(const std::vector<Finding>& findings);
 
 /// "5 nodes up, 3 groups, all healthy", or "4 of 5 nodes up, 3 groups, 1 without a leader, broken: 3

@@ -113,6 +113,25 @@ TEST_CASE("terminal: the summary does not say \"all healthy\" beside a finding t
   CHECK(cluster.summary() == "5 nodes up, 2 groups, healthy except for 1 finding");
 }
 
+TEST_CASE("terminal: only findings about replication stop an upgrade") {
+  SmallCluster cluster;
+  const auto for_upgrade = [&] { return findings_in(cluster.sight, groups_in(cluster.sight), kUsualLag, 0, true); };
+  cluster.node(2).report->version = "0.2.0";
+  for (const char* code : {"mail_backlog", "payment_disputed", "sale_held", "file_store_local", "of_a_newer_node"})
+    cluster.node(1).report->coded_alarms.push_back({code, "something is wrong"});
+  CHECK(worst_of(cluster.findings()) == Health::degraded);
+  CHECK(for_upgrade().size() == cluster.findings().size());
+  CHECK(worst_of(for_upgrade()) == Health::healthy);
+
+  SECTION("a node is down") { cluster.dies(1); }
+  SECTION("a replica is corrupt") { cluster.node(3).report->coded_alarms = {{"replica_corrupt", "it is corrupt"}}; }
+  SECTION("a group has lost its quorum") {
+    cluster.dies(2);
+    cluster.dies(3);
+  }
+  CHECK(worst_of(for_upgrade()) == worst_of(cluster.findings()));
+}
+
 TEST_CASE("terminal: a slow leader is named with a better one, and the cluster stays healthy") {
   SmallCluster cluster;
   // Each node's own link adds this many milliseconds to its round trips.
@@ -508,6 +527,7 @@ TEST_CASE("terminal: health reports failure domains and replica counts that cann
   auto& placement = cluster.sight.placement;
   placement.replicas = 7;
   CHECK(cluster.codes() == Kinds{"too_few_replicas"});
+  CHECK(worst_of(findings_in(cluster.sight, groups_in(cluster.sight), kUsualLag, 0, true)) == Health::healthy);
   placement.replicas = 0;
   placement.domains = {{{2}, "a"}, {{3}, "a"}, {{4}, "b"}, {{5}, "c"}};
   CHECK(cluster.codes() == Kinds{"no_failure_domain", "domain_risk"});

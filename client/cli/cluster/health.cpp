@@ -94,7 +94,8 @@ void add_health_command(args::Command& app, Context& context) {
       ->type_name("N");
   command->add_flag("--production", options->production,
                     "Also report what is not ready for real money; needs the operator key or an admin's login");
-  command->add_flag("--upgrading", options->upgrading, "Treat mixed node versions as healthy");
+  command->add_flag("--upgrading", options->upgrading,
+                    "Fail only if a node is down, or a group lacks its leader or a current replica");
   command->add_option("--lag", options->most_lag, "Allow a replica to lag by up to N log entries")
       ->check(args::Range(0, 1'000'000'000).description(""))
       ->capture_default_str()
