@@ -44,10 +44,11 @@ class Claims(unittest.TestCase):
         self.assertEqual([name for name, service in cluster["services"].items() if "ports" in service], [])
 
     def test_nodes_stay_apart(self) -> None:
-        """the scheduler must count three workers even while one is drained, so that no worker gets a second node"""
-        rule, = pod_spec(kustomize(MANIFESTS / "base")["StatefulSet/gavel"])["topologySpreadConstraints"]
-        self.assertEqual([rule.get(key) for key in ("topologyKey", "whenUnsatisfiable", "maxSkew", "minDomains")],
-                         ["kubernetes.io/hostname", "DoNotSchedule", 1, 3])
+        """no worker gets a second node, however many nodes there are"""
+        nodes = kustomize(MANIFESTS / "base")["StatefulSet/gavel"]
+        labels = nodes["spec"]["template"]["metadata"]["labels"]
+        self.assertEqual(pod_spec(nodes)["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"],
+                         [{"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": labels}}])
 
     def test_download(self) -> None:
         """the guide's download of the backups keeps earlier copies, and gives a partial one no final name"""
@@ -188,6 +189,9 @@ class Manifests(unittest.TestCase):
         self.succeeds(self.gavel("cluster", "profile", "--name", "Moor", "--logo", str(PHOTOGRAPH), *AS_BIDDER))
         pods.start(web, CLIENT, "gavel-web")
         self.succeeds(pods.run(pods.house["CronJob/gavel-backup"]))
+        backup, = pods.volume("gavel-backups").glob("backup-*.gavel")
+        self.succeeds(pods.run(kustomize(MANIFESTS / "backups")["Deployment/gavel-backups"],
+                               "gavel", "cluster", "verify", "--file", str(backup)))
 
         pods.delete_nodes(0, 1, 2)
         for ordinal in range(3):

@@ -105,7 +105,10 @@ class Pods:
         paths.setdefault("/var/lib/gavel-house", self.directory / "data-gavel-")
         fields = {"metadata.name": name, "status.podIP": self.address_of(machine)}
         words = [f"{one['name']}={one['value'] if 'value' in one else fields[one['valueFrom']['fieldRef']['fieldPath']]}"
-                 for one in container["env"]]
+                 for one in container.get("env", [])]
+        has_tmp = any(mount["mountPath"] == "/tmp" for mount in container["volumeMounts"])
+        if container["securityContext"]["readOnlyRootFilesystem"] and not has_tmp:
+            words.append("TMPDIR=/proc")  # Not even root can create a file there.
         if self.has_services and spec["enableServiceLinks"]:
             words.append(f"GAVEL_SERVICE_HOST={CLUSTER_IP}")
         words += args or container["args"]

@@ -33,6 +33,8 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: backups, mountPath: /var/lib/gavel-backups}
+            - {name: tmp, mountPath: /tmp}
       volumes:
         - name: backups
           persistentVolumeClaim: {claimName: gavel-backups}
+        - {name: tmp, emptyDir: {}}

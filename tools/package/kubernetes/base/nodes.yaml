@@ -25,15 +25,13 @@ spec:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
-      topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: DoNotSchedule
-          nodeTaintsPolicy: Honor
-          # With fewer than three usable workers, as during a drain, a pod waits instead of sharing a worker.
-          minDomains: 3
-          labelSelector:
-            matchLabels: {app: gavel}
+      # A pod waits for a worker of its own. Two nodes on one worker could be an auction's quorum.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {app: gavel}
       containers:
         - name: node
           image: gavel
