@@ -223,6 +223,30 @@ class Networks(MachinesTest):
         restart_with("172.17.0.1", "192.168.78.2")
         self.machines.wait_for_log(1, "this machine has several addresses")
 
+    def test_first_start_before_dhcp(self) -> None:
+        """a new node on 0.0.0.0 waits while only bridges have an address, and advertises a bridge only if it has the default route"""
+        options, namespace = ("--listen", f"0.0.0.0:{PORT}"), self.machines.namespace(1)
+
+        def add_bridge(name: str, address: str) -> None:
+            ip("-n", namespace, "link", "add", name, "up", "type", "bridge")
+            ip("-n", namespace, "addr", "add", f"{address}/24", "dev", name)
+
+        self.machines.take_address(1)
+        add_bridge("docker0", "172.17.0.1")
+        add_bridge("virbr0", "192.168.122.1")
+        self.machines.start(1, "--bootstrap", *options)
+        self.machines.wait_for_log(1, "only a bridge")
+        self.machines.give_address(1)
+        self.assertIn(self.at(1), self.machines.wait_for_log(1, "ready"))
+        self.machines.wait_for_members(self.at(1), 1)
+
+        self.machines.nodes[1].end(PATIENCE)
+        self.machines.take_address(1)
+        add_bridge("br0", "192.168.78.2")
+        ip("-n", namespace, "route", "add", "default", "via", "192.168.78.1")
+        self.machines.start(1, *options)
+        self.assertIn(f"192.168.78.2:{PORT}", self.machines.wait_for_log(1, "ready", times=2))
+
     def test_docker_before_dhcp(self) -> None:
         """a node on 0.0.0.0 waits for its last network, unless a default route or --advertise shows that the machine has moved"""
         options, namespace = ("--listen", f"0.0.0.0:{PORT}"), self.machines.namespace(1)

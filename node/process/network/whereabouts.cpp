@@ -1,8 +1,12 @@
 #include "node/process/network/whereabouts.hpp"
 
 #include <arpa/inet.h>
+#include <linux/ethtool.h>
+#include <linux/sockios.h>
+#include <net/if.h>
 #include <netdb.h>
 #include <poll.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -43,28 +47,47 @@ bool is_in_subnet(const std::string& address, const std::string& subnet) {
   return different_bits >> (32 - std::stoi(subnet.substr(slash + 1))) == 0;
 }
 
-/// Returns the addresses that a node on 0.0.0.0 could advertise. Docker or a VPN may have added some since its last
-/// run, so it keeps its last address, or else that address's subnet, in which DHCP may have assigned another.
-std::vector<std::string> candidates_among(std::vector<bus::Interface> all, const std::string& last_address) {
-  auto outside = outside_of(all);
-  if (std::ranges::count(outside, last_address) > 0) return {last_address};
-  std::erase_if(all, [&](const bus::Interface& each) { return !is_in_subnet(last_address, each.subnet); });
-  auto nearby = outside_of(all);
-  return nearby.empty() ? outside : nearby;
-}
-
-bool has_default_route() {
+std::vector<std::string> interfaces_with_default_route() {
+  std::vector<std::string> names;
   std::ifstream routes("/proc/net/route");
   for (std::string name, destination, rest; routes >> name >> destination && std::getline(routes, rest);)
-    if (destination == "00000000") return true;
-  return false;
+    if (destination == "00000000") names.push_back(name);
+  return names;
+}
+
+/// Asks the kernel, because /sys can show another network namespace.
+bool is_bridge(const std::string& name) {
+  ethtool_drvinfo driver{};
+  driver.cmd = ETHTOOL_GDRVINFO;
+  ifreq request{};
+  name.copy(request.ifr_name, IFNAMSIZ - 1);
+  request.ifr_data = reinterpret_cast<char*>(&driver);
+  const int probe = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  const bool known = probe >= 0 && ::ioctl(probe, SIOCETHTOOL, &request) == 0;
+  if (probe >= 0) ::close(probe);
+  return known && std::string_view(driver.driver) == "bridge";
+}
+
+/// Returns the addresses that a node on 0.0.0.0 could advertise. Docker or a VPN may have added some since its last
+/// run, so it keeps its last address, or else that address's subnet, in which DHCP may have assigned another.
+/// Otherwise, a bridge without the default route does not count, because it normally leads only to local containers.
+std::vector<std::string> candidates_among(std::vector<bus::Interface> all, const std::string& last_address) {
+  std::erase_if(all, [](const bus::Interface& each) { return each.name == "docker0"; });
+  if (std::ranges::contains(outside_of(all), last_address)) return {last_address};
+  auto nearby = all;
+  std::erase_if(nearby, [&](const bus::Interface& each) { return !is_in_subnet(last_address, each.subnet); });
+  if (auto addresses = outside_of(nearby); !addresses.empty()) return addresses;
+  const auto routed = interfaces_with_default_route();
+  std::erase_if(all,
+                [&](const auto& each) { return !std::ranges::contains(routed, each.name) && is_bridge(each.name); });
+  return outside_of(all);
 }
 
 /// At boot, Docker's bridge can get its address long before DHCP responds. A machine that has really moved to another
 /// network normally has a default route, which such a bridge does not add.
 bool awaits_last_network(const std::vector<bus::Interface>& all, const std::string& last_address) {
   const auto has_it = [&](const bus::Interface& each) { return is_in_subnet(last_address, each.subnet); };
-  return !last_address.empty() && std::ranges::none_of(all, has_it) && !has_default_route();
+  return !last_address.empty() && std::ranges::none_of(all, has_it) && interfaces_with_default_route().empty();
 }
 
 /// Beacons go by IPv4, whatever they tell.
@@ -143,7 +166,9 @@ std::string Search::address_of(const std::string& host, const std::vector<bus::I
 
 /// All interfaces: others are told the only address that the machine has, or the one that the operator names.
 Result<Look> Search::look_everywhere(const std::vector<bus::Interface>& all) const {
-  const auto outside = candidates_among(all, last_address_);
+  auto outside = candidates_among(all, last_address_);
+  const bool only_bridges = outside.empty();
+  if (only_bridges) outside = outside_of(all);
   Look out;
   out.found.listen = {listen_.host, listen_.port};
   if (bus::is_ipv6(listen_.host)) {
@@ -154,6 +179,10 @@ Result<Look> Search::look_everywhere(const std::vector<bus::Interface>& all) con
   } else if (outside.empty()) {
     out.missing =
         "this machine has only a loopback address so far (use --listen 127.0.0.1 to serve local clients only)";
+  } else if (only_bridges && advertise_.host.empty()) {
+    out.missing =
+        "only a bridge, such as Docker's, has an address so far (if other nodes can reach it, pass --advertise " +
+        outside.front() + ")";
   } else if (outside.size() > 1 && advertise_.host.empty()) {
     return fail("--listen 0.0.0.0: this machine has several addresses (" + joined(outside) +
                 "); use --advertise to choose the one at which other nodes reach it");
