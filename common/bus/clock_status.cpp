@@ -6,8 +6,9 @@ namespace gavel::bus {
 
 bool clock_is_synchronized() {
   timex status{};  // Without any mode bits, the call only reads.
-  const int state = ntp_adjtime(&status);
-  return state >= 0 && state != TIME_ERROR;
+  // This is the test of timedatectl. The flag STA_UNSYNC would not do, because chrony clears it only with rtcsync.
+  constexpr long kUnknownErrorMicros = 16'000'000;
+  return ntp_adjtime(&status) >= 0 && status.maxerror < kUnknownErrorMicros;
 }
 
 }  // namespace gavel::bus

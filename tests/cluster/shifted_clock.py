@@ -31,7 +31,11 @@ int clock_gettime(clockid_t clock, struct timespec* time) {
   return result;
 }
 
-int ntp_adjtime(struct timex* status) { return current().synchronized ? TIME_OK : TIME_ERROR; }
+// Like chrony without rtcsync, this lowers the maximum error, but never clears STA_UNSYNC.
+int ntp_adjtime(struct timex* status) {
+  *status = (struct timex){.status = STA_UNSYNC, .maxerror = current().synchronized ? 20000 : 16000000};
+  return TIME_ERROR;
+}
 """
 
 
