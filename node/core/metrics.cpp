@@ -16,6 +16,7 @@
 #include "node/core/services.hpp"
 #include "node/directory/directory_service.hpp"
 #include "node/host/exposition.hpp"
+#include "node/host/public_name.hpp"
 
 namespace gavel::host {
 namespace {
@@ -60,7 +61,8 @@ void write_groups(Exposition& out, const Node& node, Now now) {
   const auto groups = node.groups();
   for (const GroupId group : groups) {
     if (rows.size() >= kMostGroupsTold) break;
-    rows.push_back({node.replica(group)->status(now.at), node.name_of(group), std::to_string(group.value)});
+    rows.push_back({node.replica(group)->status(now.at), public_name(node.directory(), group, node.name_of(group)),
+                    std::to_string(group.value)});
   }
   out.gauge("gavel_groups", "Replicas on this node, including observers.");
   out.sample(static_cast<std::uint64_t>(groups.size()));

@@ -9,6 +9,7 @@
 #include "node/core/node_parts.hpp"
 #include "node/core/services.hpp"
 #include "node/host/node_names.hpp"
+#include "node/host/public_name.hpp"
 
 namespace gavel::host {
 
@@ -324,7 +325,8 @@ std::string Node::ailment(Now now) const {
   if (parts_->drain_until != kNever || parts_->gateway.leaving()) return "draining";
   for (const auto& [group, hosted] : parts_->replicas.all())
     if (hosted.replica->retakes_state())
-      return name_of(group) + " is unavailable on this node until its replica has been repaired";
+      return public_name(directory(), group, name_of(group)) +
+             " is unavailable on this node until its replica has been repaired";
   return leaderless(now);
 }
 
@@ -342,7 +344,7 @@ std::string Node::leaderless(Now now) const {
   if (!parts_->restart_check.takes_part()) return "waiting for other nodes to confirm that its data is current";
   for (const auto& [group, hosted] : parts_->replicas.all())
     if (!hosted.observer && hosted.replica->config().is_voter(setup().self.uid) && !hosted.replica->leader(now.at))
-      return name_of(group) + " has no leader";
+      return public_name(directory(), group, name_of(group)) + " has no leader";
   return {};
 }
 

@@ -5,6 +5,7 @@
 
 #include "common/base/print.hpp"
 #include "node/host/node_setup.hpp"
+#include "node/host/public_name.hpp"
 
 namespace gavel::host {
 namespace {
@@ -45,7 +46,9 @@ std::string Startup::known_obstacle(TimePoint at, const DirectoryService& metada
   if (std::ranges::binary_search(metadata.voters_wanted(), setup_.self.uid))
     if (auto obstacle = obstacle_in(at, kDirectoryGroup, "directory"); !obstacle.empty()) return obstacle;
   for (const ListedGroup& listed : groups_assigned_to(metadata, setup_.self.uid))
-    if (auto obstacle = obstacle_in(at, listed.group, listed.title); !obstacle.empty()) return obstacle;
+    if (auto obstacle = obstacle_in(at, listed.group, public_name(&metadata, listed.group, listed.title));
+        !obstacle.empty())
+      return obstacle;
   return {};
 }
 
@@ -53,7 +56,7 @@ std::string Startup::possible_obstacle(TimePoint at, const DirectoryService& met
   if (!namesakes_with_replicas(metadata).empty()) return "checking whether the node with the same name still runs";
   for (const ListedGroup& listed : groups_assigned_to(metadata, setup_.self.uid))
     if (const Hosted* hosted = replicas_.find(listed.group); hosted == nullptr || !hosted->replica->leader(at))
-      return "looking for the leader of " + listed.title;
+      return "looking for the leader of " + public_name(&metadata, listed.group, listed.title);
   return {};
 }
 

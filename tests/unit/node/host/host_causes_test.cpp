@@ -3,6 +3,7 @@
 
 #include "common/database/state_database.hpp"
 #include "common/wire/unavailable.hpp"
+#include "node/core/metrics.hpp"
 #include "tests/unit/node/host/host_market.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
@@ -34,11 +35,11 @@ std::string cause_at(SmallWorld& world, std::uint64_t uid, GroupId group, wire::
   return answer->message;
 }
 
-directory::Sale add_winter_sale(SmallWorld& world) {
+directory::Sale add_winter_sale(SmallWorld& world, bool draft = false) {
   world.run(2s);
   world.client_sends(1, "office", wire::Hello{{6}, "office"});
   const auto session = world.open_session(1, "office", kDirectoryGroup);
-  const directory::Command add = directory::AddSale{wire::encode(sale::winter_sale())};
+  const directory::Command add = directory::AddSale{wire::encode(sale::winter_sale()), 0, draft};
   world.call(1, "office", host::command(kDirectoryGroup, session, 1, wire::encode_any(add)));
   world.run(2s);
   return world.node(1).directory()->state().sales.at("winter");
@@ -72,6 +73,17 @@ wire::Call login_of(Market& market, const std::string& who, const std::string& n
 }
 
 }  // namespace
+
+TEST_CASE("the metrics name a sale only once it is published") {
+  const bool draft = GENERATE(false, true);
+  SmallWorld world;
+  host::found_three(world);
+  const std::string name =
+      draft ? "group " + std::to_string(add_winter_sale(world, true).group.value) : add_winter_sale(world).id;
+  const std::string metrics = host::metrics(world.node(1), world.now(), {});
+  CHECK_THAT(metrics, Contains("gavel_group_is_leader{group=\"" + name + "\""));
+  CHECK(metrics.contains("winter") != draft);
+}
 
 TEST_CASE("cause: a sale without a quorum names the nodes to start, at any gateway, until one of them is back") {
   SmallWorld world;
