@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """What the program says and returns when it is used wrongly, or when nobody is there.   usage_test.py GAVEL"""
 
+import fcntl
 import json
 import os
 import pathlib
@@ -17,6 +18,16 @@ GAVEL = sys.argv.pop(1)
 
 class Usage(ProgramTest):
     PROGRAM = GAVEL
+
+    def test_output_waits_for_a_full_nonblocking_pipe(self):
+        reader, writer = os.pipe2(os.O_CLOEXEC)
+        os.set_blocking(writer, False)
+        filled = os.write(writer, bytes(fcntl.fcntl(writer, fcntl.F_GETPIPE_SZ)))
+        with subprocess.Popen([GAVEL, "--help"], stdout=writer) as process, open(reader, "rb") as pipe:
+            os.close(writer)
+            self.assertRaises(subprocess.TimeoutExpired, process.wait, 0.5)
+            self.assertEqual(pipe.read()[filled:].split(), self.run_program("--help").stdout.encode().split())
+        self.assertEqual(process.returncode, 0)
 
     def test_a_negative_bid(self):
         self.refused("bid", "lot-7", "-5", code=2, words=["'-5'", "cannot be negative", "120.00"])

@@ -17,6 +17,7 @@
 
 #include "client/print/failure.hpp"
 #include "client/remote/interrupts.hpp"
+#include "common/bus/standard_streams.hpp"
 #include "node/survivor/linked_files.hpp"
 #include "node/survivor/stored_level.hpp"
 
@@ -28,16 +29,6 @@ constexpr std::string_view kGzipMagic = "\x1f\x8b";
 /// Separates a path that leads to no readable file from a machine that lacks resources or fails.
 bool is_about_path(int cause) {
   return cause == ENOENT || cause == ENOTDIR || cause == ELOOP || cause == ENAMETOOLONG || cause == EACCES;
-}
-
-bool write_all(int fd, BytesView bytes) {
-  while (!bytes.empty()) {
-    const auto count = ::write(fd, bytes.data(), bytes.size());
-    if (count < 0 && errno == EINTR) continue;
-    if (count <= 0) return false;
-    bytes.remove_prefix(static_cast<std::size_t>(count));
-  }
-  return true;
 }
 
 }  // namespace
@@ -156,7 +147,7 @@ void ArchiveFile::check(const Result<void>& written) {
 }
 
 void ArchiveFile::write(BytesView bytes) {
-  if (write_all(temporary_.empty() ? STDOUT_FILENO : fd_, bytes)) return;
+  if (bus::write_fully(temporary_.empty() ? STDOUT_FILENO : fd_, bytes)) return;
   if (!temporary_.empty()) fail("cannot write " + file_);
   const std::string cause = std::strerror(errno);
   fail_with(Exit::internal, "cannot write the backup to the standard output: " + cause + "; discard what was written");

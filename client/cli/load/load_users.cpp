@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/base/print.hpp"
+#include "common/bus/standard_streams.hpp"
 
 namespace gavel::cli {
 
@@ -35,8 +36,7 @@ Exit run_users(std::size_t count, const std::string& what, const std::function<v
 }
 
 void print_line(const std::string& line) {
-  const std::string whole = line + "\n";
-  if (::write(STDOUT_FILENO, whole.data(), whole.size()) < 0) fail_with(Exit::internal, "stdout is closed");
+  if (!bus::write_fully(STDOUT_FILENO, line + "\n")) fail_with(Exit::internal, "stdout is closed");
 }
 
 void print_line(const Row& row) { print_line(on_one_line(row)); }
