@@ -1,29 +1,18 @@
 #include "client/house/photo/jpeg_header.hpp"
 
 #include <algorithm>
-#include <limits>
 #include <string>
 #include <string_view>
+
+#include "common/house/sale/jpeg_markers.hpp"
 
 namespace gavel::photo {
 namespace {
 
-constexpr int kStartOfScan = 0xda;
 constexpr int kProfileMarker = 0xe2;
 
 bool is_frame_marker(int marker) {
   return marker >= 0xc0 && marker <= 0xcf && marker != 0xc4 && marker != 0xc8 && marker != 0xcc;
-}
-
-/// The code of the next marker that has a length, or -1 at the end of the file. Other bytes before it are skipped.
-int next_jpeg_segment(std::istream& file) {
-  for (;;) {
-    file.ignore(std::numeric_limits<std::streamsize>::max(), 0xff);
-    int marker = file.get();
-    while (marker == 0xff) marker = file.get();
-    const bool has_length = marker > 1 && (marker < 0xd0 || marker > 0xd9);
-    if (marker < 0 || has_length) return marker;
-  }
 }
 
 std::uint32_t two_bytes_at(std::string_view bytes, std::size_t at) {
@@ -40,7 +29,9 @@ PictureHeader read_jpeg_header(std::istream& file) {
     segment.resize(size);
     file.read(segment.data(), size);
   };
-  for (int marker = next_jpeg_segment(file); marker != kStartOfScan; marker = next_jpeg_segment(file)) {
+  for (int marker = sale::next_jpeg_marker(file); marker != sale::kJpegStartOfScan;
+       marker = sale::next_jpeg_marker(file)) {
+    if (marker == sale::kJpegEndOfImage) continue;
     read(2);
     read(std::max(two_bytes_at(segment, 0), 2U) - 2);  // The length includes itself.
     if (!file) return {};

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <spanstream>
 #include <string_view>
 
+#include "common/house/sale/jpeg_markers.hpp"
 #include "common/house/sale/picture_type.hpp"
 
 namespace gavel::sale {
@@ -23,11 +25,11 @@ bool is_needed_jpeg_segment(BytesView segment) {
          (marker == 0xe2 && body.starts_with("ICC_PROFILE")) || (marker == 0xee && body.starts_with("Adobe"));
 }
 
-/// The compressed pixels end at the first marker that is neither an escaped byte nor a restart.
+/// The compressed pixels end at the first marker that is neither an escaped byte, padding nor a restart.
 std::size_t jpeg_scan_length(BytesView rest) {
   for (std::size_t at = 0; at + 1 < rest.size(); ++at) {
     const auto next = static_cast<unsigned char>(rest[at + 1]);
-    if (rest[at] == '\xff' && next != 0 && (next < 0xd0 || next > 0xd7)) return at;
+    if (rest[at] == '\xff' && next != 0 && next != 0xff && (next < 0xd0 || next > 0xd7)) return at;
   }
   return rest.size();
 }
@@ -35,14 +37,14 @@ std::size_t jpeg_scan_length(BytesView rest) {
 Bytes bare_jpeg(BytesView rest) {
   Bytes bare(rest.substr(0, 2));
   rest.remove_prefix(2);
-  while (rest.size() >= 4 && rest[0] == '\xff' && rest[1] != '\xd9') {
-    if (rest[1] == '\xff') {  // Padding may precede a marker.
-      rest.remove_prefix(1);
-      continue;
-    }
-    std::size_t length = 2 + big_endian_number(rest.substr(2, 2));
-    if (length < 4 || length > rest.size()) break;
-    if (rest[1] == '\xda') length += jpeg_scan_length(rest.substr(length));
+  for (;;) {
+    std::ispanstream file(rest);
+    const int marker = next_jpeg_marker(file);
+    if (marker < 0 || marker == kJpegEndOfImage) break;
+    rest.remove_prefix(static_cast<std::size_t>(file.tellg()) - 2);
+    std::size_t length = 2 + std::max(big_endian_number(rest.substr(2, 2)), 2UZ);
+    if (length > rest.size()) break;
+    if (marker == kJpegStartOfScan) length += jpeg_scan_length(rest.substr(length));
     if (is_needed_jpeg_segment(rest.substr(0, length))) bare += rest.substr(0, length);
     rest.remove_prefix(length);
   }

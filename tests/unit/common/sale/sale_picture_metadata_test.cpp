@@ -1,7 +1,7 @@
 // Removing the metadata from pictures that older releases stored as they were.
-#include "common/house/sale/picture_metadata.hpp"
-
 #include <catch2/catch.hpp>
+
+#include "common/house/sale/picture_metadata.hpp"
 
 namespace gavel::sale::picture_metadata {
 namespace {
@@ -53,6 +53,14 @@ TEST_CASE("a picture keeps its pixels and colours, and loses its metadata wherev
     CHECK(without_metadata(sample.stored) == sample.served);
     CHECK(without_metadata(sample.served) == sample.served);
   }
+}
+
+TEST_CASE("a JPEG keeps its pixels if it has padding between its segments or before a restart") {
+  const Bytes start = "\xff\xd8" + segment('\xe0', "JFIF");
+  const Bytes tables = segment('\xdb', "tables");
+  const Bytes end = segment('\xda', "scan") + "pix\xff\xff\xd3more\xff\xd9";
+  for (const Bytes& padding : {"\0\0"s, "PLACE"s, "\xff\0"s, "\xff\xd0"s, "\xff\xe1\0\0"s})
+    CHECK(without_metadata(start + padding + tables + padding + end) == start + tables + end);
 }
 
 TEST_CASE("a picture that is cut off at any byte loses its metadata too") {
