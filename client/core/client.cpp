@@ -270,6 +270,20 @@ void Client::on_gateway_reached(TimePoint now) {
   calls_.set_round_trip(round_trip());
 }
 
+void Client::on_progress(TimePoint now, Duration timeout) {
+  // Repeating a request also moves data, and must not keep it pending for ever.
+  constexpr std::uint32_t kMostExtendedSends = 4;
+  if (!welcomed()) return;
+  unanswered_since_ = kNever;
+  timed_ping_ = 0;  // It waits behind the data, so it does not measure the distance.
+  const Duration patience = std::max(options_.attempt_timeout, options_.transfer_patience);
+  for (auto& [id, call] : calls_) {
+    if (!call.in_flight) continue;
+    call.attempt_deadline = std::max(call.attempt_deadline, now + patience);
+    if (call.sends <= kMostExtendedSends) call.deadline = std::max(call.deadline, now + timeout);
+  }
+}
+
 void Client::on_gateway_lost(TimePoint now) {
   now_ = now;
   if (link_ == Link::none) return;
@@ -300,7 +314,8 @@ TimePoint Client::connect_deadline() const {
 
 TimePoint Client::silence_deadline() const {
   if (unanswered_since_ == kNever) return kNever;
-  return unanswered_since_ + options_.silence_timeout + kRoundTripsToRespond * round_trip();
+  return unanswered_since_ + std::max(options_.silence_timeout, options_.transfer_patience) +
+         kRoundTripsToRespond * round_trip();
 }
 
 /// A silent gateway may be dead or distant. A client that knows its distance assumes the first and fails over at once.
@@ -470,6 +485,7 @@ void Client::transmit(TimePoint now, Call& call) {
   call.not_before = kLongAgo;
   call.sent_at = now;
   patience = std::min(patience, options_.attempt_timeout_max);
+  if (call.kind == wire::CallKind::local) patience = std::max(patience, options_.transfer_patience);
   call.attempt_deadline = now + (has_password(call.body) ? std::max(patience, options_.password_timeout) : patience);
   if (call.operation)
     std::visit(
@@ -622,9 +638,14 @@ void Client::on(TimePoint now, const wire::Welcome& welcome) {
     return try_another("runs a release before 1.7.0; upgrade the node, or use the programs of its release");
   if (options_.only_cluster && welcome.cluster != options_.only_cluster)
     return try_another(welcome.cluster ? "belongs to another cluster of the same name" : "has not joined the cluster");
-  if (former_clusters_.contains(welcome.cluster))
+  const bool is_former = welcome.cluster != cluster_ && former_clusters_.contains(welcome.cluster);
+  if (is_former && !replacement_is_gone(now))
     return on_refusal(now, welcome.name + " belongs to the old cluster, which was replaced by a restore from a backup");
+  only_former_since_ = kNever;
+  const ClusterId previous = cluster_;
   learn_cluster(welcome.cluster);
+  // The replacement may only be restarting, so the client accepts it whenever it meets it again.
+  if (is_former) former_clusters_.erase(previous);
   if (!options_.only_given) gateways_.set_members(welcome.gateways);
   if (link_ != Link::connecting) return;
   link_ = Link::welcomed;
@@ -639,6 +660,13 @@ void Client::on(TimePoint now, const wire::Welcome& welcome) {
   pinged_ = now;
   send_credential();
   watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
+}
+
+/// An operator undoes a mistaken restore by stopping the restored node. The client tries every address meanwhile.
+bool Client::replacement_is_gone(TimePoint now) {
+  constexpr Duration kGoneAfter = 10s;
+  only_former_since_ = std::min(only_former_since_, now);
+  return now - only_former_since_ >= kGoneAfter;
 }
 
 /// The first one that it hears of is the cluster; another one is the cluster restored.

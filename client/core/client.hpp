@@ -85,6 +85,9 @@ class Client {
   /// Optional: the TCP connection to that gateway is established, which took one round trip. A host that reports this
   /// lets a distant client connect sooner.
   void on_gateway_reached(TimePoint now);
+  /// Optional: part of a large frame has arrived or was delivered. Each request in flight gets at least `timeout` from
+  /// now, so that a transfer fails only when it stops progressing.
+  void on_progress(TimePoint now, Duration timeout);
   /// The connection to the gateway last connected to broke or was refused.
   void on_gateway_lost(TimePoint now);
   /// A datagram from the beacon's address; anything but a beacon of this cluster is ignored.
@@ -131,6 +134,7 @@ class Client {
 
   // Frames.
   void on(TimePoint now, const wire::Welcome& welcome);
+  bool replacement_is_gone(TimePoint now);
   void learn_cluster(ClusterId cluster);
   bool leave_cluster();
   void on(TimePoint now, const wire::Refused& refused);
@@ -224,6 +228,7 @@ class Client {
   Uid gateway_uid_;
   ClusterId cluster_;  ///< of the gateways, as far as they have said; 0: none has yet
   std::set<ClusterId> former_clusters_;
+  TimePoint only_former_since_ = kNever;  ///< Since then, only former clusters have welcomed the client.
   std::string gateway_name_;
   Level gateway_level_ = kFirstLevel;
   /// Where the last Redirect sends, the best first; and how many there were since the last Welcome.

@@ -43,6 +43,9 @@ struct Options {
   Duration attempt_timeout_max = 2400ms;
   /// The same for a request with a password: it takes a busy gateway long, and another one would begin anew.
   Duration password_timeout = 10s;
+  /// The minimum of `silence_timeout`, and of `attempt_timeout` for requests to the gateway itself. A client that
+  /// transfers files or backups raises it, because its own data congests a slow link.
+  Duration transfer_patience{};
   /// Pings: while calls are open, while only watching, and otherwise (a gateway forgets a client after a minute).
   Duration ping_busy = 100ms;
   Duration ping_watching = 500ms;

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <csignal>
 #include <iostream>
+#include <utility>
 
 #include "client/library/socket_effects.hpp"
 #include "client/print/full_screen.hpp"
@@ -79,6 +80,13 @@ client::Options options_for(const Settings& settings, const std::string& only_en
   return options;
 }
 
+client::Options options_for_transfers(const Settings& settings, const std::string& only_endpoint) {
+  client::Options options = options_for(settings, only_endpoint);
+  // TCP gives up after the same time. A web server is close to its nodes, and its visitors need a quick failover.
+  if (!settings.for_visitors) options.transfer_patience = 3s;
+  return options;
+}
+
 bool is_certainly_undone(client::OutcomeKind kind) {
   using client::OutcomeKind;
   return kind == OutcomeKind::no_answer || kind == OutcomeKind::busy || kind == OutcomeKind::unreachable ||
@@ -99,6 +107,11 @@ ClusterResult<std::unique_ptr<Connection>> Connection::to_any(const Settings& se
 
 Connection::Connection(const Settings& settings, const std::string& only_endpoint)
     : Connection(settings, options_for(settings, only_endpoint), {}) {}
+
+Connection::Connection(const Settings& settings, const std::string& only_endpoint, ForTransfers /*tag*/)
+    : Connection(settings, options_for_transfers(settings, only_endpoint), {}) {
+  transfers_ = true;
+}
 
 Connection::Connection(const Settings& settings, client::Options options, NodeAddresses addresses)
     : settings_(settings),
@@ -277,10 +290,18 @@ void Connection::turn(TimePoint until) {
   const TimePoint now = bus::steady_now();
   follow_names(now);
   socket_.poll(std::min({until, client_.next_deadline(), now + kLongestSleep}), *this);
+  if (transfers_) check_progress();
   client_.tick(bus::steady_now());
   dispatch();
   check_outage(now);
   bus::Watchdog::feed();  // A program that waits for the cluster is not hung.
+}
+
+void Connection::check_progress() {
+  // This is more than a turn's pings, which the kernel of a hung node still acknowledges, and less than a full packet.
+  constexpr std::uint64_t kLeastProgress = 1000;
+  const std::uint64_t before = std::exchange(traffic_, socket_.traffic());
+  if (traffic_ >= before + kLeastProgress) client_.on_progress(bus::steady_now(), settings_.timeout);
 }
 
 void Connection::follow_names(TimePoint now) {

@@ -31,6 +31,9 @@ class Connection final : private bus::ClientSink {
   static ClusterResult<std::unique_ptr<Connection>> to_any(const Settings& settings);
   /// To that node and no other: "tcp://a.b.c.d:port".
   Connection(const Settings& settings, const std::string& only_endpoint);
+  struct ForTransfers {};
+  /// The same for files and backups: the timeout counts from the last moment at which data moved.
+  Connection(const Settings& settings, const std::string& only_endpoint, ForTransfers);
   /// Takes leave of the gateway.
   ~Connection() override;
   Connection(const Connection&) = delete;
@@ -123,6 +126,7 @@ class Connection final : private bus::ClientSink {
   void probe(const Bytes& datagram);
   void check_outage(TimePoint now);
   void follow_names(TimePoint now);
+  void check_progress();
 
   Settings settings_;
   ClientId id_;
@@ -141,6 +145,8 @@ class Connection final : private bus::ClientSink {
   bool doubted_ = false;  ///< the gateway, what it answered last of its own state; people were told
   bool has_commanded_ = false;
   bool has_key_ = false;
+  bool transfers_ = false;
+  std::uint64_t traffic_ = 0;  ///< The socket's count in the previous turn.
   std::string outage_;
   TimePoint check_outage_at_ = kLongAgo;
 

@@ -112,6 +112,8 @@ bool ClientSocket::send(BytesView payload) {
   return impl_->connection && send_last(impl_->connection->dealer, payload);
 }
 
+std::uint64_t ClientSocket::traffic() const { return impl_->connection ? impl_->connection->watch.traffic() : 0; }
+
 void ClientSocket::set_pass(std::optional<Pass> pass) { impl_->pass = std::move(pass); }
 
 int ClientSocket::fd() const { return impl_->polled.fd(); }

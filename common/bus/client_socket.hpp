@@ -3,6 +3,7 @@
 // Also waits for other descriptors (stdin, a Beacon's fd). Not thread-safe.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -38,6 +39,8 @@ class ClientSocket {
   void close(Duration linger = 100ms);
   /// Queues up to 1000 messages, also while still connecting. False: unconnected or full.
   bool send(BytesView payload);
+  /// The bytes that the current connection has received or delivered, including parts of messages.
+  std::uint64_t traffic() const;
 
   /// From the next connect() on: goes in with that key, at the door that it locks; none: without.
   void set_pass(std::optional<Pass> pass);

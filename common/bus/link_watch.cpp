@@ -1,7 +1,11 @@
 #include "common/bus/link_watch.hpp"
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
 #include <zmq.h>
 
+#include <array>
 #include <atomic>
 #include <cstring>
 #include <string>
@@ -71,8 +75,23 @@ void LinkWatch::drain(const std::function<void(LinkEvent)>& on_event) {
     std::uint16_t event = 0;
     GAVEL_CHECK(frames[0].size() >= sizeof event, "an event begins with its number");
     std::memcpy(&event, frames[0].data(), sizeof event);
+    if (event == ZMQ_EVENT_DISCONNECTED) connection_ = -1;
+    if (event == ZMQ_EVENT_CONNECTED && frames[0].size() >= sizeof event + sizeof connection_)
+      std::memcpy(&connection_, frames[0].substr(sizeof event).data(), sizeof connection_);
     on_event(link_event(event));
   }
+}
+
+std::uint64_t LinkWatch::traffic() const {
+  // This is the start of Linux's tcp_info. The C library's lacks these fields, and conflicts with <linux/tcp.h>.
+  struct {
+    std::array<char, 120> earlier_fields;
+    std::uint64_t bytes_acked;
+    std::uint64_t bytes_received;
+  } info{};
+  socklen_t size = sizeof info;
+  if (::getsockopt(connection_, IPPROTO_TCP, TCP_INFO, &info, &size) != 0) return 0;
+  return info.bytes_acked + info.bytes_received;
 }
 
 }  // namespace gavel::bus

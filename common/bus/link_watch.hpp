@@ -42,11 +42,14 @@ class LinkWatch {
   /// Readable when drain() has something to say; stays so until it was called.
   int fd() const { return fd_; }
   void drain(const std::function<void(LinkEvent)>& on_event);
+  /// The bytes that TCP has received or delivered on the current connection. Zero without one.
+  std::uint64_t traffic() const;
 
  private:
   zmq::socket_t& watched_;
   zmq::socket_t events_;
   int fd_;
+  int connection_ = -1;  ///< ZeroMQ owns this descriptor.
 };
 
 }  // namespace gavel::bus

@@ -60,7 +60,7 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
             return answer(routing_id, *client, *std::move(refusal));
         }
         if constexpr (std::same_as<Message, wire::BackupQuery>)
-          send(routing_id, operations_.backup(now, routing_id, client->level, m), effects, client->level);
+          send(routing_id, operations_.backup(now, client->id, client->level, m), effects, client->level);
         else if constexpr (requires { operations_.on(now, routing_id, m, effects); })
           send(routing_id, operate(now, routing_id, client->id, m, effects), effects, client->level);
         else if constexpr (!std::same_as<Message, wire::Hello>)
@@ -157,6 +157,7 @@ void Gateway::on(Now now, BytesView routing_id, const wire::ReportSiteDown& repo
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::Ping& ping, host::NodeEffects& effects) {
+  operations_.keep_backup(now, front_.clients.find(routing_id)->id);
   send(routing_id, wire::Pong{ping.id}, effects);
   for (const GroupId group : front_.watches.of(routing_id)) report_stall(now, routing_id, group, effects);
 }

@@ -60,10 +60,13 @@ wire::Operated Operations::on(Now /*now*/, BytesView /*asker*/, const wire::SetF
   return {faults.id, done, done ? faults_.summary() : std::move(objection)};
 }
 
-wire::BackupPiece Operations::backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query) {
+void Operations::keep_backup(Now now, ClientId client) { backup_export_.keep(now, std::to_string(client.value)); }
+
+wire::BackupPiece Operations::backup(Now now, ClientId client, Level level, const wire::BackupQuery& query) {
   const auto* hosted = query.offset == 0 ? replicas_.find(query.group) : nullptr;
   // A client verifies a backup with its own state machines, so it must know everything that the group can store.
-  if (!hosted || !hosted->serves() || level >= hosted->replica->level()) return backup_export_.piece(now, asker, query);
+  if (!hosted || !hosted->serves() || level >= hosted->replica->level())
+    return backup_export_.piece(now, std::to_string(client.value), query);
   wire::BackupPiece refusal;
   refusal.id = query.id;
   refusal.group = query.group;

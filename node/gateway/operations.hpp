@@ -33,7 +33,9 @@ class Operations {
   wire::Operated on(Now now, BytesView asker, const wire::SetLogLevel& wish, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::ReportMissingFont& report, host::NodeEffects& effects);
   /// `level` is the client's feature level, which determines the snapshots that it can read.
-  wire::BackupPiece backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query);
+  wire::BackupPiece backup(Now now, ClientId client, Level level, const wire::BackupQuery& query);
+  /// The client is alive, so it may still be receiving a piece of its backup.
+  void keep_backup(Now now, ClientId client);
 
   /// The text of the current ReportMissingFont, or an empty string.
   std::string missing_font(TimePoint now) const { return now < missing_font_until_ ? missing_font_ : std::string(); }

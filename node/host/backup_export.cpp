@@ -86,6 +86,10 @@ std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQue
   return {};
 }
 
+void BackupExport::keep(Now now, BytesView client) {
+  if (const auto at = exports_.find(Bytes(client)); at != exports_.end()) at->second.asked = now.at;
+}
+
 void BackupExport::run(Now now) {
   std::erase_if(exports_, [&](const auto& each) { return now.at - each.second.asked > kKept; });
   std::erase_if(fresh_, [&](const auto& one) { return now.at - one.made >= kFresh; });

@@ -16,8 +16,10 @@ class BackupExport {
   explicit BackupExport(const Replicas& replicas) : replicas_(replicas) {}
 
   /// The piece that is asked for, or a message that says why there is none: the group does not live here, its state has
-  /// not arrived, this client took too long, or too many others ask. `client` names its connection.
+  /// not arrived, this client took too long, or too many others ask. `client` stays the same if it reconnects.
   wire::BackupPiece piece(Now now, BytesView client, const wire::BackupQuery& query);
+  /// Keeps the client's export, because a piece can take longer than kKept to cross a slow link.
+  void keep(Now now, BytesView client);
   /// Forgets exports that nobody has asked about for a while.
   void run(Now now);
 

@@ -27,7 +27,10 @@ struct ExportLost {
 class Download {
  public:
   Download(const Settings& settings, const NodeAnswer& node, const CopyRequest& request, bool tail)
-      : timeout_(settings.timeout), request_(request), tail_(tail), connection_(settings, node.node.endpoints.client) {}
+      : timeout_(settings.timeout),
+        request_(request),
+        tail_(tail),
+        connection_(settings, node.node.endpoints.client, Connection::ForTransfers{}) {}
 
   /// The first part of the export, once the node has applied the log index.
   wire::ArchivedGroup state(Slot at_least) {

@@ -205,7 +205,7 @@ wire::Operated hand_over(Connection& connection, const wire::RestorePiece& piece
 /// The state to that node, and the last piece again until the auction has its new group.
 Listed restore_on(Cluster& cluster, const Task& task, const directory::NodeRecord& node, bool force) {
   constexpr std::size_t kPieceBytes = wire::kMaxRequestBytes;  // a node hangs up on a client's frame of twice as much
-  Connection connection(cluster.settings(), node.endpoints.client);
+  Connection connection(cluster.settings(), node.endpoints.client, Connection::ForTransfers{});
   const Bytes& state = *task.state.state;
   wire::RestorePiece piece;
   piece.group = task.listed.group;

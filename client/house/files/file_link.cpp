@@ -16,7 +16,7 @@ using files::Problem;
 
 /// How long a node may work on one request. It is a little longer than the node's own limit for an S3 upload.
 constexpr Duration kWorkLimit = 330s;
-/// After this, a failure is reported without trying further nodes.
+/// No further node is tried this long after the first failure.
 constexpr Duration kSearchLimit = 20s;
 /// How long a node may be out of contact before the next one is tried.
 constexpr Duration kContactLimit = 1500ms;
@@ -66,7 +66,7 @@ ClusterResult<std::vector<std::string>> FileLink::find_nodes() {
 }
 
 FileReply FileLink::at_any_node(const std::function<FileReply()>& attempt) {
-  const TimePoint give_up = bus::steady_now() + kSearchLimit;
+  TimePoint give_up = kNever;
   std::optional<FileReply> failure;
   std::string tried;
   if (connection_) {
@@ -74,6 +74,7 @@ FileReply FileLink::at_any_node(const std::function<FileReply()>& attempt) {
     auto reply = attempt();
     if (!needs_other_node(reply)) return reply;
     failure = std::move(reply);
+    give_up = bus::steady_now() + kSearchLimit;
     tried = endpoint_;
     connection_.reset();
   }
@@ -82,12 +83,13 @@ FileReply FileLink::at_any_node(const std::function<FileReply()>& attempt) {
   // The node that just failed comes last. It may have been a moment behind the others.
   std::stable_partition(endpoints->begin(), endpoints->end(), [&](const auto& one) { return one != tried; });
   for (const std::string& endpoint : *endpoints) {
-    if (failure && bus::steady_now() > give_up) break;
+    if (bus::steady_now() > give_up) break;
     endpoint_ = endpoint;
     is_last_node_ = endpoint == endpoints->back();
-    connection_ = std::make_unique<Connection>(settings_, endpoint);
+    connection_ = std::make_unique<Connection>(settings_, endpoint, Connection::ForTransfers{});
     auto reply = attempt();
     if (!needs_other_node(reply)) return reply;
+    give_up = std::min(give_up, bus::steady_now() + kSearchLimit);
     // A node that reaches the store knows best what is wrong with it.
     if (!failure || (reply.is(Problem::failed) && !failure->is(Problem::failed))) failure = std::move(reply);
     connection_.reset();

@@ -70,6 +70,64 @@ TEST_CASE(
   CHECK(s.resyncs.size() == 1);
 }
 
+TEST_CASE("client: it returns to the former cluster only after the replacement is gone") {
+  Script s({kA});
+  const auto meets = [&](std::uint64_t cluster) {
+    if (s.client.welcomed()) s.lose();
+    for (int i = 0; i < 2000 && !s.sent_any<wire::Hello>(); ++i) s.pass(1ms);
+    s.expect<wire::Hello>();
+    s.say(wire::Welcome{Uid{1}, "one", {}, kLevel, ClusterId{cluster}});
+    return s.client.welcomed();
+  };
+  s.client.watch(s.now, kGroup, Slot{5}, kWholeSlot);
+  REQUIRE(meets(7));
+  // The second round shows that a replacement which comes back is accepted, and gets the whole time again.
+  for (const std::size_t resyncs : {2U, 4U}) {
+    REQUIRE(meets(8));
+    const TimePoint lost = s.now;
+    while (!meets(7)) REQUIRE(s.now < lost + 13s);
+    CHECK(s.now >= lost + 10s);
+    REQUIRE(s.resyncs.size() == resyncs);
+    CHECK(s.resyncs.back().restored);
+    CHECK(meets(7));
+  }
+}
+
+TEST_CASE("client: a transfer fails only when it stops progressing") {
+  Script s({kA}, [](Options& options) { options.transfer_patience = 3s; });
+  const CallId piece = s.client.backup(s.now, {}, 5s);
+  s.welcome();
+  wire::BackupPiece response;
+  response.id = s.expect<wire::BackupQuery>().id;
+  for (int i = 0; i < 10; ++i) {
+    s.pass(2s);
+    s.client.on_progress(s.now, 5s);
+  }
+  CHECK(s.connects.size() == 1);
+  CHECK_FALSE(s.sent_any<wire::BackupQuery>());
+  REQUIRE(s.outcomes.empty());
+  SECTION("it completes") {
+    s.say(response);
+    CHECK(s.outcome(piece).kind == OutcomeKind::ok);
+  }
+  SECTION("the node dies") {
+    s.pass(5s);
+    CHECK(s.outcome(piece).kind == OutcomeKind::no_answer);
+  }
+}
+
+TEST_CASE("client: sending a request again and again is not progress") {
+  Script s({kA});
+  const CallId piece = s.client.local(s.now, kGroup, "piece", 1s);
+  s.welcome();
+  for (int i = 0; i < 100 && s.outcomes.empty(); ++i) {
+    s.client.on_progress(s.now, 1s);
+    s.answer(s.expect<wire::Call>(), wire::AnswerStatus::busy);
+    s.pass(30ms);
+  }
+  CHECK(s.outcome(piece).kind == OutcomeKind::busy);
+}
+
 TEST_CASE("client: a gap that no absence explains tells of a restoration, if no identity does") {
   Script s({kA});
   s.client.watch(s.now, kGroup, Slot{5}, kWholeSlot);

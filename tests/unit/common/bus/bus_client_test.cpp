@@ -22,6 +22,20 @@ TEST_CASE("a client may send before it is connected, and gets its answers in ord
   CHECK(got.messages == std::vector<std::string>{"1", "2", "3"});
 }
 
+TEST_CASE("a client's traffic counts the bytes of both directions") {
+  TestNode a(1);
+  ClientSocket client;
+  ClientRecorder got;
+  CHECK(client.traffic() == 0);
+  REQUIRE(client.connect(a.bus->endpoints().client));
+  REQUIRE(client.send(Bytes(10'000, 'u')));
+  REQUIRE(poll_both(&a, client, got, [&] { return a.got.from_clients.size() == 1 && client.traffic() > 10'000; }));
+  REQUIRE(a.bus->send_client(a.got.from_clients[0].first, Bytes(20'000, 'd')));
+  REQUIRE(poll_both(&a, client, got, [&] { return got.messages.size() == 1; }));
+  CHECK(client.traffic() > 30'000);
+  CHECK(client.traffic() < 31'000);
+}
+
 TEST_CASE("a client hears at once that its gateway is gone, once, and can go to another") {
   auto a = std::make_unique<TestNode>(1);
   TestNode b(2);

@@ -155,6 +155,17 @@ TEST_CASE("there is no piece of a group that is not here or has no state, nor af
   CHECK_FALSE(exporter.ask(at(20s), "ann", 100).message.empty());
 }
 
+TEST_CASE("a backup does not expire while its client is still receiving a piece") {
+  Exporter exporter;
+  for (const char* client : {"ann", "eve"}) CHECK(exporter.ask(at(2s), client, 0).message.empty());
+  for (Duration time = 5s; time < 60s; time += 5s) {
+    exporter.backups.run(at(time));
+    exporter.backups.keep(at(time), "ann");
+  }
+  CHECK(exporter.ask(at(60s), "ann", 100).message.empty());
+  CHECK_FALSE(exporter.ask(at(60s), "eve", 100).message.empty());
+}
+
 TEST_CASE("a group's state is made for backups once a second, however often it is asked for") {
   Exporter exporter;
   const Digest first = exporter.ask(at(2s), "ann", 0).digest;
