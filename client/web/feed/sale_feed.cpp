@@ -87,10 +87,16 @@ void SaleFeed::ask(const Bytes& question, Link::Done done) { reader_.ask(questio
 
 void SaleFeed::watch(Slot after, const Bytes& topic) {
   if (is_draft() || archived_ || watches_.contains(topic)) return;
+  const auto on_gap = [this](const client::Resync& gap) {
+    stale_ = true;
+    if (!gap.restored) return;
+    // After a restore is undone, the log indexes are lower than those that the feed has seen.
+    heard_ = {};
+    for (auto& [number, changed] : slots_) changed = {};
+  };
   // From the beginning of that slot: the question may have stood in its middle.
   watches_[topic] = link_.connection().watch(reader_.group, after, 0, topic,
-                                             {[this](const client::Event& event) { on_event(event); },
-                                              [this](const client::Resync& /*gap*/) { stale_ = true; }});
+                                             {[this](const client::Event& event) { on_event(event); }, on_gap});
 }
 
 // ---- reading ----------------------------------------------------------------------------------------------------
