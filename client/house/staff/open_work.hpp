@@ -2,7 +2,7 @@
 #pragma once
 
 #include "client/house/staff/uninvoiced.hpp"
-#include "common/wire/services/doubts.hpp"
+#include "common/wire/ledger/messages.hpp"
 
 namespace gavel::staff {
 

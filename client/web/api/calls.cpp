@@ -200,7 +200,8 @@ Response response_to(const Route& route, const Request& request, LogIn log_in, c
   if (!document || !kind) return refusal_for(outcome);
   const bool only_lists_doubts = kind == route.row->reply_kind && wire::refusal_code_in(outcome.body).empty();
   if (const wire::Doubts doubts = wire::doubts_in(outcome.body); !doubts.empty() && !only_lists_doubts)
-    return refusal_with_doubts(wire::refusal_words_in(outcome.body), wire::refusal_code_in(outcome.body), doubts);
+    return refusal_with_doubts(wire::check_answered(doubts, {}).error().message, wire::refusal_code_in(outcome.body),
+                               doubts);
   const bool is_mail_refusal = kind == mail::MailDone::kKind && !wire::refusal_code_in(outcome.body).empty();
   if (kind != route.row->reply_kind || is_mail_refusal)
     return refusal_in(route.method == "GET", *kind, document->root()[1], wire::refusal_code_in(outcome.body));

@@ -1,8 +1,8 @@
 // The doubt about paying out, offsetting or netting a settlement whose lots have a warning.
 #pragma once
 
+#include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/payouts.hpp"
-#include "common/wire/services/doubts.hpp"
 
 namespace gavel::ledger {
 

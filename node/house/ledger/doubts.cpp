@@ -34,6 +34,13 @@ std::string in_utc(WallTime time) {
   return std::format("{:%F %T} UTC", at);
 }
 
+Phrase already_recorded(const Statement& statement, const Payment& payment) {
+  const Document& document = statement.document;
+  return phrase("{0} is already recorded in the same way on {1}, whose balance is now {2}",
+                format({std::abs(payment.amount), document.currency}), document.number,
+                format({balance_of(statement), document.currency}));
+}
+
 /// The doubts of one command, which has passed its own checks.
 class CommandDoubts : DoubtSources {
  public:
@@ -152,7 +159,9 @@ class CommandDoubts : DoubtSources {
     if (payment.method != Method::bank && payment.method != Method::cheque) return;
     const auto is_imported = [&](const Payment& one) {
       // The ledger gives this reference to the payouts and refunds that it books from open lines.
-      const bool is_from_bank = classify(one).kind == PaymentKind::imported || one.reference.starts_with("bank line ");
+      const bool is_from_bank = classify(one).kind == PaymentKind::imported ||
+                                one.reference.starts_with("bank line ") ||
+                                store.lines().is_linked(transfers.transfer_of(one.id));
       return is_from_bank && one.amount == payment.amount && one.time >= since && is_reversible(statement, one);
     };
     if (std::ranges::any_of(statement.payments, is_imported))
@@ -165,11 +174,7 @@ class CommandDoubts : DoubtSources {
   void check_repeated_payment(const Statement& statement, const Payment& payment, WallTime date) {
     if (!asks_about_repeat("payment_repeated"_code) || check_not_repeated(statement, payment, date, context_.level))
       return;
-    const Document& document = statement.document;
-    add(make_doubt("payment_repeated"_code,
-                   phrase("{0} is already recorded in the same way on {1}, whose balance is now {2}",
-                          format({std::abs(payment.amount), document.currency}), document.number,
-                          format({balance_of(statement), document.currency}))));
+    add(make_doubt("payment_repeated"_code, already_recorded(statement, payment)));
   }
 
   void check_restore() {
@@ -190,8 +195,22 @@ class CommandDoubts : DoubtSources {
     for (const Statement& one : statements)
       if (one.document.id == document.id)
         for (const LotWarning& warning : linked.warnings_for(one)) add(doubt_about_lots(warning));
+    check_advances(document);
     check_debits(document);
     check_restore();
+  }
+
+  /// An advance belongs to a person, so the settlement of a typed name has deducted none.
+  void check_advances(const Document& settlement) {
+    if (customer_of(store.documents(), store.documents().row(settlement.id).value()).kind == PartyKind::person) return;
+    std::vector<std::string> waiting;
+    for (const Advance& one : advances.list({}).advances)
+      if (one.amount.currency == settlement.currency)
+        waiting.push_back(std::format("{} ({})", one.person, format(one.amount)));
+    if (!waiting.empty())
+      add(make_doubt("paid_before"_code, phrase("the seller of {0} is not linked to a person, and may be one of these "
+                                                "people, who have had an advance: {1}",
+                                                settlement.number, wire::listed_facts(waiting))));
   }
 
   void check_debits(const Document& settlement) {
@@ -292,8 +311,12 @@ class CommandDoubts : DoubtSources {
     const PartyKey payee = store.parties().resolve(PartyKey::of_person(command.person));
     for (const DocumentRow& row : documents_of_customer(store.documents(), payee)) {
       const Statement one = store.documents().statement(row);
-      if (is_for_consignor(one.document.kind) && one.document.currency == command.amount.currency)
-        check_imported(one, {.amount = command.amount.minor, .method = command.method}, paid + -kLongestTransfer);
+      if (!is_for_consignor(one.document.kind) || one.document.currency != command.amount.currency) continue;
+      check_imported(one, {.amount = command.amount.minor, .method = command.method}, paid + -kLongestTransfer);
+      for (const Payment& earlier : one.payments)
+        if (!command.reference.empty() && earlier.reference == command.reference &&
+            earlier.amount == command.amount.minor && is_reversible(one, earlier))
+          add(make_doubt("entry_repeated"_code, already_recorded(one, earlier)));
     }
     if (advances.has_equal(command)) check_repeated_entry();
   }

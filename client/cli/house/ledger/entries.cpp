@@ -71,7 +71,7 @@ void add_extra(Context& context, const TypedWords& typed) {
       .treatment = typed["--tax-treatment"]};
   const ledger::AddExtra add{extra, typed[kIdempotencyKey]};
   mention_booked_key(context, typed, wire::encode_as<ledger::OfficeCommand>(add));
-  extra.id = need(context.cluster().call(add, {Remedy::see_extras, opened.id()})).extra;
+  extra.id = add_extra_line(context, add);
   context.output().record(office::extra_row(extra, opened.currency()),
                           "added extra line " + std::to_string(extra.id) + ": " + typed["TYPE"] + " of " +
                               opened.money(extra.amount) + " on the next " +

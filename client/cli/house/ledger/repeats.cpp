@@ -19,4 +19,13 @@ void mention_booked_key(Context& context, const TypedWords& typed, const Bytes& 
               << " with this key, so it is not booked again\n";
 }
 
+std::uint64_t add_extra_line(Context& context, const ledger::AddExtra& add) {
+  Cluster& cluster = context.cluster();
+  if (add.idempotency_key.empty() && !has(need(cluster.level()), Feature::doubts) &&
+      cluster.call(ledger::AskLastBooked{wire::encode_as<ledger::OfficeCommand>(add)}).value_or({}).time != WallTime{})
+    fail_with(Exit::rejected, "this extra line was already added. To add another one, give it a new --idempotency-key",
+              ("entry_repeated"_code).name);
+  return need(cluster.call(add, {Remedy::see_extras, add.extra.sale})).extra;
+}
+
 }  // namespace gavel::cli

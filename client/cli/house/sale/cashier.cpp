@@ -87,7 +87,7 @@ class CashiersDesk {
 
   void add_line(ledger::LineKind kind, sale::Amount amount) {
     const ledger::Extra extra{0, opened_.id(), account_.buyer.entry.paddle, account_.party(), kind, {}, amount};
-    need(context_.cluster().call(ledger::AddExtra{extra, key_for(words_for(kind))}));
+    add_extra_line(context_, {extra, key_for(words_for(kind))});
     finish_step("added " + std::string(words_for(kind)) + " of " + opened_.money(amount));
   }
 

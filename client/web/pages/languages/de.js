@@ -2994,6 +2994,8 @@ export default {
     'die Zahlung der Rechnung {0} ist angefochten und betrifft diese Lose: {1}',
   'the money received for invoice {0} does not cover the payout of these lots: {1}':
     'der Zahlungseingang für die Rechnung {0} deckt die Auszahlung dieser Lose nicht: {1}',
+  'the seller of {0} is not linked to a person, and may be one of these people, who have had an advance: {1}':
+    'der Einlieferer von {0} ist keiner Person zugeordnet und könnte eine dieser Personen sein, die einen Vorschuss erhalten haben: {1}',
   'settlement {0} has paid out these lots, or is in an open payout run: {1}':
     'die Abrechnung {0} ist schon ausgezahlt oder in einem offenen Zahllauf und enthält diese Lose: {1}',
   'a card payment of {0} is disputed, so the buyer may get this money twice':

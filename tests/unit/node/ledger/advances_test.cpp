@@ -133,6 +133,29 @@ TEST_CASE("a repeated advance is a doubt, unless the first was removed") {
   CHECK(room.record(AdvanceRoom::cheque(30)) == "");
 }
 
+TEST_CASE("the cheque of a deducted advance is a doubt when it is recorded again") {
+  AdvanceRoom room;
+  ledger::RecordAdvance advance = AdvanceRoom::cheque(100);
+  advance.reference = "100234";
+  REQUIRE(room.record(advance) == "");
+  room.settle_lot("1");
+  advance.date = room.now;
+  advance.idempotency_key = "second";
+  CHECK(room.record(advance) == "entry_repeated");
+  CHECK(room.pending().empty());
+}
+
+TEST_CASE("the payout of a typed seller is a doubt while an advance waits") {
+  AdvanceRoom room;
+  room.pay_advance(30);
+  room.settle_lot("1", "Jan Roe");
+  REQUIRE(room.submit<ledger::Command>(ledger::RecordPayment{.document = "winter-0001"}) == "");
+  const ledger::RecordPayment payout{.document = "winter-S0001"};
+  CHECK(room.submit<ledger::Command>(payout) == "paid_before");
+  REQUIRE(room.remove(1) == "");
+  CHECK(room.submit<ledger::Command>(payout) == "");
+}
+
 TEST_CASE("only a pending advance can be removed, and its ID is not used again") {
   AdvanceRoom room;
   room.pay_advance(30);
@@ -217,6 +240,9 @@ TEST_CASE("the settlement links an advance to its earlier debit") {
   CHECK(room.books().lines.at(0).state == ledger::BankLineState::reconciled);
   CHECK(room.held().empty());
   CHECK(room.euros_open("winter-S0001") == 70);
+  const ledger::RecordPayment again{
+      .document = "winter-S0001", .amount = 3'000, .method = Method::cheque, .idempotency_key = "again"};
+  CHECK(room.submit<ledger::Command>(again) == "already_imported");
 }
 
 TEST_CASE("a cheque that is cashed after the settlement is not deducted again") {
