@@ -76,6 +76,12 @@ export interface Asking {
   recheck?: () => Promise<void>;
 }
 
+/** The client after askAboutDoubts() in doubts.js. */
+export interface AskingGavel extends Gavel {
+  command(path: string, fields?: object, asking?: Asking): ReturnType<Gavel['command']>;
+  post(path: string, fields: object, timeout?: number, asking?: Asking): ReturnType<Gavel['post']>;
+}
+
 /** A function that sends a POST request. */
 export type Post = <Path extends string, Given extends Body<Path>>(
   path: PostPath<Path>,

@@ -1,7 +1,7 @@
 // The dialog for doubts. The server refuses a request that may lose money, goods or privacy until its sender confirms it.
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { checkbox, el } from './dom.js';
-import { confirmed } from './site.js';
+import { confirmed, untypedGavel } from './site.js';
 import { asSentence, date, day, money, t } from './words.js';
 
 /** @import { Asking } from './api.js' */
@@ -37,7 +37,7 @@ async function askAbout(doubts) {
  * Returns `despite` for the next attempt. An answer is valid only for the facts that the user saw.
  * @param {Refusal} refusal @param {string[]} sent the refused attempt's `despite` @param {Asking} [asking]
  */
-export async function answerDoubts(refusal, sent, { answers = [], recheck } = {}) {
+async function answerDoubts(refusal, sent, { answers = [], recheck } = {}) {
   const openAfter = (/** @type {string[]} */ given) =>
     refusal.doubts.filter(one => ![one.code, one.answer, one.otherwise].some(answer => given.includes(answer)));
   if (!openAfter(sent).length) throw refusal;
@@ -45,4 +45,21 @@ export async function answerDoubts(refusal, sent, { answers = [], recheck } = {}
   if (open.length) answers.push(...(await askAbout(open)));
   await recheck?.();
   return [...new Set([...sent, ...answers])];
+}
+
+/**
+ * @param {(fields: object) => Promise<any>} send @param {{despite?: string[]}} fields @param {Asking} [asking]
+ * @returns {Promise<any>}
+ */
+const sendOrAsk = (send, fields, asking) =>
+  send(fields).catch(async error => {
+    if (!error.doubts?.length) throw error;
+    return sendOrAsk(send, { ...fields, despite: await answerDoubts(error, fields.despite ?? [], asking) }, asking);
+  });
+
+/** Makes every request of the page ask about its doubts. Only the staff's pages call it, so bidders load less. */
+export function askAboutDoubts() {
+  const [command, post] = [untypedGavel.command.bind(untypedGavel), untypedGavel.post.bind(untypedGavel)];
+  untypedGavel.command = (path, fields, asking) => sendOrAsk(body => command(path, body), fields ?? {}, asking);
+  untypedGavel.post = (path, fields, timeout, asking) => sendOrAsk(body => post(path, body, timeout), fields, asking);
 }

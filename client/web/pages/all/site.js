@@ -5,37 +5,11 @@ import { reactionTime } from './display.js';
 import { $, button, el, fill, set } from './dom.js';
 import { t, wordsFor } from './words.js';
 
-/** @import { Asking, Client, Exact, GetPath, GetReply, Query } from './api.js' */
+/** @import { AskingGavel, Client, Exact, GetPath, GetReply, Query } from './api.js' */
 /** @import { Api } from './words.js' @import { Child } from './dom.js' */
 
-/**
- * If the request is refused for doubts, this asks the user, and sends it again with the answers.
- * @param {(fields: object) => Promise<any>} send @param {{despite?: string[]}} fields @param {Asking} [asking]
- * @returns {Promise<any>}
- */
-const sendOrAsk = (send, fields, asking) =>
-  send(fields).catch(async error => {
-    if (!error.doubts?.length) throw error;
-    const dialog = await import('./doubts.js').catch(tellNotLoaded);
-    if (!dialog) throw error;
-    const despite = await dialog.answerDoubts(error, fields.despite ?? [], asking);
-    return sendOrAsk(send, { ...fields, despite }, asking);
-  });
-
-class AskingGavel extends Gavel {
-  /** @param {string} path @param {object} [fields] @param {Asking} [asking] */
-  command(path, fields = {}, asking) {
-    return sendOrAsk(body => super.command(path, body), fields, asking);
-  }
-
-  /** @param {string} path @param {object} fields @param {number} [timeout] @param {Asking} [asking] */
-  post(path, fields, timeout, asking) {
-    return sendOrAsk(body => super.post(path, body, timeout), fields, asking);
-  }
-}
-
 /** Only for generic helpers, whose own signatures check the request. Everything else uses `gavel`. */
-export const untypedGavel = new AskingGavel(location.origin + config.base, { cookie: true });
+export const untypedGavel = /** @type {AskingGavel} */ (new Gavel(location.origin + config.base, { cookie: true }));
 export const gavel = /** @type {Client} */ (/** @type {unknown} */ (untypedGavel));
 export const verdictOf = (/** @type {unknown} */ error) => (error instanceof Refusal ? error.verdict : '');
 

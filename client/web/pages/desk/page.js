@@ -3,6 +3,7 @@
 import { saleUrl } from '../all/config.js';
 import { Display } from '../all/display.js';
 import { $, el, field, fill, set } from '../all/dom.js';
+import { askAboutDoubts } from '../all/doubts.js';
 import { homeLink, setTitle } from '../all/frame.js';
 import { hasEnded, isKnockedDown } from '../all/lots.js';
 import { PaddleNames } from '../all/paddles.js';
@@ -34,6 +35,8 @@ import { stepInWords, Steps, summaryOf } from './steps.js';
 
 /** @import { Body, Exact, Post, PostPath, SalePath } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
+
+askAboutDoubts();
 
 const isClerk = () => isStaff() || Boolean(account.me?.profile.clerk);
 /**

@@ -1,6 +1,7 @@
 // The back office: its navigation, and which screen an address shows. The pages use only the documented HTTP API.
 import { config, houseName, url } from '../all/config.js';
 import { $, fill } from '../all/dom.js';
+import { askAboutDoubts } from '../all/doubts.js';
 import { applyColour, setTitle } from '../all/frame.js';
 import { logIn, logOut } from '../all/login.js';
 import { readOwnName } from '../all/person.js';
@@ -26,6 +27,8 @@ import { needsFirstAdmin, setupScreen, welcomeScreen } from './setup.js';
 import { action, h, heading, screen } from './view.js';
 
 /** @import { Draw } from './view.js' */
+
+askAboutDoubts();
 
 let ownName = '';
 
