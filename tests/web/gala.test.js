@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Gavel } from '../../client/js/src/gavel.js';
-import { browserFor, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit, submitWithoutResponse } from './browser.js';
+import { browserFor, confirming, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit, submitWithoutResponse } from './browser.js';
 import { inHouse, password, root, until } from './house.js';
 import { invitedWith, linkIn, mailboxFor } from './mailbox.js';
 import { screenshot } from './screenshots.js';
@@ -264,7 +264,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'gala-results');
     await press(page, 'Issue invoices');
     await shows(page, '.preview', 'Cy Cole');
-    await submit(page);
+    await confirming(page, 'without tax', submit(page));
     const { documents } = await admin.get(`${api}/documents`);
     assert.deepEqual(documents.map(one => [one.paddle, one.balance.minor]), [[101, 70000], [103, 25000]]);
   });
