@@ -1,6 +1,6 @@
 // Staff prepare a sale in the browser, and repair a duplicate lot and a wrong date.
 import assert from 'node:assert/strict';
-import { browserFor, fillIn, follow, logIn, look, shows } from './browser.js';
+import { browserFor, confirming, fillIn, follow, logIn, look, shows } from './browser.js';
 import { inHouse, until } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
@@ -85,7 +85,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await house.gavel('lot add autumn/1 --title Clock --start 100 --seller person:1');
     await house.gavel('person add --name Ann --sale autumn');
     await house.gavel('lot sell autumn/1 --paddle 1 --price 100 --reason Paper');
-    await page.getByRole('button', { name: 'Set the commission' }).click();
-    await shows(page, 'dialog', /not settled in: Autumn/);
+    await confirming(page, 'autumn', fillIn(page, 'Set the commission', { Rate: '20' }));
+    assert.equal((await house.gavel('person terms 1')).commission, '20%');
   });
 });

@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "common/house/ledger/balances.hpp"
+#include "common/house/ledger/drafts.hpp"
 #include "common/house/ledger/lot_doubts.hpp"
 #include "common/house/ledger/payment_kinds.hpp"
 #include "common/house/ledger/repeated_payments.hpp"

@@ -59,8 +59,9 @@ TEST_CASE("a JPEG keeps its pixels if it has padding between its segments or bef
   const Bytes start = "\xff\xd8" + segment('\xe0', "JFIF");
   const Bytes tables = segment('\xdb', "tables");
   const Bytes end = segment('\xda', "scan") + "pix\xff\xff\xd3more\xff\xd9";
+  const Bytes expected = start + tables + end;
   for (const Bytes& padding : {"\0\0"s, "PLACE"s, "\xff\0"s, "\xff\xd0"s, "\xff\xe1\0\0"s})
-    CHECK(without_metadata(start + padding + tables + padding + end) == start + tables + end);
+    CHECK(without_metadata(Bytes(start).append(padding).append(tables).append(padding).append(end)) == expected);
 }
 
 TEST_CASE("a picture that is cut off at any byte loses its metadata too") {
