@@ -406,7 +406,7 @@ class PayoutRuns(PayoutTest):
         self.typed(f"person bank 1 --holder 'Jörg Weiß' --number {iban(9)}")
         self.typed("lot change-result may/1 --price 1100 --reason Typo --yes")
         self.typed("sale bill may")
-        reissued = self.data("ledger settle may --net")[-1]["settlement"]
+        reissued = self.data("ledger settle may --net --despite unpaid_lots")[-1]["settlement"]
         self.assertEqual(self.balances()[reissued], 99000)
         for line in (f"payout {reissued} --by cash --force", f"payout {reissued} --by bank --deduct",
                      f"write-off {reissued} 1 --reason Fee"):
