@@ -1,5 +1,5 @@
 // Decides the doubts of the ledger's commands (common/wire/services/doubts.hpp). A command's own checks come first, so
-// nobody confirms a command that fails anyway.
+// staff are not asked to confirm a command that would fail.
 #pragma once
 
 #include <functional>

@@ -127,7 +127,7 @@ Reply PeopleService::on(const Context& context, const PutPeople& put) {
         keeps_old_access(records_.find(one.id).value(), one.details))
       doubts.push_back(wire::make_doubt(
           "old_address_keeps_access"_code,
-          phrase("whoever logged in through the old e-mail address keeps access to person {0}, unless you unlink the "
+          phrase("a login from the old e-mail address keeps its access to person {0}, unless you unlink the "
                  "account first",
                  one.id)));
   }

@@ -3025,7 +3025,7 @@ export default {
   'another buyer has already collected or been sent these lots: {0}':
     'diese Lose wurden bereits an einen anderen Käufer übergeben oder versandt: {0}',
   'the bank has returned this payment of {0} for {1}': 'die Bank hat diese Zahlung über {0} für {1} zurückgebucht',
-  'whoever logged in through the old e-mail address keeps access to person {0}, unless you unlink the account first':
+  'a login from the old e-mail address keeps its access to person {0}, unless you unlink the account first':
     'wer sich über die alte E-Mail-Adresse angemeldet hat, behält den Zugriff auf Person {0}, wenn Sie das Konto nicht zuerst trennen',
   'lot {0} has already been collected or shipped, and its buyer is paddle {1}':
     'Los {0} wurde bereits abgeholt oder versandt, und sein Käufer ist Bieter {1}',
