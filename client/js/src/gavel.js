@@ -31,6 +31,40 @@ const shuffled = servers => servers.map(server => ({ server, rank: Math.random()
 /** Whether a later attempt, or another server, may succeed. @param {unknown} error */
 const isTemporary = error => error instanceof Refusal && ['unavailable', 'unknown', 'busy'].includes(error.verdict);
 
+/** Absent in a browser. */
+const https = globalThis.process?.getBuiltinModule?.('node:https');
+
+/**
+ * The origins at which `fetch` has timed out on Node.js. It keeps using an HTTP/2 connection that has gone silent, and has
+ * no public way to close one. These origins get HTTP/1.1 instead, where a timeout closes the connection.
+ * @type {Set<string>}
+ */
+const silentOrigins = new Set();
+
+/** @param {URL} url @param {RequestInit} request @returns {Promise<{status: number, json: () => Promise<any>}>} */
+async function fetchOverHttp1(url, { body, ...options }) {
+  const bytes = body ? await new Response(body).bytes() : undefined;
+  const { json } = process.getBuiltinModule('node:stream/consumers');
+  return new Promise((resolve, reject) => {
+    https.request(url, /** @type {object} */ (options), response => resolve({ status: response.statusCode ?? 0, json: () => json(response) }))
+      .on('error', reject).end(bytes);
+  });
+}
+
+/** The status is 0 unless a whole JSON body has arrived. @param {URL} url @param {RequestInit} request */
+async function exchange(url, request) {
+  const usesHttp1 = silentOrigins.has(url.origin);
+  try {
+    const response = await (usesHttp1 ? fetchOverHttp1(url, request) : fetch(url, request));
+    return { status: response.status, body: await response.json() };
+  } catch (error) {
+    if (request.signal?.aborted && https && url.protocol === 'https:') silentOrigins.add(url.origin);
+    // The program may have configured a proxy or a certificate only for `fetch`. An error page is no sign of that.
+    else if (usesHttp1 && !(error instanceof SyntaxError)) silentOrigins.delete(url.origin);
+    return { status: 0, body: null };
+  }
+}
+
 export class Gavel {
   /** The first one is in use. One that fails moves to the end. */
   #servers;
@@ -264,10 +298,9 @@ export class Gavel {
   /** @param {string} server @param {string} path @param {RequestInit} request */
   async #send(server, path, request) {
     const url = urlOf(server, path);
-    const response = await fetch(url, request).catch(() => null);
-    const body = await response?.json().catch(() => null);
-    if (body && response?.ok) return body;
-    const refusal = body?.verdict && response ? new Refusal(response.status, body)
+    const { status, body } = await exchange(url, request);
+    if (body && status >= 200 && status < 300) return body;
+    const refusal = body?.verdict ? new Refusal(status, body)
       : new Refusal(0, { verdict: 'unavailable', message: `no response from ${url.origin}` });
     if (isTemporary(refusal)) this.#demote(server);
     throw refusal;
