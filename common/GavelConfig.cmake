@@ -33,3 +33,19 @@ elseif(${CMAKE_FIND_PACKAGE_NAME}_FIND_REQUIRED_keys)
       "gavel::keys needs libsodium. Install it (on Debian: apt install libsodium-dev), and then install Gavel's library again.")
 endif()
 unset(directory)
+
+# Only a program that links gavel::server needs these. They are linked as files, so that no target clashes with yours.
+find_library(GAVEL_SPDLOG spdlog)
+find_library(GAVEL_FMT fmt)  # Some builds of spdlog contain it.
+find_library(GAVEL_MICROHTTPD microhttpd)
+mark_as_advanced(GAVEL_SPDLOG GAVEL_FMT GAVEL_MICROHTTPD)
+if(TARGET gavel::server AND GAVEL_SODIUM AND GAVEL_SPDLOG AND GAVEL_MICROHTTPD)
+  set(${CMAKE_FIND_PACKAGE_NAME}_server_FOUND TRUE)
+  set_property(TARGET gavel::process_parts APPEND PROPERTY INTERFACE_LINK_LIBRARIES
+               ${GAVEL_SPDLOG} $<$<BOOL:${GAVEL_FMT}>:${GAVEL_FMT}> ${GAVEL_MICROHTTPD})
+elseif(${CMAKE_FIND_PACKAGE_NAME}_FIND_REQUIRED_server)
+  set(${CMAKE_FIND_PACKAGE_NAME}_FOUND FALSE)
+  set(${CMAKE_FIND_PACKAGE_NAME}_NOT_FOUND_MESSAGE
+      "gavel::server needs more packages. Install them (on Debian: apt install libsodium-dev libspdlog-dev libmicrohttpd-dev \
+libcli11-dev nlohmann-json3-dev), and then install Gavel's library again.")
+endif()

@@ -97,7 +97,7 @@ int main(int argc, char** argv) {
   }
 
   prefer_huge_pages();
-  const Signals signals;
+  const gavel::Signals signals;
   Log log(settings);
   DiskRecovery recovery(settings.data_directory);
   std::string subnet;

@@ -1,6 +1,6 @@
 // How long something took, again and again: how many times it took at most 100 µs, 250 µs, ... 10 s, or longer, and all
-// times together. It is what a scrape of the metrics is told of a latency (node/host/exposition.hpp). To observe costs
-// a few comparisons and no memory; two of the same kind can be added up.
+// times together. It is what a scrape of the metrics is told of a latency (common/hosting/exposition.hpp). To observe
+// costs a few comparisons and no memory; two of the same kind can be added up.
 #pragma once
 
 #include <array>

@@ -52,7 +52,8 @@ hosting::MajorityClock::Peers Attendance::clock_peers(TimePoint now) const {
 
 void Attendance::set_seats(Seats seats) {
   for (const Seat& seat : seats.all())
-    if (seat.resolved() && !seats_.has(seat.at.peer)) log_("looking for " + seat.name + " at " + seat.at.client);
+    if (seat.resolved() && !seats_.has(seat.at.peer))
+      log_("looking for " + seat.name + " at " + seat.at.client, LogLevel::info);
   seats_ = std::move(seats);
   if (founding_) ask_whether_it_lives();  // The former first member may have founded the group since it responded.
   look_at_ = kLongAgo;
@@ -165,10 +166,11 @@ void Attendance::link(const wire::Beacon& beacon, const bus::Endpoints& at) {
                          .address = at.client.substr(at.client.rfind('/') + 1),
                          .peer = at.peer,
                          .sessions_differ = differ};
-  log_("member " + print(beacon.uid) + " is at " + at.client);
+  log_("member " + print(beacon.uid) + " is at " + at.client, LogLevel::info);
   if (differ)
     log_("the member at " + at.client +
-         " has a different session_ttl or sessions, so the states can diverge; use the same values on all members");
+             " has a different session_ttl or sessions, so the states can diverge; use the same values on all members",
+         LogLevel::warn);
 }
 
 void Attendance::unlink(const order::Replica* replica) {
@@ -208,7 +210,7 @@ Result<void> Attendance::hear(const wire::Member& from, const wire::Remembered& 
   if (overtaken_)
     return fail("this member's data is stale: member " + print(from.uid) + " " + objection +
                 "; start it with an empty directory");
-  if (is_news) log_(doubt_of_data());
+  if (is_news) log_(doubt_of_data(), LogLevel::warn);
   return {};
 }
 
@@ -270,7 +272,7 @@ void Attendance::check_for_lost_data(const order::Replica* replica) {
       "the group cannot elect a leader, because too many members have lost their data: " + names +
       ". If their former directories still exist, start them on those. Otherwise restore the group from a backup with "
       "group::restore_backup. group::backup_stopped_member can take one from a surviving member";
-  if (std::exchange(lost_data_, text) != text) log_(text);
+  if (std::exchange(lost_data_, text) != text) log_(text, LogLevel::error);
 }
 
 Attendance::Verdict Attendance::verdict() {

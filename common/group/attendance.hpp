@@ -16,12 +16,13 @@
 #include "common/group/status.hpp"
 #include "common/hosting/majority_clock.hpp"
 #include "common/order/admission.hpp"
+#include "common/wire/log_levels.hpp"
 
 namespace gavel::group {
 
 class Attendance {
  public:
-  using Log = std::function<void(const std::string&)>;
+  using Log = std::function<void(const std::string&, LogLevel)>;
   /// `name`: of the group, for its envelopes. `lives`: Life::former().
   Attendance(Seats seats, const wire::Member& self, Lives lives, std::string name, Log log);
 

@@ -1,6 +1,7 @@
 #include "common/group/client_server.hpp"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "common/base/digest.hpp"
@@ -45,7 +46,7 @@ ClientServer::ClientServer(const Settings& settings, const Attendance& attendanc
       front_({.cluster = settings.name, .group = {}, .from = self.uid, .incarnation = self.incarnation},
              bus::random_seed()),
       push_([this](const Bytes& routing_id, const wire::ToClient& message) {
-        front_.send(routing_id, message, kFirstLevel, Out{*this});
+        front_.send(routing_id, message, kLevel, Out{*this});
         return true;
       }) {}
 
@@ -57,7 +58,7 @@ void ClientServer::use(bus::Bus& bus) {
 
 void ClientServer::use(const order::Replica& replica) {
   replica_ = &replica;
-  history_.restart(replica.commit());
+  history_.restart(collected_ = replica.commit());
 }
 
 // ---- frames -----------------------------------------------------------------------------------------------------
@@ -92,6 +93,7 @@ void ClientServer::on_frame(BytesView routing_id, BytesView frame) {
   if (const auto* watch = std::get_if<wire::Watch>(&message)) return on(sender, *watch);
   if (const auto* unwatch = std::get_if<wire::Unwatch>(&message))
     return front_.watches.unwatch(routing_id, {unwatch->group, unwatch->topic});
+  if (std::holds_alternative<wire::Label>(message)) return;  // A library group has no tap that could show it.
   if (std::holds_alternative<wire::Bye>(message)) return front_.forget(routing_id);
   if (const auto* ping = std::get_if<wire::Ping>(&message)) {
     push_(Bytes(routing_id), wire::Pong{ping->id});
@@ -125,17 +127,37 @@ wire::Welcome ClientServer::welcome() const {
 // The owner ID omits the key, so that sessions survive a key rotation.
 void ClientServer::on(const Sender& sender, const wire::Credential& credential) {
   if (auto refusal = gateway::objection_to(credential)) return refuse(sender.routing_id, *std::move(refusal));
+  if (credential.account.size() > wire::kMaxAccountBytes || credential.log_in.size() > wire::kMaxTokenBytes)
+    return refuse(sender.routing_id, {std::format("an account may have at most {} bytes, and a token {}",
+                                                  wire::kMaxAccountBytes, wire::kMaxTokenBytes),
+                                      wire::RefusedFor::too_much});
+  // The client repeats a silent watch, which the service then checks with the new token.
+  if (sender.client.account != credential.account || sender.client.token != credential.log_in)
+    front_.watches.forget(sender.routing_id);
+  sender.client.account = credential.account;
+  sender.client.token = credential.log_in;
   sender.client.owner =
       sender.lock != nullptr ? sender.lock->owner_of({}, credential.secret) : plain_owner_of(credential.secret);
 }
 
 void ClientServer::on(const Sender& sender, const wire::Watch& watch) {
-  auto refusal = watch.group == kServedGroup ? gateway::objection_to(watch)
-                                             : not_understood("a library group has the number 1; watch that group");
-  if (!refusal)
-    refusal = front_.watch(sender.at, sender.routing_id, watch, gateway::Watches::kMostOfOne, &history_,
-                           replica_ != nullptr ? replica_->commit() : Slot{}, push_);
-  refusal ? refuse(sender.routing_id, *std::move(refusal)) : report_stall(sender);
+  const auto decline = [&](wire::AnswerStatus status, std::string message) {
+    front_.watches.unwatch(sender.routing_id, {watch.group, watch.topic});
+    if (!has(sender.client.level, Feature::exact_watches))
+      return refuse(sender.routing_id, not_understood(std::move(message)));
+    push_(Bytes(sender.routing_id), wire::WatchRefused{watch.group, watch.topic, status, std::move(message)});
+  };
+  if (auto refusal = gateway::objection_to(watch)) return refuse(sender.routing_id, *std::move(refusal));
+  if (watch.group != kServedGroup)
+    return decline(wire::AnswerStatus::unknown_group, "a library group has the number 1; watch that group");
+  if (const auto allowed = ask_policy(sender, ClientCall::Kind::watch, watch.topic); !allowed)
+    return decline(wire::AnswerStatus::forbidden, allowed.error().message);
+  if (auto refusal =
+          front_.watch(sender.at, sender.routing_id, watch, gateway::Watches::kMostOfOne, &history_, collected_, push_))
+    return refuse(sender.routing_id, *std::move(refusal));
+  if (unavailability(sender.at).empty())
+    front_.report_progress(sender.routing_id, watch, history_, collected_, Out{*this});
+  report_stall(sender);
 }
 
 void ClientServer::report_stall(const Sender& sender) {
@@ -162,9 +184,12 @@ void ClientServer::take(const Sender& sender, std::span<wire::Call> calls) {
     return;  // There is no room for refusals either, so the client times out and retries.
   const std::string cause = unavailability(sender.at);
   for (wire::Call& call : calls) {
+    commands_ += call.kind == wire::CallKind::command ? 1 : 0;
+    queries_ += call.kind == wire::CallKind::query ? 1 : 0;
     auto refusal = check(sender, call);
     if (!refusal && !cause.empty()) gateway::mark_unavailable(refusal.emplace(front_.busy(call)), cause);
     if (!refusal) refusal = submit(sender, call);
+    refused_ += refusal ? 1 : 0;
     if (refusal) front_.gathered.add(sender.routing_id, *std::move(refusal));
   }
 }
@@ -208,18 +233,28 @@ std::optional<wire::Answer> ClientServer::check_new_session(const Sender& sender
   return gateway::declined(call, wire::AnswerStatus::busy, std::move(limit), 500ms);
 }
 
-std::optional<wire::Answer> ClientServer::ask_policy(const Sender& sender, const wire::Call& call) const {
-  if (!settings_.clients->admit) return {};
-  const auto kind = call.kind == wire::CallKind::command ? ClientRequest::command : ClientRequest::query;
-  Result<void> admitted;
+Result<void> ClientServer::ask_policy(const Sender& sender, ClientCall::Kind kind, BytesView body) const {
+  const ClientPolicy& policy = *settings_.clients;
+  const char* callback = "admit";
+  Result<void> allowed;
   try {
-    admitted = settings_.clients->admit(sender.key, kind, call.body);
+    const auto request = kind == ClientCall::Kind::command ? ClientRequest::command : ClientRequest::query;
+    if (policy.admit && kind != ClientCall::Kind::watch) allowed = policy.admit(sender.key, request, body);
+    callback = "authorize";
+    if (policy.authorize && allowed)
+      allowed = policy.authorize({sender.key, sender.client.account, sender.client.token, kind, body});
   } catch (...) {  // A client's bytes must not stop the member.
-    admitted = fail("the service could not check the request, because its admit() has thrown an exception");
+    return fail(
+        std::format("the service could not check the request, because its {}() has thrown an exception", callback));
   }
-  if (admitted) return {};
-  return with_code("forbidden"_code, gateway::declined(call, wire::AnswerStatus::forbidden,
-                                                       admitted.error().message.substr(0, kMaxReplyBytes)));
+  return allowed ? allowed : fail(allowed.error().message.substr(0, kMaxReplyBytes));
+}
+
+std::optional<wire::Answer> ClientServer::ask_policy(const Sender& sender, const wire::Call& call) const {
+  const auto kind = call.kind == wire::CallKind::command ? ClientCall::Kind::command : ClientCall::Kind::query;
+  const auto allowed = ask_policy(sender, kind, call.body);
+  if (allowed) return {};
+  return with_code("forbidden"_code, gateway::declined(call, wire::AnswerStatus::forbidden, allowed.error().message));
 }
 
 /// Returns the refusal, or nothing if the call now waits for the replica.
@@ -264,6 +299,7 @@ void ClientServer::finish(order::Answered&& answered) {
 
 void ClientServer::collect(order::Effects& effects) {
   if (!settings_.clients) return;
+  collected_ = replica_->commit();
   const auto is_for_client = [](const order::Answered& answer) { return (answer.id.value & kClientBit) != 0; };
   for (auto& answer : effects.answers)
     if (is_for_client(answer)) finish(std::move(answer));
@@ -306,6 +342,14 @@ void ClientServer::send() {
 
 TimePoint ClientServer::next_deadline() const {
   return std::min(front_.watches.next_due(), front_.calls.size() > 0 ? upkeep_at_ : kNever);
+}
+
+HostCounters ClientServer::add_to(HostCounters counters) const {
+  counters.clients = front_.clients.size();
+  counters.commands = commands_;
+  counters.queries = queries_;
+  counters.refused = refused_;
+  return counters;
 }
 
 void ClientServer::Out::operator()(BytesView routing_id, const Bytes& frame) const {

@@ -43,10 +43,16 @@ class ClientServer {
   /// Sends the remaining responses and the events of this turn.
   void send();
   TimePoint next_deadline() const;
+  /// Why clients should try another member. Empty if this one can serve them.
+  std::string unavailability(TimePoint at) const;
+  /// Fills in the counters that concern clients.
+  HostCounters add_to(HostCounters counters) const;
 
  private:
   struct Client : gateway::BasicClient {
     Allowance sessions;  ///< Limits how fast it opens them.
+    std::string account;
+    Bytes token;
   };
   using Front = gateway::Front<Client>;
   /// The frame that is being handled.
@@ -67,12 +73,11 @@ class ClientServer {
   std::optional<wire::Answer> check(const Sender& sender, const wire::Call& call) const;
   std::optional<wire::Answer> check_new_session(const Sender& sender, const wire::Call& call) const;
   std::uint32_t session_rate() const;
+  Result<void> ask_policy(const Sender& sender, ClientCall::Kind kind, BytesView body) const;
   std::optional<wire::Answer> ask_policy(const Sender& sender, const wire::Call& call) const;
   std::optional<wire::Answer> submit(const Sender& sender, wire::Call& call);
   void finish(order::Answered&& answered);
   void report_stall(const Sender& sender);
-  /// Why clients should try another member. Empty if this one can serve them.
-  std::string unavailability(TimePoint at) const;
 
   /// Sends a frame on the bus.
   struct Out {
@@ -87,12 +92,14 @@ class ClientServer {
   const Member member_;
   Front front_;
   host::EventHistory history_{Slot{}};
+  Slot collected_;  ///< The history has received the events up to this log index.
   const gateway::Watches::Push push_;
   bus::Bus* bus_ = nullptr;
   const order::Replica* replica_ = nullptr;
   /// The clients that have missed a frame in this turn. They get no later one, which would hide the loss of an event.
   std::set<Bytes, std::less<>> unreachable_;
   Allowance sessions_;  ///< Limits how fast all clients together open them.
+  std::uint64_t commands_ = 0, queries_ = 0, refused_ = 0;
   TimePoint had_leader_at_ = kLongAgo;
   TimePoint upkeep_at_ = kLongAgo;
 };

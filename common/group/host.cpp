@@ -19,6 +19,7 @@
 #include "common/group/replica_options.hpp"
 #include "common/group/restored_directory.hpp"
 #include "common/hosting/deadlines.hpp"
+#include "common/hosting/note_level.hpp"
 #include "common/hosting/records.hpp"
 #include "common/hosting/topics.hpp"
 #include "common/order/transfer.hpp"
@@ -85,8 +86,9 @@ class Host::Impl final : private bus::Sink {
         life_(std::move(life)),
         self_{identity_.uid(), identity_.incarnation()},
         attendance_(std::move(seats), self_, life_.former(), settings_.name,
-                    [this](const std::string& note) { say(note); }),
-        clock_(settings_.name, self_, attendance_, [this](const std::string& note) { say(note); }),
+                    [this](const std::string& note, LogLevel level) { say(note, level); }),
+        clock_(settings_.name, self_, attendance_,
+               [this](const std::string& note, LogLevel level) { say(note, level); }),
         machine_(std::move(machine)),
         state_(machine_.get()),
         calls_(Calls::for_host(settings_.options)),
@@ -116,6 +118,7 @@ class Host::Impl final : private bus::Sink {
   const order::StateMachine* state_;
   Calls calls_;
   ClientServer clients_;
+  HostCounters counters_;
   TaskInbox inbox_;
   std::map<int, std::function<void()>> watched_;
   std::unique_ptr<bus::Bus> bus_;
@@ -158,7 +161,8 @@ class Host::Impl final : private bus::Sink {
   void write();
   void collect();
   void check_snapshot_size(std::uint64_t bytes);
-  void say(const std::string& note) {
+  void say(const std::string& note, LogLevel level = LogLevel::warn) {
+    if (settings_.on_log) notices_.emplace_back([this, level, note] { settings_.on_log(level, note); });
     if (settings_.log) notices_.emplace_back([this, note] { settings_.log(note); });
   }
   wire::Envelope envelope() const { return {settings_.name, attendance_.group(), self_.uid, self_.incarnation}; }
@@ -269,7 +273,7 @@ void Host::Impl::found() {
   recovered.snapshot = order::genesis({{self_.uid}, {}}, *machine_, kLevel, WallTime{}, settings_.order);
   unwritten_.push_back(hosting::operation_for_genesis(attendance_.group(), *recovered.snapshot));
   begin(std::move(recovered), false);
-  say("bootstrapping the group");
+  say("bootstrapping the group", LogLevel::info);
 }
 
 /// Who is on the others' new list no more stays until it is taken off: of two members, the other cannot do that alone.
@@ -463,6 +467,8 @@ void Host::Impl::on_fd(int fd) {
 
 void Host::Impl::on_storage() {
   const auto report = storage_->collect();
+  counters_.syncs += report.syncs;
+  counters_.bytes_written += report.bytes;
   for (const auto& note : report.notes) say(note);
   if (!report.durable.empty() && report.durable.back() > 0) step(order::Persisted{{report.durable.back()}});
   if (!report.failure || failure_) return;
@@ -563,7 +569,11 @@ void Host::Impl::carry_out() {
 /// Queues the callbacks for what has happened.
 void Host::Impl::collect() {
   clients_.collect(effects_);
-  for (const auto& note : std::exchange(effects_.notes, {})) say(note.text);
+  for (const auto& note : std::exchange(effects_.notes, {})) {
+    counters_.snapshots_taken += note.kind == order::NoteKind::snapshot_made ? 1 : 0;
+    counters_.snapshots_installed += note.kind == order::NoteKind::snapshot_installed ? 1 : 0;
+    say(note.text, hosting::note_level(note.kind));
+  }
   for (auto& event : effects_.events)
     if (settings_.on_event && event.slot > settings_.events_seen)
       notices_.emplace_back([this, happened = std::move(event)] { settings_.on_event(happened); });
@@ -699,5 +709,10 @@ std::size_t Host::unanswered() const { return impl_->calls_.open(); }
 bool Host::leads() const { return impl_->leads(); }
 HostStatus Host::status() const { return impl_->status(); }
 std::string Host::trouble() const { return impl_->trouble(); }
+std::string Host::unready_reason() const {
+  if (impl_->failure_) return trouble();
+  return impl_->stopped_ ? "this member is stopping" : impl_->clients_.unavailability(bus::steady_now());
+}
+HostCounters Host::counters() const { return impl_->clients_.add_to(impl_->counters_); }
 
 }  // namespace gavel::group

@@ -27,10 +27,12 @@
 #include "common/group/backup.hpp"
 #include "common/group/calls.hpp"
 #include "common/group/client_policy.hpp"
+#include "common/group/counters.hpp"
 #include "common/group/inbox.hpp"
 #include "common/group/status.hpp"
 #include "common/order/options.hpp"
 #include "common/order/timed_state_machine.hpp"
+#include "common/wire/log_levels.hpp"
 
 namespace gavel::group {
 
@@ -71,6 +73,8 @@ struct Settings {
   /// If this is set, the member serves network clients at its own address (client/library/client.hpp). They can then
   /// reach apply() and query() with any bytes. A member with `keys` serves only the client key.
   std::optional<ClientPolicy> clients = {};
+  /// Gets the same lines as `log`, each with its severity.
+  std::function<void(LogLevel level, const std::string& note)> on_log = {};
 };
 
 /// One thread uses a host, and all callbacks run on it. Other threads may call only post() and stop(). A callback may
@@ -128,6 +132,9 @@ class Host {
   HostStatus status() const;
   /// Why nothing goes on, as far as it knows: "waits for tcp://10.0.0.3:7501"; empty: it does.
   std::string trouble() const;
+  /// Why clients should use another member, for a readiness probe. Empty if this one can serve them.
+  std::string unready_reason() const;
+  HostCounters counters() const;
 
  private:
   class Impl;

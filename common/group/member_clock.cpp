@@ -69,7 +69,8 @@ void MemberClock::log_changes() {
   if (std::exchange(warned_, !error.empty()) == !error.empty()) return;
   log_(warned_ ? "this member's system clock is " + error +
                      " the group's time, which follows the clocks of a quorum; synchronize all clocks with NTP"
-               : "this member's system clock agrees with the group's time again");
+               : "this member's system clock agrees with the group's time again",
+       warned_ ? LogLevel::warn : LogLevel::info);
 }
 
 }  // namespace gavel::group

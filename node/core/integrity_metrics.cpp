@@ -1,7 +1,7 @@
 #include "node/core/integrity_metrics.hpp"
 
+#include "common/hosting/exposition.hpp"
 #include "node/core/node.hpp"
-#include "node/host/exposition.hpp"
 
 namespace gavel::host {
 

@@ -5,10 +5,10 @@
 #include <set>
 #include <string>
 
+#include "common/hosting/exposition.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/people/mail.hpp"
-#include "node/host/exposition.hpp"
 #include "node/host/service_machine.hpp"
 
 namespace gavel::host {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/base/print.hpp"
+#include "common/hosting/exposition.hpp"
 #include "common/wire/describe.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/sale/messages.hpp"
@@ -15,7 +16,6 @@
 #include "node/core/mail_watch.hpp"
 #include "node/core/services.hpp"
 #include "node/directory/directory_service.hpp"
-#include "node/host/exposition.hpp"
 #include "node/host/public_name.hpp"
 
 namespace gavel::host {
@@ -313,19 +313,6 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
   out.counter("gavel_log_lines_dropped_total", "Log lines dropped because stderr was not read in time.");
   out.sample(around.log_lines_dropped);
   write_backups(out, node, now);
-  return out.take();
-}
-
-std::string metrics(const ProcessUsage& usage) {
-  Exposition out;
-  out.gauge("gavel_process_resident_memory_bytes", "Resident memory of the process.");
-  out.sample(usage.resident_bytes);
-  out.counter("gavel_process_cpu_seconds_total", "CPU time of the process, user and system.");
-  out.sample(usage.cpu_seconds);
-  out.gauge("gavel_process_open_fds", "Open file descriptors.");
-  out.sample(usage.open_fds);
-  out.gauge("gavel_process_max_fds", "Limit on open file descriptors.");
-  out.sample(usage.max_fds);
   return out.take();
 }
 

@@ -34,13 +34,4 @@ inline constexpr std::size_t kMostGroupsTold = 256;
 
 std::string metrics(const Node& node, Now now, const Surroundings& around);
 
-/// Of this process, as the operating system counts.
-struct ProcessUsage {
-  std::uint64_t resident_bytes = 0;
-  double cpu_seconds = 0;
-  std::uint64_t open_fds = 0;
-  std::uint64_t max_fds = 0;
-};
-std::string metrics(const ProcessUsage& usage);
-
 }  // namespace gavel::host

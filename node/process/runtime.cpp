@@ -16,6 +16,7 @@
 #include "common/bus/interfaces.hpp"
 #include "common/bus/sleep_meter.hpp"
 #include "common/bus/watchdog.hpp"
+#include "common/process/process_usage.hpp"
 #include "common/text/house/link_keys.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
@@ -26,7 +27,6 @@
 #include "node/process/descriptors.hpp"
 #include "node/process/disk/backup_file.hpp"
 #include "node/process/disk/card.hpp"
-#include "node/process/process_usage.hpp"
 
 namespace gavel::node {
 namespace {
@@ -171,7 +171,7 @@ Result<void> Runtime::start(const Whereabouts& place) {
   if (console_.fd() >= 0) bus_->watch_fd(console_.fd());
   payments_.begin(*bus_, directory_.identity.uid());
   if (settings_.metrics.empty()) return {};
-  auto metrics = MetricsServer::open(settings_.metrics, [] { return host::metrics(process_usage()); });
+  auto metrics = MetricsServer::open(settings_.metrics, process_metrics);
   if (!metrics) return tl::unexpected<Error>(metrics.error());
   metrics_ = *std::move(metrics);
   bus_->watch_fd(metrics_->asked_fd());
@@ -455,7 +455,8 @@ void Runtime::on_peer_lost(Uid peer) { lost_.push_back(peer); }
 
 void Runtime::on_beacon(BytesView datagram, const std::string& /*from*/) {
   auto objection = proofs_.objection(datagram);
-  sightings_.on_datagram(bus::steady_now(), datagram, !objection.why.empty());
+  const auto* sender = sightings_.on_datagram(bus::steady_now(), datagram, !objection.why.empty());
+  if (sender != nullptr && sender->is_outsider(node_->cluster_id())) return;  // The lookout has one notice for all.
   if (!objection.why.empty()) return lookout_.on_objection(bus::steady_now(), objection.node, std::move(objection.why));
   node_->on_datagram(bus::now(), datagram, effects_);
 }

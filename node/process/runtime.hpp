@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "common/bus/bus.hpp"
+#include "common/process/metrics_server.hpp"
+#include "common/process/signals.hpp"
 #include "common/store/storage.hpp"
 #include "node/core/metrics.hpp"
 #include "node/core/node.hpp"
@@ -23,7 +25,6 @@
 #include "node/process/disk/time_note.hpp"
 #include "node/process/log.hpp"
 #include "node/process/lookout.hpp"
-#include "node/process/metrics/metrics_server.hpp"
 #include "node/process/network/address_watch.hpp"
 #include "node/process/network/machine_beacon.hpp"
 #include "node/process/network/payments.hpp"
@@ -34,7 +35,6 @@
 #include "node/process/password_hashing.hpp"
 #include "node/process/process_faults.hpp"
 #include "node/process/settings/settings.hpp"
-#include "node/process/signals.hpp"
 
 namespace gavel::node {
 

@@ -44,7 +44,7 @@ set_tests_properties("install: the example's store outlives the death of its lea
 # gavel_add_service_tests(<prefix> <script> <program> <source>...) runs a script's tests with a program that embeds the library.
 function(gavel_add_service_tests prefix script program)
   add_executable(${program} ${ARGN})
-  target_link_libraries(${program} PRIVATE gavel::group gavel::group_client gavel::keys)
+  target_link_libraries(${program} PRIVATE gavel::group gavel::group_client gavel::keys gavel::server)
   set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
   add_dependencies(quick-tests ${program})
   gavel_add_script_tests("install: ${prefix}" install ${script} env GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}

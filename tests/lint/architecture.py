@@ -48,6 +48,7 @@ SERVE = "client/house/serve"  # runs the programs of a whole house
 SCREEN = "client/screen"  # full-screen terminal programs: ncurses
 MAIL = "tools/mail"
 GROUP_CLIENT = "client/library"  # the installed client of a library group
+PROCESS, SERVER = "common/process", "common/server"  # a server's log, signals and metrics; and the main of a library service
 SMALL_SERVICES = [DIRECTORY, AUCTION, ROOMS, LIKES]
 
 NODE = [REQUESTS, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE,
@@ -71,7 +72,9 @@ MAY_INCLUDE = {
     DATABASE: [THREADS, BASE, WIRE, ORDER, STORE],
     HOSTING: [BASE, WIRE, ORDER, STORE],
     GROUP: [BASE, WIRE, ORDER, STORE, BUS, HOSTING],
-    EXAMPLES: [BASE, WIRE, ORDER, KEYS, GROUP],
+    PROCESS: [BASE, WIRE, BUS, HOSTING, THREADS],
+    SERVER: [BASE, WIRE, STORE, BUS, HOSTING, GROUP, GROUP_CLIENT, KEYS, ARGS, THREADS, PROCESS],
+    EXAMPLES: [BASE, WIRE, ORDER, KEYS, GROUP, SERVER],
     TEXT: [BASE, MESSAGES, PEOPLE_MESSAGES],
     SERVICES: [BASE, WIRE, MESSAGES, TEXT],
     DIRECTORY: [BASE, WIRE, MESSAGES, TEXT, SERVICES, SALE_RULES],
@@ -95,7 +98,7 @@ MAY_INCLUDE = {
                LEDGER_MESSAGES, LEDGER],
     FILE_STORE: [THREADS, BASE, WIRE, STORE, BUS, HOST, SALE_RULES],
     FILE_CLIENT: [BASE, WIRE, MESSAGES, BUS, PRINT, REMOTE],
-    MAIN: NODE + [THREADS, FILE_STORE, ARGS, BUS, KEYS, DATABASE, SURVIVOR],
+    MAIN: NODE + [PROCESS, THREADS, FILE_STORE, ARGS, BUS, KEYS, DATABASE, SURVIVOR],
     CORE: [BASE, WIRE, MESSAGES],
     GROUP_CLIENT: [BASE, WIRE, BUS, HOSTING, GROUP, CORE],
     # Those after BUS read backups and the data of stopped nodes, as a replica would.
@@ -137,7 +140,7 @@ MAY_INCLUDE = {
     "tests/property": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, "tests"],
     "tests/property/house": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, OFFICE, "tests", "tests/property"],
     "tests/property/office_reads": NODE + [OFFICE, REMOTE, STAFF, "tests", "tests/property/house"],
-    "tests": EVERYTHING + [SERVE, STAFF, THREADS, FILE_STORE, FILE_CLIENT, EXAMPLES, "tests/sim"],
+    "tests": EVERYTHING + [PROCESS, SERVER, SERVE, STAFF, THREADS, FILE_STORE, FILE_CLIENT, EXAMPLES, "tests/sim"],
 }
 for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB, MAIL, TOOLS):
     MAY_INCLUDE[reader].append(REQUESTS)

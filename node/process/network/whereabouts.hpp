@@ -7,8 +7,8 @@
 
 #include "common/base/result.hpp"
 #include "common/bus/endpoint.hpp"
+#include "common/process/signals.hpp"
 #include "node/process/log.hpp"
-#include "node/process/signals.hpp"
 
 namespace gavel::node {
 

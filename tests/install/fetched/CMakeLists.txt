@@ -18,7 +18,7 @@ target_link_libraries(fetched PRIVATE plugin)
 
 # fetch_layers.cmake builds these two.
 add_executable(service EXCLUDE_FROM_ALL ${GAVEL}/common/examples/service.cpp)
-target_link_libraries(service PRIVATE gavel::group gavel::group_client gavel::keys)
+target_link_libraries(service PRIVATE gavel::server)
 add_executable(house EXCLUDE_FROM_ALL house.cpp)
 target_link_libraries(house PRIVATE gavel::order)
 if(GAVEL_CORE_ONLY)

@@ -20,7 +20,7 @@ set_target_properties(gavel-bench-peers PROPERTIES DISABLE_PRECOMPILE_HEADERS ON
 
 # The library's example service, which is compared with gavel-node.
 add_executable(gavel-bench-service EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/common/examples/service.cpp)
-target_link_libraries(gavel-bench-service PRIVATE gavel::group gavel::group_client gavel::keys)
+target_link_libraries(gavel-bench-service PRIVATE gavel::server)
 gavel_fast_malloc(gavel-bench-service)
 add_dependencies(gavel-bench-peers gavel-bench-service)
 

@@ -129,7 +129,7 @@ TEST_CASE("a member uses its own clock only beside a release that does not share
   const Level level = GENERATE(kSharesClock - 1, kSharesClock);
   const auto addresses = free_addresses(3);
   const wire::Member self{Uid{1}, Incarnation{1}};
-  const auto ignore = [](const std::string& /*note*/) {};
+  const auto ignore = [](const std::string& /*note*/, LogLevel /*level*/) {};
   Attendance attendance(Seats::at(addresses, addresses[0]).value(), self, {}, "group", ignore);
   bus::BusOptions options;
   options.self = self.uid;

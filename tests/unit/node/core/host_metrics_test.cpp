@@ -4,9 +4,9 @@
 #include <map>
 #include <sstream>
 
+#include "common/hosting/exposition.hpp"
 #include "node/core/metrics.hpp"
 #include "node/core/services.hpp"
-#include "node/host/exposition.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::host {

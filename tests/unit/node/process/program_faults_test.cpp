@@ -8,10 +8,10 @@
 #include <filesystem>
 #include <thread>
 
+#include "common/process/log_output.hpp"
 #include "node/host/delay_meter.hpp"
 #include "node/process/disk/data_directory.hpp"
 #include "node/process/disk/disk_recovery.hpp"
-#include "node/process/log_output.hpp"
 #include "node/process/settings/settings.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 
@@ -102,7 +102,8 @@ TEST_CASE("a node does not restart by itself on a data directory that is missing
 }
 
 TEST_CASE("a process that is paused 95% of the time notices it, but one long pause does not count") {
-  for (const Duration period : {60ms, 100ms, 200ms, 1000ms, 2000ms}) CHECK(highest_estimate(period * 95 / 100, period) >= 70);
+  for (const Duration period : {60ms, 100ms, 200ms, 1000ms, 2000ms})
+    CHECK(highest_estimate(period * 95 / 100, period) >= 70);
   CHECK(highest_estimate(20s, 1h) <= 10);
   CHECK(highest_estimate(8ms, 20ms) == 0);
 }

@@ -1,4 +1,4 @@
-#include "node/process/process_usage.hpp"
+#include "common/process/process_usage.hpp"
 
 #include <dirent.h>
 #include <sys/resource.h>
@@ -7,7 +7,9 @@
 #include <fstream>
 #include <memory>
 
-namespace gavel::node {
+#include "common/hosting/exposition.hpp"
+
+namespace gavel {
 namespace {
 
 std::uint64_t resident_bytes() {
@@ -45,6 +47,17 @@ std::uint64_t max_fds() {
 
 }  // namespace
 
-host::ProcessUsage process_usage() { return {resident_bytes(), cpu_seconds(), open_fds(), max_fds()}; }
+std::string process_metrics() {
+  host::Exposition out;
+  out.gauge("gavel_process_resident_memory_bytes", "Resident memory of the process.");
+  out.sample(resident_bytes());
+  out.counter("gavel_process_cpu_seconds_total", "CPU time of the process, user and system.");
+  out.sample(cpu_seconds());
+  out.gauge("gavel_process_open_fds", "Open file descriptors.");
+  out.sample(open_fds());
+  out.gauge("gavel_process_max_fds", "Limit on open file descriptors.");
+  out.sample(max_fds());
+  return out.take();
+}
 
-}  // namespace gavel::node
+}  // namespace gavel

@@ -9,7 +9,7 @@
 
 #include "common/threads/worker_pool.hpp"
 
-namespace gavel::node {
+namespace gavel {
 
 /// Thread-safe.
 class LogOutput {
@@ -38,4 +38,4 @@ class LogOutput {
   WorkerPool writer_;
 };
 
-}  // namespace gavel::node
+}  // namespace gavel

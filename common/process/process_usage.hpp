@@ -1,11 +1,11 @@
 // What the operating system says of this process (/proc/self), for the metrics.
 #pragma once
 
-#include "node/core/metrics.hpp"
+#include <string>
 
-namespace gavel::node {
+namespace gavel {
 
 /// Zeros where there is no /proc. Takes up to a millisecond with thousands of open descriptors.
-host::ProcessUsage process_usage();
+std::string process_metrics();
 
-}  // namespace gavel::node
+}  // namespace gavel

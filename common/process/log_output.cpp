@@ -1,4 +1,4 @@
-#include "node/process/log_output.hpp"
+#include "common/process/log_output.hpp"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -12,7 +12,7 @@
 #include <system_error>
 #include <utility>
 
-namespace gavel::node {
+namespace gavel {
 namespace {
 
 bool is_regular_file(int fd) {
@@ -106,4 +106,4 @@ std::uint64_t LogOutput::dropped_lines() const {
   return queue_->dropped_lines;
 }
 
-}  // namespace gavel::node
+}  // namespace gavel

@@ -14,7 +14,7 @@
 
 struct MHD_Daemon;
 
-namespace gavel::node {
+namespace gavel {
 
 /// What the reactor answers with.
 struct Readings {
@@ -60,4 +60,4 @@ class MetricsServer {
   bool stopping_ = false;
 };
 
-}  // namespace gavel::node
+}  // namespace gavel

@@ -1,4 +1,4 @@
-#include "node/process/metrics/metrics_server.hpp"
+#include "common/process/metrics_server.hpp"
 
 #include <microhttpd.h>
 #include <netdb.h>
@@ -14,7 +14,7 @@
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
 
-namespace gavel::node {
+namespace gavel {
 namespace {
 
 constexpr unsigned kMostConnections = 16;
@@ -28,7 +28,7 @@ MHD_Result send_text(MHD_Connection* connection, unsigned status, std::string te
                      const char* type = "text/plain; charset=utf-8") {
   MHD_Response* response = MHD_create_response_from_buffer(text.size(), text.data(), MHD_RESPMEM_MUST_COPY);
   if (!response) return MHD_NO;
-  MHD_add_response_header(response, "Server", (std::string("gavel-node/") + kVersion).c_str());
+  MHD_add_response_header(response, "Server", (std::string(program_invocation_short_name) + "/" + kVersion).c_str());
   MHD_add_response_header(response, "Content-Type", type);
   MHD_add_response_header(response, "Cache-Control", "no-store");
   if (status == 405) MHD_add_response_header(response, "Allow", "GET, HEAD");
@@ -136,4 +136,4 @@ std::shared_ptr<const Readings> MetricsServer::wait_for_readings() {
   return readings_ == stale ? nullptr : readings_;
 }
 
-}  // namespace gavel::node
+}  // namespace gavel

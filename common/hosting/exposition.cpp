@@ -1,4 +1,4 @@
-#include "node/host/exposition.hpp"
+#include "common/hosting/exposition.hpp"
 
 #include <array>
 #include <charconv>

@@ -1,4 +1,4 @@
-#include "node/process/signals.hpp"
+#include "common/process/signals.hpp"
 
 #include <sys/signalfd.h>
 #include <unistd.h>
@@ -6,9 +6,9 @@
 #include <csignal>
 
 #include "common/base/check.hpp"
-#include "node/process/log.hpp"
+#include "common/process/logger.hpp"
 
-namespace gavel::node {
+namespace gavel {
 
 Signals::Signals() {
   // A client that goes away in mid-write, or a file that may not grow, is an error to be handled, not a death.
@@ -23,7 +23,7 @@ Signals::Signals() {
 
 Signals::~Signals() { ::close(fd_); }
 
-int Signals::take(Log& log) const {
+int Signals::take(Logger& log) const {
   signalfd_siginfo info{};
   if (::read(fd_, &info, sizeof info) != sizeof info) return 0;
   if (info.ssi_signo != SIGUSR1 && info.ssi_signo != SIGUSR2) return static_cast<int>(info.ssi_signo);
@@ -32,4 +32,4 @@ int Signals::take(Log& log) const {
   return 0;
 }
 
-}  // namespace gavel::node
+}  // namespace gavel
