@@ -19,6 +19,40 @@ install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
            --output-junit "$(CURDIR)/build/results/$@-$(notdir $(1)).xml"
 
+# The cluster's variables, each with the targets that use it, and with its option if $(options) passes it on to $(cluster).
+use.N         = up shop restart kill freeze thaw isolate slow drop logs
+use.NODE      = $(filter-out up shop,$(use.N))
+use.AUCTION   = kill-leader freeze isolate --auction
+use.A         = partition
+use.B         = partition
+use.ONE_WAY   = partition
+use.MS        = slow
+use.DISK      = slow
+use.NET       = slow
+use.PERCENT   = drop
+use.BIDDER    = lab bid
+use.WEB       = demo shop
+use.FIRST     = node --first
+use.NAME      = node --name
+use.INTERFACE = node --interface
+use.KEY       = node --key
+use.CLUSTER   = node bid sniff --cluster
+use.JOIN      = node bid sniff --join
+use.ARGS      = node serve bench-features bench-peers --args
+use.HOUSE     = serve
+use.SEED      = chaos soak
+use.MINUTES   = chaos soak fuzz fuzz-programs
+
+# Only the command line counts here, because names such as KEY and NAME are common in the environment.
+typed   := $(foreach name,$(patsubst use.%,%,$(filter use.%,$(.VARIABLES))),$(if $(filter command line,$(origin $(name))),$(name)))
+options  = $(foreach name,$(typed),$(if $(filter $@,$(use.$(name))),$(addsuffix ="$$$(name)",$(filter --%,$(use.$(name))))))
+
+# A variable that no named target uses is a mistake. A sub-make inherits variables that were meant for its parent.
+ifeq ($(MAKELEVEL),0)
+$(foreach name,$(typed),$(if $(filter $(MAKECMDGOALS),$(use.$(name))),,\
+  $(error "make $(or $(MAKECMDGOALS),help)" does not use $(name)=. Omit it, or name a target that does: $(filter-out --%,$(use.$(name))))))
+endif
+
 # Many tests wait for timers, so more jobs than cores keep the machine busy. Locks limit the cluster tests further.
 busy   = $$(($(JOBS) + 1))
 busier = $$(($(JOBS) + 2))
@@ -149,24 +183,20 @@ web: deps-quick ## serve the local cluster's web UI at http://127.0.0.1:7480
 	@$(cluster) web
 
 # The node that a target acts on. NODE counts only on the command line, because npm sets it in the environment.
-node = $(or $(if $(filter command line,$(origin NODE)),$(NODE)),$(N))
+node = $(or $(if $(filter NODE,$(typed)),$(NODE)),$(N))
 required_node = $(or $(node),$(error Name the node with N=, as in "make $@ N=$(firstword $(filter-out $@,$(MAKECMDGOALS)) 3)"))
 
 .PHONY: bid sniff restart add
 
 bid: bus ## open the bidding screen on a sample auction (BIDDER=ann)
-	@$(cluster) bid $(if $(BIDDER),--as "$$BIDDER") $(call typed,CLUSTER,cluster) $(call typed,JOIN,join)
+	@$(cluster) bid $(if $(BIDDER),--as "$$BIDDER") $(options)
 
 sniff: bus ## open the sniffer, which shows requests and diagnoses faults
-	@$(cluster) sniff $(call typed,CLUSTER,cluster) $(call typed,JOIN,join)
-
-# $(call typed,VARIABLE,OPTION) passes on a variable only from the command line, because names such as KEY are common in the environment.
-typed = $(if $(filter command line,$(origin $(1))),--$(2)="$$$(1)")
+	@$(cluster) sniff $(options)
 
 .PHONY: node
-node: bus ## run a node on your network (FIRST=1 creates the join code)
-	@exec $(cluster) node $(call typed,FIRST,first) $(call typed,INTERFACE,interface) $(call typed,CLUSTER,cluster) \
-	  $(call typed,KEY,key) $(call typed,JOIN,join) $(call typed,ARGS,args)
+node: bus ## run a node on your network (NAME=ann; the first: FIRST=1)
+	@exec $(cluster) node $(options)
 
 restart: ## restart node N or a service with its data (make restart N=3)
 	@$(cluster) restart $(required_node)
@@ -180,25 +210,27 @@ down: ## stop the local cluster
 status: ## show the local cluster's nodes, groups and leaders
 	@$(cluster) status
 
-kill-leader: ## kill a running auction's leader, or else the metadata leader
-	@$(cluster) kill-leader
+# These targets choose a node themselves, so "make freeze 3" and "make kill-leader vase" must not act on another one.
+stray         = $(firstword $(filter-out $(shell sed -n 's/^\([a-z][a-z -]*\):.*/\1/p' Makefile),$(MAKECMDGOALS)))
+optional_node = $(if $(filter 1% 2% 3% 4% 5% 6% 7% 8% 9% n1% n2% n3% n4% n5% n6% n7% n8% n9%,$(MAKECMDGOALS)),$(required_node),$(node))
+auction       = $(if $(stray),$(error There is no target "$(stray)". To name an auction, run "make $@ AUCTION=$(stray)"),$(options))
+
+kill-leader: ## kill the leader of a running auction, or of AUCTION=vase
+	@$(cluster) kill-leader $(auction)
 
 kill: ## kill node N, or N=payment, web, web2, supervisor or mail
 	@$(cluster) kill $(required_node)
 
 .PHONY: freeze thaw isolate
 
-# Without N=, these choose a node themselves, so "make freeze 3" must not act on another one.
-optional_node = $(if $(filter 1% 2% 3% 4% 5% 6% 7% 8% 9% n1% n2% n3% n4% n5% n6% n7% n8% n9%,$(MAKECMDGOALS)),$(required_node),$(node))
-
-freeze: ## freeze node N (default: the leader, as in kill-leader)
-	@$(cluster) freeze $(optional_node)
+freeze: ## freeze node N, or the leader as in kill-leader (AUCTION=)
+	@$(cluster) freeze $(optional_node) $(auction)
 
 thaw: ## resume node N (default: all that are frozen)
 	@$(cluster) thaw $(optional_node)
 
-isolate: ## cut node N off from its peers (default: the leader)
-	@$(cluster) isolate $(optional_node)
+isolate: ## cut off node N, or the leader with a pending bid (AUCTION=)
+	@$(cluster) isolate $(optional_node) $(auction)
 
 partition: ## split the network: A=1,2 B=3,4,5 (ONE_WAY=1: only A to B)
 	$(if $(and $(A),$(B)),,$(error Name both sides, as in "make partition A=1,2 B=3,4,5"))
@@ -243,6 +275,10 @@ logs: ## follow the logs of the local cluster, or of node N
 bench-peers: deps-programs ## compare with other systems (ARGS="--only etcd --runs 1")
 	@$(call targets,release,gavel-node gavel-payment gavel-bench gavel-bench-peers,-D GAVEL_BENCH_PEERS=ON)
 	@build/bin/gavel-bench-peers $(ARGS)
+
+bench-python: deps-programs ## compare the Python client with python3-etcd3 (ARGS="--runs 1")
+	@$(call targets,release,gavel-node gavel)
+	@tools/bench/peers/python_clients.py $(ARGS)
 
 test: test-programs ## run the quick tests
 	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick,$(busy)) -LE '$(slow)' -E $(call listed,slow)
@@ -371,8 +407,9 @@ tidy: deps modules ## run the linters on new files (ONLY="common/wire node")
 generate: deps-tests tests/web/node_modules ## rewrite the generated files (tools/docs/contributing.md)
 	@git diff --exit-code --stat --diff-filter=M HEAD -- 'tests/released/format-*' || \
 	  { echo "Released samples must not change. Restore the files above with git restore." >&2; exit 1; }
-	@$(call targets,quick,property_wire unit_admission trace_scenarios gavel gavel-node gavel-sniff gavel-web,$(with_tests))
+	@$(call targets,quick,property_wire print_schemas unit_admission trace_scenarios gavel gavel-node gavel-sniff gavel-web,$(with_tests))
 	@build/quick/tests/property_wire '[.write]'
+	@/usr/bin/python3 -B tools/python/write_messages.py build/quick/tests/print_schemas
 	@GAVEL_REWRITE_VERDICTS=1 build/quick/tests/unit_admission
 	@build/quick/tests/trace_scenarios '[.write]'
 	@GAVEL_BIN="$(CURDIR)/build/quick/bin" npm run --silent --prefix tests/web types
@@ -424,4 +461,4 @@ clean: ## stop the local cluster, and remove all build output
 	@test ! -f build/cluster/cluster.json || tools/cluster/cluster down || true
 	@rm -rf build $(modules)
 
-.PHONY: generate thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-features bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: generate thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-features bench-limits bench-peers bench-python bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
