@@ -91,7 +91,11 @@ enum class Feature : Level {
   checked_sepa_address = 11,  ///< A change of the address for SEPA files names the one that its user saw.
   reserved_names = 11,        ///< The public key alone cannot use the paddle of an account, or one that staff gave out.
   doubts = 11,                ///< The node refuses a doubtful request until it names its doubts.
+  client_labels = 11,         ///< A client has a public label, which sniffers show.
+  exact_watches = 11,         ///< A query's reply has a position, and a watch learns its progress or its refusal.
   recorded_advances = 11,     ///< Staff record an advance to a consignor, and a settlement deducts it.
+  web_outages = 11,           ///< A sale whose bidders use the web site counts an outage while no web server is up.
+  released_lots = 11,         ///< After a restore or a lossy recovery, lots pause instead of closing.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

@@ -72,6 +72,9 @@ inline constexpr const char* kMailFailed = "mail_failed";
 inline constexpr const char* kMailPaused = "mail_paused";
 inline constexpr const char* kFontMissing = "font_missing";
 
+// Web servers
+inline constexpr const char* kNoWebServer = "no_web_server";
+
 // Restores
 inline constexpr const char* kSaleHeld = "sale_held";
 inline constexpr const char* kMailHeld = "mail_held";

@@ -1,6 +1,6 @@
 #include "common/wire/codec.hpp"
 #include "common/wire/key_messages.hpp"
-#include "common/wire/slow_disk.hpp"
+#include "common/wire/node_condition.hpp"
 
 namespace gavel::wire {
 namespace {
@@ -24,10 +24,10 @@ Said said_in(const Beacon& beacon) {
 
 Bytes encode_introduction(const Introduction& introduction) { return encode(introduction); }
 Bytes encode_introduction(const SignedIntroduction& introduction) { return encode(introduction); }
-Bytes encode_introduction(const SlowDiskIntroduction& introduction) { return encode(introduction); }
+Bytes encode_introduction(const NodeCondition& introduction) { return encode(introduction); }
 
 Introduction introduction_in(const Beacon& beacon) { return said_in<Introduction>(beacon); }
 SignedIntroduction signed_introduction_in(const Beacon& beacon) { return said_in<SignedIntroduction>(beacon); }
-Duration slow_sync_time_in(const Beacon& beacon) { return said_in<SlowDiskIntroduction>(beacon).sync_time; }
+NodeCondition condition_in(const Beacon& beacon) { return said_in<NodeCondition>(beacon); }
 
 }  // namespace gavel::wire

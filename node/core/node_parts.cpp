@@ -9,6 +9,7 @@
 #include "common/wire/remembered_names.hpp"
 #include "common/wire/standstill.hpp"
 #include "node/core/mail_watch.hpp"
+#include "node/core/sale_alarms.hpp"
 
 namespace gavel::host {
 
@@ -452,13 +453,7 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
     out.push_back({.code = finding::kFontMissing, .text = std::move(text), .notice = true});
   for (const auto& [group, hosted] : replicas.all()) {
     add_mail_alarms(*hosted.replica, now, out);
-    if (!hosted.replica->leads() || !hosted.machine().is_held()) continue;
-    const std::string id = hosted.machine().title();
-    out.push_back({finding::kSaleHeld,
-                   "sale " + id +
-                       " has lots on hold after a restore, because their latest bids may be lost. Check them, then run "
-                       "gavel sale resume or gavel lot end",
-                   id});
+    add_sale_alarms(hosted, now, std::max(started, gateway.web_server_heard()), out);
   }
   add(finding::kClockUnconfirmed, date_check.trouble());
   add(finding::kClockOffset, clock.trouble());

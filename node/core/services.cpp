@@ -72,6 +72,7 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
   }
   void note_backup(Slot slot, WallTime time) override { state().note_backup(slot, time); }
   void hold_overdue(Slot slot, WallTime now) override { state().hold_overdue(slot, now); }
+  void await_release(Slot slot, WallTime now) override { state().await_release(slot, now); }
   void reopen(Slot slot, WallTime now) override { state().reopen(slot, now); }
   std::optional<directory::ArchiveSummary> archive_summary(GroupId group) const override {
     return service() ? sale::summarize_archive(*service(), group) : std::nullopt;
@@ -80,7 +81,12 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
     return service() ? service()->book().record().moves.revision() : 0;
   }
   bool has_unfinished_moves() const override { return service() && sale::has_unfinished_moves(service()->book()); }
-  bool is_held() const override { return service() && service()->book().waits_after_restore(); }
+  host::Hold hold() const override {
+    if (!service() || !service()->book().waits_after_restore()) return host::Hold::none;
+    return service()->book().is_held() || !service()->book().held_lots().empty() ? host::Hold::paused
+                                                                                 : host::Hold::pending;
+  }
+  bool needs_web_server() const override { return service() && service()->book().record().has_web_bidders; }
   bool mark_restored(std::uint64_t identity, Slot slot, WallTime now) override {
     state().mark_restored(identity, slot, now);
     return true;

@@ -15,10 +15,11 @@ constexpr Duration kClosesSoon = 60s;
 
 }  // namespace
 
-void AccountsWatch::run(Now now, bool sites_down, host::NodeEffects& effects) {
+void AccountsWatch::run(Now now, Sites sites, host::NodeEffects& effects) {
   for (const auto& [group, hosted] : replicas_.in_upkeep()) {
+    const bool locked_out = sites.all_down || (!sites.has_web_server && hosted.machine().needs_web_server());
     // Bids wait while the group's level is too low, which is an outage too.
-    const bool takes_bids = !sites_down && hosted.replica->level() >= kOldestServedLevel;
+    const bool takes_bids = !locked_out && hosted.replica->level() >= kOldestServedLevel;
     const bool available = !has_closing(hosted) ||
                            (takes_bids && can_read(now.at, *hosted.machine().next_deadline() - now.wall < kClosesSoon));
     if (available == hosted.available) continue;

@@ -12,8 +12,12 @@ class AccountsWatch {
   AccountsWatch(host::Replicas& replicas, const host::Placement& placement, Passing& passing)
       : replicas_(replicas), placement_(placement), passing_(passing) {}
 
-  /// `sites_down`: no machine serves visitors (site_reports.hpp), which is an outage too.
-  void run(Now now, bool sites_down, host::NodeEffects& effects);
+  /// The time in which bidders cannot reach the web site is an outage too (site_reports.hpp).
+  struct Sites {
+    bool all_down = false;
+    bool has_web_server = false;
+  };
+  void run(Now now, Sites sites, host::NodeEffects& effects);
   void on_answer(order::SubmitId id, const wire::Answer& answer);
 
  private:

@@ -112,6 +112,7 @@ void mark_restored(const Catalogue& services, Opened& opened, std::uint64_t iden
   if (has(opened.state.level, Feature::restore_warnings))
     machine->note_backup(opened.snapshot.slot, opened.snapshot.stamp);
   if (has(opened.state.level, Feature::restore_holds)) machine->hold_overdue(opened.snapshot.slot, now);
+  if (has(opened.state.level, Feature::released_lots)) machine->await_release(opened.snapshot.slot, now);
   opened.state.machine = machine->snapshot();
 }
 

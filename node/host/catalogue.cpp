@@ -59,7 +59,8 @@ class UnknownMachine final : public ServiceMachine {
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const override {
     return known_ && known_->shows_file(key, hash, staff);
   }
-  bool is_held() const override { return known_ && known_->is_held(); }
+  Hold hold() const override { return known_ ? known_->hold() : Hold::none; }
+  bool needs_web_server() const override { return known_ && known_->needs_web_server(); }
   std::string user_of_file(const files::Hash& hash) const override { return known_ ? known_->user_of_file(hash) : ""; }
   void for_each_file(const files::HashVisitor& visit) const override {
     if (known_) known_->for_each_file(visit);

@@ -39,7 +39,7 @@ wire::Term highest_term_in(const wire::OrderMessage& any) {
 /// numbers and group numbers. The group also moves to this program's feature level: an older program could not be
 /// fenced, so it must not take part again.
 Rope marked_as_recovered(const NodeSetup& setup, const Hosted& hosted, const wire::SnapshotRecord& snapshot,
-                         WallTime now) {
+                         WallTime now, bool lossless) {
   auto state = wire::decode<order::AppliedState>(*snapshot.state.joined());
   GAVEL_CHECK(state, "a replica can read its own snapshot");
   state->level = std::max(state->level, setup.level);
@@ -57,6 +57,7 @@ Rope marked_as_recovered(const NodeSetup& setup, const Hosted& hosted, const wir
     const auto read = machine->restore(*state->machine.joined());
     GAVEL_CHECK(read, "a service can read its own snapshot");
     const auto identity = digest_of(std::to_string(setup.seed) + " " + std::to_string(now.micros)).value;
+    if (!lossless && has(state->level, Feature::released_lots)) machine->await_release(snapshot.slot, now);
     if (machine->mark_restored(identity, snapshot.slot, now)) state->machine = machine->snapshot();
   }
   return wire::encode_shared(*state);
@@ -81,7 +82,7 @@ wire::Operated GroupRecovery::begin(Now now, const wire::RecoverGroup& request, 
   replica.hold();  // Other replicas must not learn that the rest of the log now counts as committed.
   if (!cluster::broken(cluster::Mistake::recovers_applied_only)) replica.apply_all(now);
   if (auto* file = replica.file()) file->keep();
-  waiting_.emplace(request.group, replicas_.find(request.group)->life);
+  waiting_.emplace(request.group, Waiting{replicas_.find(request.group)->life, request.lossless});
   run(now, effects);
   return {request.id, true, {}};
 }
@@ -100,9 +101,9 @@ std::string GroupRecovery::objection(Now now, const wire::RecoverGroup& request)
 
 void GroupRecovery::run(Now now, NodeEffects& effects) {
   for (auto at = waiting_.begin(); at != waiting_.end();) {
-    const auto [group, life] = *at;
+    const auto [group, waiting] = *at;
     auto* hosted = replicas_.find(group);
-    const bool is_same = hosted && hosted->life == life;
+    const bool is_same = hosted && hosted->life == waiting.life;
     const auto* file = is_same ? hosted->replica->file() : nullptr;
     const bool failed = file && file->failed();
     // The snapshot replaces the log, so the database must hold everything first.
@@ -115,16 +116,16 @@ void GroupRecovery::run(Now now, NodeEffects& effects) {
       effects.notes.push_back(
           {group, {}, "cannot recover the group: its database failed. Repair the disk and restart the node", {}, true});
     else if (is_same)
-      finish(now, group, effects);
+      finish(now, group, waiting.lossless, effects);
   }
 }
 
-void GroupRecovery::finish(Now now, GroupId group, NodeEffects& effects) {
+void GroupRecovery::finish(Now now, GroupId group, bool lossless, NodeEffects& effects) {
   const auto& replica = *replicas_.find(group)->replica;
   const Uid self = setup_.self.uid;
   auto snapshot = replica.snapshot();
   const Slot last = snapshot.slot;
-  snapshot.state = marked_as_recovered(setup_, *replicas_.find(group), snapshot, now.wall);
+  snapshot.state = marked_as_recovered(setup_, *replicas_.find(group), snapshot, now.wall, lossless);
   snapshot.slot = wire::slot_of_recovery(last, now.wall - snapshot.stamp);
   snapshot.term = {wire::round_of_recovery(replica.promised(), now.wall), self};
   snapshot.config = {{self}, {}};

@@ -42,13 +42,17 @@ class GroupRecovery {
 
  private:
   std::string objection(Now now, const wire::RecoverGroup& request) const;
-  void finish(Now now, GroupId group, NodeEffects& effects);
+  void finish(Now now, GroupId group, bool lossless, NodeEffects& effects);
   /// `term` and `last` describe the new history as the member `from` has it.
   void fence(Now now, GroupId group, Uid from, const wire::Term& term, Slot last, NodeEffects& effects);
 
   const NodeSetup& setup_;
   Replicas& replicas_;
-  std::map<GroupId, std::uint64_t> waiting_;  ///< The value is Hosted::life of the replica that is being recovered.
+  struct Waiting {
+    std::uint64_t life = 0;  ///< Hosted::life of the replica that is being recovered.
+    bool lossless = false;
+  };
+  std::map<GroupId, Waiting> waiting_;
   std::vector<GroupId> restarted_;
 };
 

@@ -6,7 +6,6 @@
 #include "common/base/print.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/finding_codes.hpp"
-#include "common/wire/slow_disk.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -176,8 +175,10 @@ void Mesh::on_beacon(Now now, const wire::Beacon& beacon, Uid unicast_from, Node
   if (!third_hand || new_life) peer->returning = returning;
   if (unicast_from != beacon.uid) return;
   peer->introduced = true;
-  if (const Duration sync_time = wire::slow_sync_time_in(beacon); sync_time > Duration{}) {
-    peer->sync_time = sync_time;
+  const wire::NodeCondition condition = wire::condition_in(beacon);
+  if (condition.has_web_server) web_server_reported_ = now.at;
+  if (condition.sync_time > Duration{}) {
+    peer->sync_time = condition.sync_time;
     any_slow_until_ = peer->slow_until = now.at + kSlowReportLasts;
   }
 }
@@ -401,10 +402,15 @@ void Mesh::announce(Now now, bool member, std::uint32_t clients, NodeEffects& ef
 
 void Mesh::report_sync_time(Now now, Duration sync_time, NodeEffects& effects) {
   sync_time_ = sync_time;
-  if (sync_time == Duration{}) return;
+  if (sync_time != Duration{}) report(now, {.sync_time = sync_time}, effects);
+}
+
+void Mesh::report(Now now, wire::NodeCondition condition, NodeEffects& effects) const {
+  condition.level = setup_.level;
+  condition.cluster = cluster_;
+  condition.returning = returning_;
   wire::Beacon beacon = own_;
-  beacon.authenticator = wire::encode_introduction(wire::SlowDiskIntroduction{
-      .level = setup_.level, .cluster = cluster_, .returning = returning_, .sync_time = sync_time});
+  beacon.authenticator = wire::encode_introduction(condition);
   const Bytes frame = sealed(beacon);
   for (const auto& [uid, peer] : peers_)
     if (peer.introduced && now.at <= heard(uid) + kReintroduce) effects.peers.push_back({uid, frame});

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "common/wire/client_messages.hpp"
+#include "common/wire/node_condition.hpp"
 #include "node/host/counters.hpp"
 #include "node/host/node_effects.hpp"
 
@@ -107,6 +108,11 @@ class Mesh {
   Duration slow_sync_time(TimePoint at, Uid uid) const;
   bool any_disk_is_slow(TimePoint at) const { return sync_time_ > Duration{} || at < any_slow_until_; }
 
+  /// Tells the peers that a web server has just sent something to this node.
+  void report_web_server(Now now, NodeEffects& effects) const { report(now, {.has_web_server = true}, effects); }
+  /// When a peer last reported that.
+  TimePoint web_server_reported() const { return web_server_reported_; }
+
   const std::map<Uid, Peer>& peers() const { return peers_; }
   /// Returns the name of this node, a peer, or a peer from before the restart. It is empty if the uid is unknown.
   std::string name_of(Uid uid) const;
@@ -174,6 +180,7 @@ class Mesh {
   void tell_former_life(const wire::Beacon& beacon, NodeEffects& effects);
   void introduce(Now now, bool settled, NodeEffects& effects);
   void forget_gone(Now now, NodeEffects& effects);
+  void report(Now now, wire::NodeCondition condition, NodeEffects& effects) const;
   Bytes sealed(const wire::Beacon& beacon) const;
   Bytes sealed_probe() const;
   wire::Beacon beacon_of(Uid uid, const Peer& peer) const;
@@ -198,6 +205,7 @@ class Mesh {
   TimePoint vouched_at_ = kLongAgo;
   Duration sync_time_{};
   TimePoint any_slow_until_ = kLongAgo;
+  TimePoint web_server_reported_ = kLongAgo;
   bool searched_ = false;
   TimePoint announced_ = kLongAgo;
   TimePoint seeds_told_ = kLongAgo;

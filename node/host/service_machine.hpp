@@ -20,6 +20,13 @@
 
 namespace gavel::host {
 
+/// How a sale waits for staff after a restore or a recovery.
+enum class Hold : std::uint8_t {
+  none,
+  pending,  ///< Its lots will pause instead of closing.
+  paused
+};
+
 class ServiceMachine : public order::TimedStateMachine {
  public:
   /// False until the first snapshot arrived: there is nothing to ask yet.
@@ -43,6 +50,8 @@ class ServiceMachine : public order::TimedStateMachine {
   virtual bool mark_restored(std::uint64_t /*identity*/, Slot /*slot*/, WallTime /*now*/) { return false; }
   /// Follows mark_restored() for a backup, but not for a recovery. Stops what has become due since the backup.
   virtual void hold_overdue(Slot /*slot*/, WallTime /*now*/) {}
+  /// Follows those two, or a recovery that may have lost requests. Nothing closes until staff release it.
+  virtual void await_release(Slot /*slot*/, WallTime /*now*/) {}
   /// Precedes hold_overdue(). Records the time of the backup's last entry.
   virtual void note_backup(Slot /*slot*/, WallTime /*time*/) {}
   /// Moves a closing time that has passed since a backup, whose last entry has the time `backup`. Returns true if the
@@ -56,8 +65,9 @@ class ServiceMachine : public order::TimedStateMachine {
   virtual std::uint64_t archive_revision() const { return 0; }
   /// Whether a lot's move still needs this group's jobs.
   virtual bool has_unfinished_moves() const { return false; }
-  /// Whether the service waits for staff after a restore.
-  virtual bool is_held() const { return false; }
+  virtual Hold hold() const { return Hold::none; }
+  /// Whether a bidder has used it through a web server.
+  virtual bool needs_web_server() const { return false; }
 
   /// Its snapshots name a state of a file (StateMachine::file()) and do not hold it.
   virtual bool keeps_file() const { return false; }

@@ -149,7 +149,8 @@ std::string consequences(const std::vector<Step>& steps) {
     text +=
         "\nThe lost voters could commit without the survivors, so requests after LAST ENTRY may be lost.\n"
         "If you can start them again with their data, do that instead. Otherwise keep any that may still\n"
-        "have their data switched off until the recovery has finished.";
+        "have their data switched off until the recovery has finished. No lot of such a sale\n"
+        "closes until you check it and run: gavel sale resume";
   if (std::ranges::any_of(steps, [](const Step& step) {
         return !step.voters.hold_everything && step.replica.last > step.replica.commit;
       }))
@@ -166,7 +167,9 @@ void carry_out(const Settings& settings, const Step& step) {
   const std::string what = step.group.title + " on " + harmless(step.node.name);
   std::cerr << "gavel: recovering " << what << '\n';
   Connection connection(settings, step.node.endpoints.client);
-  const auto outcome = need(checked(connection.recover({0, step.group.id, step.replica.last_term, step.replica.last})));
+  const bool lossless = step.voters.hold_everything && has(need(report_of(connection)).level, Feature::released_lots);
+  const auto outcome =
+      need(checked(connection.recover({0, step.group.id, step.replica.last_term, step.replica.last, lossless})));
   const auto operated = wire::decode<wire::Operated>(outcome.body);
   if (!operated) fail_with(Exit::internal, undecodable_response(outcome.gateway_name, operated.error()));
   if (!operated->done)

@@ -61,6 +61,12 @@ namespace gavel::sale {
   X(restore_forgets_moves, "a restored sale offers lots that left it after its backup") \
   X(shop_keeps_proceeds, "the shop's proceeds go to the house")
 
+// The simulator's closing mode looks for these.
+#define GAVEL_LOCKOUT_MISTAKES(X)                                               \
+  X(forgets_web_bidders, "a sale does not record that its bidders use the web") \
+  X(closes_unreleased, "a restored lot closes before staff have released it")   \
+  X(releases_without_time, "a released lot has only the time that it had left")
+
 // The model test of the whole house looks for these.
 #define GAVEL_PARTY_MISTAKES(X)                                                          \
   X(reversal_keeps_offsets, "a reversal leaves the money on a reissued invoice")         \
@@ -90,7 +96,7 @@ namespace gavel::sale {
 enum class Mistake {
 #define X(name, text) name,
   GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X) GAVEL_PARTY_MISTAKES(X) GAVEL_HANDOVER_MISTAKES(X)
-      GAVEL_CORRECTION_MISTAKES(X) GAVEL_PADDLE_MISTAKES(X) GAVEL_OUTAGE_MISTAKES(X)
+      GAVEL_CORRECTION_MISTAKES(X) GAVEL_PADDLE_MISTAKES(X) GAVEL_OUTAGE_MISTAKES(X) GAVEL_LOCKOUT_MISTAKES(X)
 #undef X
           none
 };

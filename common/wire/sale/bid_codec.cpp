@@ -3,7 +3,7 @@
 namespace gavel::sale {
 namespace {
 
-static_assert(wire::fields_at<Bid>(kLevel) == 12, "take_bid() must reset the fields that an older client leaves out");
+static_assert(wire::fields_at<Bid>(kLevel) == 13, "take_bid() must reset the fields that an older client leaves out");
 
 bool take_kind_of_bid(wire::Cursor& cursor) {
   std::size_t elements = 0;
@@ -35,7 +35,7 @@ std::pair<Bytes, Bytes> bytes_around_lot() {
   wire::Cursor cursor(command, {}, level);
   // The codec accepts the currency that a field already has, so the result would depend on the previous bid.
   bid.amount = bid.cover = {};
-  bid.by_clerk = bid.cover_known = false;
+  bid.by_clerk = bid.cover_known = bid.from_web = false;
   bid.trust = Trust::full;
   bid.lot_id.clear();
   return level >= Bid::kSince && take_kind_of_bid(cursor) && wire::take(cursor, bid) && cursor.done();

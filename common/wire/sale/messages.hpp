@@ -160,9 +160,11 @@ struct Bid {
   std::string lot_id = {};   ///< If set, the command fails unless `lot` has this ID (see Catalogue).
   bool cover_known = false;  ///< The gateway has looked up `cover` for a bid that staff enter.
   Trust trust = Trust::full;
-  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk, lot_id, cover_known, trust);
+  bool from_web = false;  ///< The bidder sent it through a web server. The gateway sets it.
+  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk, lot_id, cover_known, trust,
+               from_web);
   static constexpr std::size_t fields_at(Level level) {
-    if (has(level, Feature::reserved_names)) return 12;
+    if (has(level, Feature::web_outages)) return 13;
     if (has(level, Feature::cluster_rules)) return 11;
     if (has(level, Feature::checked_edits)) return 10;
     return has(level, Feature::party_ids) ? 9 : 8;
@@ -306,9 +308,10 @@ struct Enrol {
   std::uint64_t person = 0;  ///< The account's person, which the gateway fills in.
   Identified identified = {};
   Trust trust = Trust::full;
-  GAVEL_FIELDS(bidder, revision, cover, vouched, person, identified, trust);
+  bool from_web = false;  ///< As in Bid.
+  GAVEL_FIELDS(bidder, revision, cover, vouched, person, identified, trust, from_web);
   static constexpr std::size_t fields_at(Level level) {
-    if (has(level, Feature::reserved_names)) return 7;
+    if (has(level, Feature::web_outages)) return 8;
     return level < 3 ? 4 : has(level, Feature::party_ids) ? 6 : 5;
   }
 };
@@ -687,7 +690,7 @@ struct SaleView {
   WallTime first_end = {};
   WallTime last_end = {};
   WallTime closed = {};        ///< When the last lot really closed. 0 until all lots have ended.
-  bool held = false;           ///< A restore has paused the sale or some of its lots, and they wait for staff.
+  bool held = false;           ///< After a restore or a recovery, lots wait for staff to release them.
   std::string last_live = {};  ///< The lot that a clerk sold or passed last.
   GAVEL_FIELDS(terms, revision, edition, signer, start, paused, archived, lots, bidders, hammer, live, notices, notes,
                restores, presentation, first_end, last_end, closed, held, last_live);

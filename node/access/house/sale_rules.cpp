@@ -36,13 +36,15 @@ std::string attribute_to_bidder(Message& message, const std::string& bidder, con
 }
 
 template <class Family>
-std::string attribute_among(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules) {
+std::string attribute_among(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules,
+                            bool from_web = false) {
   auto message = wire::decode_any<Family>(body);
   if (!message) return {};
   std::string objection;
   std::visit(
       [&](auto& one) {
         if (const auto* bidder = name_in(one)) objection = attribute_to_bidder(one, *bidder, log_in, rules);
+        if constexpr (requires { one.from_web; }) one.from_web = from_web && one.vouched;
       },
       *message);
   body = wire::encode_any(*message);
@@ -129,6 +131,7 @@ Ruling limit_trust(const Request& request, Message& message) {
   if constexpr (kIsCommand) {
     if (has(local->level, Feature::reserved_names)) {
       message.trust = trust_in(claimant);
+      if constexpr (requires { message.from_web; }) message.from_web = false;
       request.body = wire::encode_as<sale::Command>(message);
       if (claimant.login.doubt.empty()) return {};
     }
@@ -161,9 +164,15 @@ Ruling attribute_sale_request(const Request& request) {
       return denial;
   if (kind == sale::Enrol::kKind)
     if (auto denial = check_requirements(request)) return denial;
+  bool from_web = false;
+  if (request.from_visitor && (kind == sale::Enrol::kKind || kind == sale::Bid::kKind)) {
+    const auto local = request.node.target_sale();
+    if (local && !local->has_state && kind == sale::Enrol::kKind) return wait_for_sale();
+    from_web = local && has(local->level, Feature::web_outages);
+  }
   if (request.has_name())
     if (auto denial = forbid_if("sender_not_allowed"_code,
-                                attribute_in_sale(request.body, request.log_in, request.metadata.rules)))
+                                attribute_in_sale(request.body, request.log_in, request.metadata.rules, from_web)))
       return denial;
   if (request.log_in && request.log_in->profile.clerk && (kind == sale::Bid::kKind || kind == sale::Desk::kKind))
     mark_as_clerks(request.body);
@@ -195,9 +204,11 @@ sale::Trust trust_in(const Claimant& claimant) {
   return claimant.names_own_account ? sale::Trust::account : sale::Trust::none;
 }
 
-std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules) {
+std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules,
+                              bool from_web) {
   if (wire::claims_to_be<sale::Question>(body)) return attribute_among<sale::Question>(body, log_in, rules);
-  if (log_in && wire::claims_to_be<sale::Command>(body)) return attribute_among<sale::Command>(body, log_in, rules);
+  if (log_in && wire::claims_to_be<sale::Command>(body))
+    return attribute_among<sale::Command>(body, log_in, rules, from_web);
   return {};
 }
 

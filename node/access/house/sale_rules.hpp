@@ -9,7 +9,8 @@
 namespace gavel::access {
 
 /// Bidders act only in their own name, and staff in any name. Returns why the request is refused, or an empty string.
-std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules);
+std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules,
+                              bool from_web = false);
 
 /// Call it after the rules have seen the request.
 sale::Trust trust_in(const Claimant& claimant);

@@ -1,4 +1,4 @@
-// Decides from the reports of `gavel serve` whether bidders can reach any machine's site.
+// Decides whether bidders can reach the web site: from the web servers' traffic, and from the reports of `gavel serve`.
 #pragma once
 
 #include <algorithm>
@@ -30,7 +30,20 @@ class SiteReports {
            });
   }
 
+  /// Call this for each frame from a web server.
+  void on_web_server(Now now, host::NodeEffects& effects) {
+    if (now.at < reported_ + kReportInterval) return;
+    reported_ = now.at;
+    mesh_.report_web_server(now, effects);
+  }
+  /// When any node last heard a web server.
+  TimePoint web_server_heard() const { return std::max(reported_, mesh_.web_server_reported()); }
+  bool has_web_server(TimePoint now) const { return now < web_server_heard() + kWebServerSilence; }
+
  private:
+  static constexpr Duration kReportInterval = 250ms;
+  /// A web server pings every 500 ms. A late ping extends nothing, because an outage must last another second.
+  static constexpr Duration kWebServerSilence = 1s;
   static constexpr Duration kUnreachableAfter = 3s;
 
   bool is_down(TimePoint now, Uid node) const {
@@ -41,6 +54,7 @@ class SiteReports {
   Uid self_;
   const host::Mesh& mesh_;
   std::map<Uid, TimePoint> expiries_;
+  TimePoint reported_ = kLongAgo;
 };
 
 }  // namespace gavel::gateway

@@ -275,6 +275,7 @@ void Lot::open(WallTime now, WallTime end) {
   auto& record = touch();
   // The old key may have been disclosed when the lot ended, so the new bids need a new key to stay private.
   if (has_ended(record.state)) key_ = proof_key(sale_->secret, terms().number, ++record.round);
+  if (has_ended(record.state)) record.unreleased = false;
   if (end != record.end) record.delay = {};
   record.state = State::open;
   record.live = end == WallTime{};

@@ -90,10 +90,12 @@ struct LotRecord {
   ShortOutages early_outages;  ///< Those that have moved a Dutch lot or an offer before its grace period.
   OutageDelay delay;
   bool awaits_invoice = false;  ///< It was sold by the clock, and its buyer has not been billed since.
+  bool unreleased = false;      ///< It may have lost bids in a restore or a recovery, so it pauses instead of closing.
   GAVEL_FIELDS(terms, state, live, start, end, latest, paused, closed, buyer, price, floor, floor_bid, unsold,
                offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain, entered, billed,
-               identity, short_outages, early_outages, delay, awaits_invoice);
+               identity, short_outages, early_outages, delay, awaits_invoice, unreleased);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::released_lots)) return 32;
     if (has(level, Feature::site_outages)) return 31;
     return has(level, Feature::stall_outages) ? 29 : has(level, Feature::sale_day) ? 27 : 24;
   }
@@ -125,6 +127,8 @@ class Lot {
   Standing standing() const { return reckoning_->standing(); }
   bool is_sealed() const { return reckoning_->is_sealed() && !has_ended(state()); }
   bool is_knocked_down() const { return record_.calls == kKnockedDown; }
+  bool has_closing_time() const { return !has_ended(state()) && record_.end != WallTime{}; }
+  bool awaits_release() const { return record_.unreleased && has_closing_time(); }
   /// False if the house withdrew it, or ended the sale before it opened. The prices of its bids may never have shown.
   bool shows_prices() const { return !record_.unsold || record_.live; }
 
@@ -170,6 +174,7 @@ class Lot {
   void cancel_sale(std::span<const Paddle> buyers_paddles);
   void mark_billed() { touch().billed = true; }
   void set_awaits_invoice(bool awaits) { touch().awaits_invoice = awaits; }
+  void set_unreleased(bool unreleased) { touch().unreleased = unreleased; }
   void set_delay(const OutageDelay& delay) { touch().delay = delay; }
   void set_identity(std::uint64_t identity) { touch().identity = identity; }
   /// Sells a lot that is planned, sold or passed, whatever its bids are.

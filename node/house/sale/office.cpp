@@ -8,6 +8,7 @@
 
 #include "common/base/check.hpp"
 #include "common/house/sale/charges.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/people/person.hpp"
@@ -161,6 +162,7 @@ Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*
     if (has(context.level, Feature::reserved_names) && bidder.accepted == WallTime{})
       bidder.from_staff = book_->paddle_of(bidder.name) != 0;
     bidder.accepted = context.time;
+    if (enrolment.from_web && !broken(Mistake::forgets_web_bidders)) book_->record().has_web_bidders = true;
   });
 }
 
@@ -211,7 +213,9 @@ Reply SaleService::on(const Context& context, const Intervene& intervene, Events
   if (!index) return refused(unknown(intervene.lot), Verdict::unknown_lot);
   if (book_->lot(*index).record().notes.size() >= kMaxNotes)
     return refused("audit_trail_full"_code, audit_trail_full());
+  const auto released = released_by(intervene);
   if (const auto acted = act(context, *index, intervene); !acted) return refused(acted.error());
+  release(context, released, events);
   std::string what = what_happens(intervene.action);
   if (const auto& lot = book_->lot(*index).record(); intervene.action == Action::offer_next)
     what += ", paddle " + std::to_string(lot.offered_to) + std::string(kOfferPrice) +
@@ -222,6 +226,7 @@ Reply SaleService::on(const Context& context, const Intervene& intervene, Events
 
 Reply SaleService::intervene_in_sale(const Context& context, const Intervene& intervene, Events& events) {
   auto& record = book_->record();
+  const auto released = released_by(intervene);
   if (intervene.action == Action::pause) {
     if (book_->is_paused()) return refused("sale_paused"_code, "the sale is paused already");
     record.paused = context.time;
@@ -255,6 +260,7 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
                    worded(released::kLotRequired,
                           "this action requires a lot; a whole sale can only be paused, resumed or ended"));
   }
+  release(context, released, events);
   push_note(context, what_happens(intervene.action), intervene.reason, events);
   return Done{};
 }

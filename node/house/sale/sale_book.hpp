@@ -65,10 +65,10 @@ struct DeskStep {
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::named_steps) ? 6 : 3; }
 };
 
-/// What the latest restore from a backup has paused. A recovery pauses nothing.
+/// What waits for staff after a restore from a backup, or after a recovery that may have lost requests.
 struct RestoreHold {
-  WallTime restored = {};
-  std::vector<LotIndex> lots = {};  ///< Those that it paused one by one. Staff may have released them since.
+  WallTime restored = {};           ///< A recovery does not set it.
+  std::vector<LotIndex> lots = {};  ///< Those that were paused one by one. Staff may have released them since.
   GAVEL_FIELDS(restored, lots);
   bool operator==(const RestoreHold&) const = default;
 };
@@ -107,10 +107,12 @@ struct SaleRecord {
   LatestOutage outage;
   Downtime downtime;
   ScheduleAnnounced reopening_mail;  ///< As schedule_mail, for the latest ReopenLots.
+  bool has_web_bidders = false;      ///< A bidder has registered or bid through a web server.
   GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
-               restores, presentation, galleries, moves, parties, schedule_mail, hold, outage, downtime,
-               reopening_mail);
+               restores, presentation, galleries, moves, parties, schedule_mail, hold, outage, downtime, reopening_mail,
+               has_web_bidders);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::web_outages)) return 25;
     if (has(level, Feature::site_outages)) return 24;
     if (has(level, Feature::stall_outages)) return 22;
     return level < 3 ? 14 : has(level, Feature::lot_handover) ? 21 : 17;
@@ -150,11 +152,13 @@ class SaleBook {
   bool is_paused() const { return record_.paused != WallTime{}; }
   /// Whether the whole sale has been paused ever since its latest restore.
   bool is_held() const { return is_paused() && record_.paused < record_.hold.restored; }
-  /// The lots that a restore has paused one by one, and that staff have not released.
+  /// The lots that a restore or a recovery has paused one by one, and that staff have not released.
   std::vector<LotIndex> held_lots() const;
   /// Whether a lot had not ended by then. It is false once the sale is archived.
   bool was_unfinished_at(WallTime time) const;
-  bool waits_after_restore() const { return is_held() || !held_lots().empty(); }
+  bool waits_after_restore() const {
+    return is_held() || !held_lots().empty() || std::ranges::any_of(lots_, &Lot::awaits_release);
+  }
   /// The clock for the lots, which stops while the sale is paused.
   WallTime now() const { return is_paused() ? record_.paused : record_.now; }
 

@@ -7,6 +7,7 @@
 
 #include "common/base/digest.hpp"
 #include "common/house/sale/charges.hpp"
+#include "common/house/sale/mistakes.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/sale/bid_codec.hpp"
@@ -311,6 +312,7 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
     bidder.cover = book_->cover_of(bid.cover);
     book_->put_bidder(std::move(bidder));
   }
+  if (bid.from_web && named != 0 && !broken(Mistake::forgets_web_bidders)) book_->record().has_web_bidders = true;
   auto judged = judge(*book_, lot, person, bid, offer, context.level);
   // An ordinary pause still accepts maximum bids for lots that have not opened.
   if (book_->is_held() && lot.state() == State::planned) judged = {Verdict::paused, {}};
@@ -346,6 +348,10 @@ void SaleService::advance(const Context& context, WallTime now, Events& events) 
   for (auto due = book_->next_due(); due && due->first <= now; due = book_->next_due()) {
     const auto [at, index] = *due;
     const State before = book_->lot(index).state();
+    if (before == State::open && book_->lot(index).awaits_release() && !broken(Mistake::closes_unreleased)) {
+      hold_lot(context, index, at, events);
+      continue;
+    }
     book_->change(index, [&context, time = at](Lot& lot) {
       if (lot.record().offered_to != 0)
         lot.answer(false);

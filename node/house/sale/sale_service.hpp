@@ -9,6 +9,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "common/base/ascii.hpp"
 #include "common/base/group_view.hpp"
@@ -40,6 +41,8 @@ class SaleService {
   void note_backup(Slot slot, WallTime time);
   /// Pauses the lots of a restored sale that would have ended since its backup, and holds its e-mail.
   void hold_overdue(Slot slot, WallTime now);
+  /// Makes every timed lot pause instead of closing, until staff release it. Overdue lots pause now.
+  void await_release(Slot slot, WallTime now);
   /// Lets a restored sale accept commands again if it was archived.
   void reopen(Slot slot, WallTime now);
 
@@ -77,6 +80,19 @@ class SaleService {
   bool postpone(const Context& context, const BiddingOutage& outage, WallTime began, Events& events);
   void put_off(const Context& context, const BiddingOutage& outage, WallTime began, Events& events);
   void extend_after_clock_step(const Context& context, Duration step, Events& events);
+
+  // Lots that wait for staff after a restore or a recovery (restore_hold.cpp).
+  /// A lot as it was before staff resumed it or its sale.
+  struct Release {
+    WallTime end;
+    LotIndex index = 0;
+    Duration least{};  ///< The time that it must have left afterwards.
+    auto operator<=>(const Release&) const = default;
+  };
+  void hold_lot(const Context& context, LotIndex index, WallTime at, Events& events);
+  /// The lots that this intervention releases if it succeeds, in the order of their closing times.
+  std::vector<Release> released_by(const Intervene& intervene) const;
+  void release(const Context& context, const std::vector<Release>& lots, Events& events);
 
   // The catalogue and the terms (catalogue.cpp).
   Reply on(const Context& context, const SetTerms& set, Events& events);

@@ -1,7 +1,7 @@
 // How a node recognizes a slow disk, and how it names other nodes.
 #include <catch2/catch.hpp>
 
-#include "common/wire/slow_disk.hpp"
+#include "common/wire/node_condition.hpp"
 #include "node/host/mesh.hpp"
 #include "node/host/node_names.hpp"
 #include "node/host/node_setup.hpp"
@@ -63,7 +63,7 @@ TEST_CASE("a peer's report of a slow disk is a valid introduction, and expires")
   wire::Beacon beacon;
   beacon.uid = kPeer;
   beacon.incarnation = {1};
-  beacon.authenticator = wire::encode_introduction(wire::SlowDiskIntroduction{.level = kLevel, .sync_time = 800ms});
+  beacon.authenticator = wire::encode_introduction(wire::NodeCondition{.level = kLevel, .sync_time = 800ms});
   const Now now{TimePoint(1s), {}, true};
   mesh.on_beacon(now, beacon, kPeer, effects);
   CHECK(mesh.level_of(kPeer, beacon.incarnation) == kLevel);
