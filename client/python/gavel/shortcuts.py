@@ -1,0 +1,7 @@
+"""The short methods of both clients."""
+
+from .operations import Operations
+
+
+class Shortcuts(Operations):
+    pass

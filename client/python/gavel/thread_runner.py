@@ -1,0 +1,187 @@
+"""Runs the engine for Client. A waiting thread steps it for all threads, so a lone request needs no second thread."""
+
+import concurrent.futures
+import contextlib
+import functools
+import math
+import os
+import queue
+import threading
+import time
+from collections.abc import Callable
+from typing import Any, TypeVar
+
+import zmq  # type: ignore[import]
+
+from .base_client import Runner, deadline_after
+from .calls import Call
+from .codec import Reply
+from .errors import Error
+from .settings import Settings
+from .source import Source
+
+T = TypeVar("T")
+_LONGEST_WAIT = 60.0
+
+
+class _Until(Source[bool]):
+    def __init__(self, condition: Callable[[], bool]) -> None:
+        super().__init__()
+        self._condition = condition
+
+    def poll(self) -> bool | None:
+        return self._condition() or None
+
+    def close(self) -> None:
+        pass
+
+
+class _Future(concurrent.futures.Future[Reply[T]]):
+    def __init__(self, runner: "ThreadRunner", client: object) -> None:
+        super().__init__()
+        self._runner, self._client = runner, client  # An unreferenced client closes.
+        self.set_running_or_notify_cancel()
+
+    def result(self, timeout: float | None = None) -> Reply[T]:
+        return super().result(self._runner.prepare_to_block(self, timeout))
+
+    def exception(self, timeout: float | None = None) -> BaseException | None:
+        return super().exception(self._runner.prepare_to_block(self, timeout))
+
+
+class ThreadRunner(Runner):
+    def __init__(self, settings: Settings) -> None:
+        super().__init__(settings)
+        self._watch_descriptors([self.engine.bell])
+        self._turn = threading.RLock()  # Its owner steps the engine. A callback or a signal handler may enter again.
+        self._driver: int | None = None
+        self._is_stepping = False
+        self._sleepers: dict[queue.SimpleQueue[None], None] = {}
+        self._futures: set[_Future[Any]] = set()
+        self._all_done = _Until(lambda: not self._futures)
+        self._attendant = concurrent.futures.ThreadPoolExecutor(1, "gavel")  # Its thread starts with the first future.
+        self._is_attended = False
+
+    def wait(self, source: Source[T], deadline: float = math.inf) -> T | None:
+        """Returns the source's next result, or None at the deadline."""
+        self.check_process()
+        try:
+            while (result := source.poll()) is None:
+                if self._turn.acquire(blocking=False):
+                    try:
+                        return self._drive(source, deadline)
+                    finally:
+                        self._turn.release()
+                if time.monotonic() >= deadline or (result := self._sleep(source, deadline)) is not None:
+                    break
+            return result
+        finally:
+            if self._sleepers and self._driver is None:  # One of them must take over.
+                for bell in tuple(self._sleepers)[:1]:
+                    bell.put(None)
+
+    def submit(self, call: Call[T], client: object) -> concurrent.futures.Future[Reply[T]]:
+        future: _Future[T] = _Future(self, client)
+        call.listeners.append(functools.partial(self._resolve, future, call))
+        self._futures.add(future)
+        self.start(call)
+        self.engine.wake()
+        if not self._is_attended:
+            self._is_attended = True
+            self._attendant.submit(self._attend)
+        return future
+
+    def wait_for_futures(self) -> None:
+        self.wait(self._all_done)
+
+    def prepare_to_block(self, future: _Future[Any], timeout: float | None) -> float | None:
+        """Returns the timeout that remains. In a callback, no other thread could complete the future."""
+        if future in self._futures:
+            self.check_process()
+            if self._driver == threading.get_ident():
+                self.wait(_Until(future.done), deadline_after(timeout))
+                return 0
+        return timeout
+
+    def close(self) -> None:
+        if self.engine.pid != os.getpid():
+            return
+        self.engine.is_closed = True
+        self.engine.wake()
+        with self._turn:
+            if not self._is_stepping:  # Otherwise this is a signal handler, and the interrupted thread finishes the job.
+                self._step()
+
+    def _watch_descriptors(self, descriptors: list[int]) -> None:
+        self._poller = zmq.Poller()
+        for descriptor in descriptors:
+            self._poller.register(descriptor, zmq.POLLIN)
+
+    def _step(self) -> None:
+        try:
+            self._is_stepping = True
+            self.engine.step()
+        finally:
+            self._is_stepping = False
+        self.engine.signal_finished()
+
+    def _drive(self, source: Source[T], deadline: float) -> T | None:
+        if self._is_stepping:
+            raise Error("a signal handler or a log handler cannot use the client that it has interrupted. Use a second client")
+        engine, outer = self.engine, self._driver
+        try:
+            self._driver = threading.get_ident()
+            while True:
+                was_closed = engine.is_closed
+                self._step()
+                now = time.monotonic()
+                if (result := source.poll()) is not None or now >= deadline:
+                    return result
+                if was_closed and not engine.inbox:
+                    raise Error("the client is closed")
+                if not engine.inbox and not engine.is_closed and (left := min(deadline, source.due, engine.due) - now) > 0:
+                    for descriptor, _ in self._poller.poll(math.ceil(min(left, _LONGEST_WAIT) * 1000)):
+                        if descriptor == engine.bell:
+                            engine.quiet_bell()
+        finally:
+            self._driver = outer
+            if outer:  # The interrupted wait may be for a result or a descriptor that has changed.
+                engine.wake()
+
+    def _sleep(self, source: Source[T], deadline: float) -> T | None:
+        """Waits while another thread steps the engine."""
+        bell: queue.SimpleQueue[None] = queue.SimpleQueue()
+        ring = functools.partial(bell.put, None)
+        self._sleepers[bell] = None
+        source.listeners.append(ring)
+        try:
+            if (result := source.poll()) is None:
+                if self.engine.inbox:
+                    self.engine.wake()
+                # Without a driver, the turn is just changing hands, and its last owner may not have seen this thread.
+                left = min(deadline, source.due) - time.monotonic()
+                with contextlib.suppress(queue.Empty):
+                    bell.get(timeout=max(0, min(left, _LONGEST_WAIT if self._driver else 0.001)))
+            return result
+        finally:
+            source.listeners.remove(ring)
+            del self._sleepers[bell]
+
+    def _resolve(self, future: _Future[T], call: Call[T]) -> None:
+        call.listeners.clear()
+        if call.reply is None:
+            future.set_exception(call.error)
+        else:
+            future.set_result(call.reply)
+        self._futures.discard(future)
+        if not self._futures:
+            self._all_done.signal()
+
+    def _attend(self) -> None:
+        """Futures must make progress while the program does something else."""
+        try:
+            self.wait_for_futures()
+        finally:
+            self._is_attended = False
+        while self._futures:  # These came before the flag was cleared.
+            self.wait_for_futures()
