@@ -5,6 +5,7 @@
 #include "common/bus/client_socket.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_text.hpp"
+#include "common/wire/client_messages.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/key_messages.hpp"
 
@@ -18,6 +19,8 @@ struct Reception final : bus::ClientSink {
     const auto opened = wire::open(payload, cluster);
     if (!opened) return;
     answered = true;
+    if (const auto refused = opened->body<std::variant<wire::Refused>>())
+      refusal = std::get<wire::Refused>(*refused).reason;
     if (opened->kind != wire::KeyShown::kKind) return;  // Only a node that requires a key responds with KeyShown.
     const auto shown = opened->body<std::variant<wire::KeyShown>>();
     if (!shown) return;
@@ -29,6 +32,7 @@ struct Reception final : bus::ClientSink {
   bool answered = false;
   bool lost = false;
   std::optional<Key> key;
+  std::string refusal;
 };
 
 }  // namespace
@@ -48,7 +52,7 @@ Inquiry ask_distant_nodes_for_key(const std::string& cluster, const std::vector<
     if (!socket.connect(gateway)) continue;
     socket.send(wire::seal({cluster, {}, {}, {kLevel}}, wire::Probe{}));
     while (!reception.answered && !reception.lost && bus::steady_now() < end) socket.poll(end, reception);
-    if (reception.answered) return {gateway, std::move(reception.key)};
+    if (reception.answered) return {gateway, std::move(reception.key), std::move(reception.refusal)};
     if (bus::steady_now() >= end) break;
   }
   return {};

@@ -12,8 +12,9 @@
 namespace gavel::keys {
 
 struct Inquiry {
-  std::string answered_at;  ///< The endpoint that responded, or empty if none did.
-  std::optional<Key> key;   ///< The public key, or nothing if the node requires none.
+  std::string answered_at;   ///< The endpoint that responded, or empty if none did.
+  std::optional<Key> key;    ///< The public key, or nothing if the node requires none.
+  std::string refusal = {};  ///< The reason, if the response is a refusal. A library group shows no key, and refuses.
 };
 
 /// Tries the client endpoints in order, and returns the first response. Blocks for at most 400 ms.

@@ -1,7 +1,8 @@
 # Builds a project that fetches the sources, and runs what comes of it.
 file(REMOVE_RECURSE ${SCRATCH})
+set(without_server -DCMAKE_DISABLE_FIND_PACKAGE_spdlog=ON -DCMAKE_DISABLE_FIND_PACKAGE_CLI11=ON)
 foreach(step IN ITEMS
-        "-S;${SOURCE}/tests/install/fetched;-B;${SCRATCH};-G;Ninja;-DGAVEL=${SOURCE};-DCMAKE_CXX_COMPILER=${COMPILER};-DCMAKE_CXX_FLAGS=${FLAGS}"
+        "-S;${SOURCE}/tests/install/fetched;-B;${SCRATCH};-G;Ninja;-DGAVEL=${SOURCE};${without_server};-DCMAKE_CXX_COMPILER=${COMPILER};-DCMAKE_CXX_FLAGS=${FLAGS}"
         "--build;${SCRATCH}")
   execute_process(COMMAND ${CMAKE_COMMAND} ${step} COMMAND_ERROR_IS_FATAL ANY)
 endforeach()

@@ -1,18 +1,24 @@
 #!/usr/bin/python3
 """Runs the example service on real processes. PROGRAM must be linked with hosts_file.cpp.
 
-    service_test.py PROGRAM
+    GAVEL_BIN=DIR service_test.py PROGRAM
 """
 
 import concurrent.futures
 import itertools
+import json
+import os
 import re
 import shutil
 import signal
+import socket
+import stat
 import subprocess
 import sys
 import threading
 import unittest
+import urllib.error
+import urllib.request
 
 from members import PATIENCE, MembersTest, Process, discrepancies, gavel, own_ports, send
 
@@ -38,20 +44,37 @@ class ServiceTest(MembersTest):
     def addresses(self, names: str) -> list[str]:
         return [f"{name}.test:{self.port}" for name in names]
 
-    def offline(self, *arguments: str, code: int = 0) -> str:
-        done = subprocess.run([PROGRAM, *arguments], cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE)
+    def invoke(self, *arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run([PROGRAM, *arguments], cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE,
+                              env=os.environ | {"GAVEL_TEST_HOSTS": str(self.folder / "hosts")} | variables)
+
+    def offline(self, *arguments: str, code: int = 0, **variables: str) -> str:
+        done = self.invoke(*arguments, **variables)
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stderr
 
-    def start(self, name: str, names: str) -> None:
-        self.members[name] = self.launch(name, [PROGRAM, "--name", self.group, "key", name, *self.addresses(name + names)])
+    def start(self, name: str, names: str, *options: str) -> None:
+        self.members[name] = self.launch(name, [PROGRAM, "run", "--name", self.group, "--key", "key", "--data", name, "--address",
+                                                *self.addresses(name), "--members", ",".join(self.addresses(names)), *options])
+
+    def logged(self, name: str, pattern: str) -> str:
+        log = self.folder / f"{name}.log"
+        self.until(f"{name} logs {pattern}", lambda: re.search(pattern, log.read_text()))
+        return re.findall(pattern, log.read_text())[-1]
+
+    def get(self, url: str) -> tuple[int, str]:
+        try:
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=PATIENCE) as response:
+                return response.status, response.read().decode()
+        except urllib.error.HTTPError as error:
+            return error.code, error.read().decode()
 
     def client(self, name: str) -> gavel.Client:
         return gavel.Client(self.group, [f"{self.hosts[name]}:{self.port}"], self.folder / "client.key", timeout=10)
 
     def ask(self, name: str, request: str) -> str:
-        if request.split()[0] in ("status", "backup"):
-            return self.members[name].ask(request)
+        if request == "status":
+            return self.invoke("status", name).stdout
         with self.client(name) as client:
             response = send(client, request)
             return response if client.gateway.startswith(name) else "another member has responded"
@@ -61,6 +84,9 @@ class ServiceTest(MembersTest):
         found: list[str] = []
         self.until(f"{request} on {name} matches {pattern}", lambda: found.extend(re.findall(pattern, self.ask(name, request))) or found)
         return found[0]
+
+    def settled(self, name: str, count: int) -> None:
+        self.matching(name, "status", rf"ADDRESS.*\n(?:\S+ +(?:leader|follower) +up .*\n){{{count}}}$")
 
     def test_each_acknowledged_command_applies_once_through_kills_a_new_address_and_growth(self) -> None:
         records: dict[str, dict[str, str]] = {}
@@ -90,7 +116,7 @@ class ServiceTest(MembersTest):
             add(name, "abc")
         serve("abc")
         for new_machine in (None, None, 99):
-            leader = self.matching("a", "status", r"(\w)\.test:\d+ leader")
+            leader = self.matching("a", "status", r"(\w)\.test:\d+ +leader")
             self.members[leader].end()
             serve("abc".replace(leader, ""))
             if new_machine:
@@ -101,15 +127,17 @@ class ServiceTest(MembersTest):
         for name in "de":
             add(name, "abcde")
         for name in "abc":
-            self.assertEqual(self.members[name].ask("members " + " ".join(self.addresses("abcde"))), "ok")
+            self.offline("members", name, *self.addresses("abcde"))
         for name in "abcde":
-            self.matching(name, "status", r"^term \d+(?:; \S+ (?:leader|follower) up lag \d+){5}$")
+            self.settled(name, 5)
         for name in "ab":
             self.members[name].end()
         serve("cde")
-        self.matching("e", "status", r"a\.test:\d+ follower down")
+        self.matching("e", "status", r"a\.test:\d+ +follower +down")
         for name in "ab":
-            self.start(name, "abcde")
+            self.start(name, "abc")  # The stored list wins.
+            self.logged(name, "warning .*instead of --members")
+            self.settled(name, 5)
         serve("abcde")
 
         finished.set()
@@ -147,7 +175,7 @@ class ServiceTest(MembersTest):
             for name in names:
                 self.start(name, names)
             for name in names:
-                self.matching(name, "status", r"^term \d+(?:; \S+ (?:leader|follower) up lag \d+){3}$")
+                self.settled(name, 3)
             for name, (key, record) in itertools.product(names, records.items()):
                 applied = self.matching(name, f"get {key}", r"^([\d,]+),$").split(",")
                 # The file may lack any other command that has run.
@@ -166,18 +194,19 @@ class ServiceTest(MembersTest):
         writers = [pool.submit(write, key) for key in records]
         serve()
         in_backup = acknowledged()
-        self.matching("b", "backup running.backup", "^ok$")
+        self.assertNotIn("stopped", self.offline("backup", "b", "running.backup"))
         serve()
         for name in "ab":
             self.members[name].end()
             shutil.rmtree(self.folder / name)
         finished.set()
-        self.assertIn("in use by a running member", self.offline("backup", "c", "survivor.backup", code=1))
+        self.assertRegex(self.offline("backup", "c", "survivor.backup", "--timeout", "0.2", code=1), "timed out|timeout")
+        self.assertFalse((self.folder / "survivor.backup").exists())
         self.assertEqual(self.members["c"].end(signal.SIGTERM), 0)
         for writer in writers:
             writer.result()
         self.assertTrue(any(in_survivor.values()))
-        self.assertRegex(self.offline("backup", "c", "survivor.backup"), r"^term \d+, log index \d+")
+        self.assertRegex(self.offline("backup", "c", "survivor.backup"), r"^term \d+, log index \d+\nThe member is stopped")
         (self.folder / "link.backup").symlink_to("running.backup")
         self.assertIn("symbolic link", self.offline("backup", "c", "link.backup", code=1))
 
@@ -196,10 +225,96 @@ class ServiceTest(MembersTest):
     def test_a_signal_releases_an_operator_who_waits_for_a_quorum(self) -> None:
         self.place("a", 1)
         self.start("a", "ab")
-        member = self.members["a"]
-        self.assertIn(f"b.test:{self.port} does not resolve", member.ask("status\nbackup waiting.backup"))
-        self.assertEqual(member.end(signal.SIGTERM), 0)
-        self.assertRegex(member.receive(), "^FAILED .*nothing was done")
+        self.matching("a", "status", f"(?s)is not ready.*Trouble: .*b.test:{self.port} does not resolve")
+        with socket.socket(socket.AF_UNIX) as operator:
+            operator.settimeout(PATIENCE)
+            operator.connect(str(self.folder / "a/control"))
+            operator.sendall(b'{"command": "backup", "timeout_us": 600000000}')
+            operator.shutdown(socket.SHUT_WR)
+            self.assertIn("is not ready", self.ask("a", "status"))
+            self.assertEqual(self.members["a"].end(signal.SIGTERM), 0)
+            self.assertIn(b"nothing was done", operator.recv(1000))
+        self.assertFalse((self.folder / "a/control").exists())
+
+    def test_a_signal_stops_a_member_that_waits_for_its_own_name(self) -> None:
+        self.start("a", "a", "--metrics", "127.0.0.1")
+        self.logged("a", "serving metrics")
+        self.members["a"].child.terminate()
+        self.assertEqual(self.members["a"].child.wait(PATIENCE / 2), 0)
+
+    def test_the_log_the_metrics_and_the_probe_show_a_dead_follower_and_a_lost_quorum(self) -> None:
+        for machine, name in enumerate("abc", 1):
+            self.place(name, machine)
+            self.start(name, "abc", "--metrics", "127.0.0.1", "--log-format", "json")
+        for name in "abc":
+            self.settled(name, 3)
+        url = self.logged("a", r"(http://\S+)/metrics")
+        self.assertEqual(self.get(url + "/health?ready"), (200, "ok\n"))
+
+        def metric(name: str) -> float:
+            return float(re.findall(rf"(?m)^gavel_member_{re.escape(name)} (.*)", self.get(url + "/metrics")[1])[0])
+
+        with self.client("a") as client:
+            self.assertEqual([send(client, request) for request in ("set lamp 20", "set lamp 25", "get lamp")], ["ok", "ok", "25"])
+            self.until("the requests are counted", lambda: metric("commands_total") >= 2 and metric("queries_total") >= 1)
+            self.assertEqual(metric("clients"), 1)
+        self.assertGreater(metric("sync_seconds_count"), 0)
+        self.assertGreater(metric("written_bytes_total"), 0)
+
+        self.logged("a", "the leader is")
+        follower = self.matching("a", "status", r"([bc])\.test:\d+ +follower")
+        self.members[follower].end()
+        self.logged("a", f'"level":"warning".*member {follower}.test:{self.port} is down')
+        self.until("the metrics show it", lambda: metric(f'peer_up{{member="{follower}.test:{self.port}"}}') == 0)
+        self.members["bc".replace(follower, "")].end()
+        self.until("the probe fails", lambda: self.get(url + "/health?ready")[0] == 503)
+        self.assertIn("no leader", self.get(url + "/health")[1])
+        self.start(follower, "abc")  # It replaces the socket that the kill has left.
+        self.logged("a", f"member {follower}.test:{self.port} is up again")
+        self.matching(follower, "status", " is ready")
+        self.until("the probe succeeds", lambda: self.get(url + "/health?ready")[0] == 200)
+        levels = {json.loads(line)["level"] for line in (self.folder / "a.log").read_text().splitlines()}
+        self.assertEqual(levels, {"info", "warning"})
+
+    def test_variables_start_a_member_whose_socket_is_private_and_survives_wrong_requests(self) -> None:
+        data, address = "long-name-" * 15, f"127.0.0.1:{self.port}"
+        self.launch("a", ["sh", "-c", 'umask 0; exec env "$@"', "sh", f"GAVEL_GROUP_DATA={data}", f"GAVEL_GROUP_ADDRESS={address}",
+                          "GAVEL_GROUP_NAME=jobs", "GAVEL_GROUP_KEY=key", "GAVEL_GROUP_LOG_LEVEL=error", PROGRAM, "run"])
+        self.matching(data, "status", "in group 'jobs' is ready")
+        self.assertEqual(stat.S_IMODE((self.folder / data / "control").stat().st_mode), 0o600)
+        (self.folder / "short").symlink_to(data)
+        for request in (b"", b"\xff", b"[]", b'{"command": "restart"}', b'{"command": "members", "members": 1}'):
+            with socket.socket(socket.AF_UNIX) as operator:
+                operator.settimeout(PATIENCE)
+                operator.connect(str(self.folder / "short/control"))
+                operator.sendall(request)
+                operator.shutdown(socket.SHUT_WR)
+                self.assertIn("error", json.loads(operator.recv(1000)))
+        self.assertIn("omits this member", self.offline("members", data, "127.0.0.2:7500", code=1))
+        self.offline("members", data, address, "two words:7500", code=1)
+        self.assertFalse((self.folder / data / "members").exists())
+        self.assertIn("in use", self.offline("run", "--data", data, "--address", address, code=1))
+        status = json.loads(self.invoke("status", data, "--json").stdout)
+        self.assertEqual((status["ready"], status["leader"], status["trouble"]), (True, address, ""))
+        self.assertEqual((self.folder / "a.log").read_text(), "")
+
+    def test_wrong_use_is_refused_with_advice(self) -> None:
+        run = ("run", "--data", "a", "--address", f"127.0.0.1:{self.port}")
+        self.assertIn("--key FILE", self.offline(*run, "--listen", f"0.0.0.0:{self.port}", code=1))
+        self.assertIn("cannot be read", self.offline(*run, "--key", "missing", code=1))
+        self.assertIn("empty", self.offline(*run, "--key", "", code=2))
+        self.assertIn("requires --key", self.offline(*run, "--key-optional", code=2))
+        self.assertIn("valid choice", self.offline(*run, code=2, GAVEL_GROUP_LOG_LEVEL="loud"))
+        self.assertIn("--metrics", self.offline(*run, "--metrics", "9100", code=1))
+        self.assertIn("--address is required", self.offline("run", "--data", "a", code=2))
+        self.offline("key", "a", run[-1], code=2)
+        for command in (("status", "a"), ("members", "a", run[-1])):
+            self.assertIn("no member is running on a", self.offline(*command, code=1))
+        self.assertIn("contains no group's log", self.offline("backup", "a", "file", code=1))
+        self.assertFalse((self.folder / "a").exists())
+        (self.folder / "a").mkdir()
+        (self.folder / "a/members").write_text("127.0.0.2:7500\n")
+        self.assertIn("delete that file", self.offline(*run, code=1))
 
     def test_the_example_client_finds_a_member_by_name_and_needs_the_client_key(self) -> None:
         self.place("a", 1)
@@ -208,7 +323,11 @@ class ServiceTest(MembersTest):
         for request, reply in (("set lamp 25 EUR", "ok"), ("get lamp", "25 EUR")):
             self.assertEqual(self.launch("client", [PROGRAM, "send", "client.key", request, *self.addresses("a")]).receive(), reply)
         self.assertIn("needs the client key", self.offline("send", "key", "get lamp", f"127.0.0.1:{self.port}", code=1))
-        self.assertIn("members cannot use", self.offline("client.key", "b", f"127.0.0.2:{self.port}", code=1))
+        self.assertIn("members cannot use", self.offline("run", "--key", "client.key", "--data", "b", "--address", f"127.0.0.2:{self.port}", code=1))
+        self.assertEqual(self.invoke("send", "client.key", "--query", "lamp", *self.addresses("a")).stdout, "25 EUR\n")
+        done = subprocess.run([os.path.join(os.environ["GAVEL_BIN"], "gavel"), "cluster", "nodes", "--cluster", "group", "--key", "key",
+                               "--node", f"127.0.0.1:{self.port}", "--timeout", "1s"], cwd=self.folder, capture_output=True, text=True)
+        self.assertIn("'group' is a library group", done.stderr)
 
 
 if __name__ == "__main__":

@@ -3,10 +3,11 @@
 
     GAVEL_RELEASED_BIN=DIR upgrade_trial.py SERVICE
 
-DIR/service is the example service of version 1.8.0, which reads numbered requests from standard input.
+DIR/service is the example service of version 2.0.0, which has no `run` command and reads `status` from standard input.
 """
 
 import concurrent.futures
+import json
 import os
 import signal
 import subprocess
@@ -26,9 +27,7 @@ class UpgradeTrial(MembersTest):
         subprocess.run([SERVICE, "keygen", "key", "client.key"], cwd=self.folder, check=True)
         addresses = {name: f"127.0.0.1:{own_ports(6)}" for name in "abc"}
         members: dict[str, Process] = {}
-        released: set[str] = set()
-        consoles = {name: threading.Lock() for name in addresses}
-        records: dict[str, dict[str, str]] = {key: {} for key in (*addresses, "client")}
+        records: dict[str, dict[str, str]] = {name: {} for name in addresses}
         finished = threading.Event()
         pool = self.enterContext(concurrent.futures.ThreadPoolExecutor(len(records)))
         self.addCleanup(finished.set)
@@ -36,43 +35,50 @@ class UpgradeTrial(MembersTest):
         def start(name: str, program: str) -> None:
             if name in members:
                 self.assertEqual(members[name].end(signal.SIGTERM), 0)
-            with consoles[name]:
-                members[name] = self.launch(name, [program, "key", name, addresses[name], *addresses.values()])
-                (released.add if program == RELEASED else released.discard)(name)
+            arguments = ["key", name, addresses[name]] if program == RELEASED else [
+                "run", "--key", "key", "--data", name, "--address", addresses[name], "--members"]
+            members[name] = self.launch(name, [program, *arguments, *addresses.values()])
 
-        def ask(name: str, request: str) -> str | None:
-            with consoles[name]:
-                return members[name].ask(f"1 {request}").removeprefix("1 ") if name in released else None
+        def client(name: str) -> gavel.Client:
+            return gavel.Client("group", [addresses[name]], self.folder / "client.key", timeout=10)
 
-        def write(key: str) -> None:
-            with gavel.Client("group", list(addresses.values()), self.folder / "client.key", timeout=10) as client:
-                while not finished.wait(0.01):
-                    token = str(len(records[key]))
-                    request = f"append {key} {token},"
-                    if response := ask(key, request) if key in addresses else len(released) < 3 and send(client, request):
-                        records[key][token] = response
+        def write(name: str) -> None:
+            while not finished.is_set():
+                with client(name) as own:  # A new client returns to its member after that has restarted.
+                    for _ in range(10):
+                        token = str(len(records[name]))
+                        records[name][token] = send(own, f"append {name} {token},")
+                        finished.wait(0.01)
 
         def serve() -> None:
-            for key in released | ({"client"} if len(released) < 3 else set()):
-                count = len(records[key])
-                self.until(f"{key} is served", lambda: list(records[key].copy().values())[count:].count("ok") >= 20)
+            for name, record in records.items():
+                count = len(record)
+                self.until(f"{name} is served", lambda: list(record.copy().values())[count:].count("ok") >= 20)
+
+        def is_healthy(name: str, program: str) -> bool:
+            if program == RELEASED:
+                text = members[name].ask("status")
+                return text.count(";") == text.count(" up ") == 3 and "diverged" not in text
+            status = json.loads(subprocess.check_output([SERVICE, "status", name, "--json"], cwd=self.folder))
+            return not status["trouble"] and [row["up"] and not row["diverged"] for row in status["members"]] == [True] * 3
 
         for name in addresses:
             start(name, RELEASED)
-        writers = [pool.submit(write, key) for key in records]
+        writers = [pool.submit(write, name) for name in records]
         serve()
         for program in (SERVICE, RELEASED):
             for name in addresses:
                 start(name, program)
                 serve()
+            for name in addresses:
+                self.until(f"{name} is healthy", lambda: is_healthy(name, program))
         finished.set()
         for writer in writers:
             writer.result()
         for name in addresses:
-            self.until(f"{name} is healthy", lambda: ask(name, "status").count(";") == ask(name, "status").count(" up ") == 3)
-            self.assertNotIn("diverged", ask(name, "status"))
-            for key, record in records.items():
-                self.assertEqual(discrepancies(record, ask(name, f"get {key}").split(",")[:-1]), [], f"{key} on {name}")
+            with client(name) as own:
+                for key, record in records.items():
+                    self.assertEqual(discrepancies(record, send(own, f"get {key}").split(",")[:-1]), [], f"{key} on {name}")
 
 
 if __name__ == "__main__":

@@ -92,8 +92,8 @@ def write_stores(service: pathlib.Path, directory: pathlib.Path) -> None:
     key = directory / "client.key"
     subprocess.run([service, "keygen", "key"], cwd=directory, check=True)
     subprocess.run([service, "keygen", "key", key], cwd=directory, check=True)
-    members = [subprocess.Popen([service, "key", f"m{number}", address, *MEMBERS], cwd=directory, text=True,
-                                stdin=subprocess.PIPE, stdout=subprocess.PIPE) for number, address in enumerate(MEMBERS)]
+    members = [subprocess.Popen([service, "run", "--key", "key", "--data", f"m{number}", "--address", address, "--members", *MEMBERS],
+                                cwd=directory) for number, address in enumerate(MEMBERS)]
     requests = [*(f"set key{number} value{number}" for number in range(100)),
                 *[f"set large {'x' * 60_000}"] * 300,  # A member takes a snapshot after 16 MiB of entries.
                 *(f"append key{number} +tail" for number in range(50)), "set large small"]
@@ -101,17 +101,15 @@ def write_stores(service: pathlib.Path, directory: pathlib.Path) -> None:
         wait_until("the group has a leader", lambda: all(send(service, key, member, "get key0") for member in MEMBERS), 60)
         for number, request in enumerate(requests):
             command(service, key, MEMBERS[number % 3], request)
-        print("backup group.backup", file=members[0].stdin, flush=True)
-        assert members[0].stdout
-        if (response := members[0].stdout.readline()) != "ok\n":
-            raise Failure(f"the backup failed: {response}")
+        subprocess.run([service, "backup", "m0", "group.backup"], cwd=directory, check=True)
         for member in MEMBERS:
             send(service, key, member, "get large")  # Each member has applied everything.
         members[2].kill()
     finally:
         for process in members:
             process.terminate()
-            process.communicate(timeout=60)
+            process.wait(60)
+    (directory / "m2/control").unlink()  # An archive cannot hold the killed member's socket.
 
 
 def write_locks(examples: pathlib.Path, directory: pathlib.Path) -> None:

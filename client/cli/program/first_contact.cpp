@@ -22,6 +22,12 @@ std::string wrong_key(const Settings& settings, const std::optional<keys::Key>& 
          accepted_key_file(settings);
 }
 
+/// The protocol has no field for this, so it goes by the refusals of group::ClientServer::on_frame().
+bool is_library_group(const keys::Inquiry& reception) {
+  return reception.refusal.starts_with("this group serves only its client key") ||
+         reception.refusal.starts_with("this member does not serve clients");
+}
+
 keys::Inquiry ask_gateways_for_key(Context& context) {
   const client::Client& client = context.made->connection().client();
   return keys::ask_distant_nodes_for_key(context.settings.cluster, client.known_gateways(), client.round_trip());
@@ -64,6 +70,12 @@ bool has_met(Context& context, Failure& failure) {
   if (!ours) return false;
   const client::Client& client = context.made->connection().client();
   const auto reception = ask_gateways_for_key(context);
+  if (is_library_group(reception)) {
+    failure = {Exit::not_authorised, "'" + context.settings.cluster +
+                                         "' is a library group, and the gavel command works only with gavel-node; use "
+                                         "that service's own commands, or gavel-sniff"};
+    return false;
+  }
   // A node welcomed this client before it moved on to one that is down. A cluster with --key-optional names no key.
   if (!client.gateway_name().empty() && !reception.key) return false;
   if (*ours && !reception.answered_at.empty() && !(reception.key && reception.key->open == (*ours)->open))

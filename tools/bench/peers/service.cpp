@@ -38,18 +38,22 @@ class ServiceWrites final : public bench::Work {
 
 /// The address in the first member's last line about the leader, or an empty string.
 std::string logged_leader(const ClusterNodes& members) {
-  constexpr std::string_view kPrefix = "leader: ";
+  constexpr std::string_view kPrefix = ": the leader is ";
   std::ifstream log(members.log_of(0));
   std::string leader;
-  for (std::string line; std::getline(log, line);)
-    if (line.starts_with(kPrefix)) leader = line.substr(kPrefix.size());
-  return leader == "none" ? "" : leader;
+  for (std::string line; std::getline(log, line);) {
+    if (const auto at = line.find(kPrefix); at != std::string::npos) leader = line.substr(at + kPrefix.size());
+    if (line.ends_with(": this member has no leader")) leader.clear();
+  }
+  return leader;
 }
 
 bench::CrowdOptions start_members(ClusterNodes& members, const std::string& program, std::size_t in_flight) {
   auto addresses = bench::free_member_addresses();
   for (std::size_t i = 0; i < kNodes; ++i) {
-    std::vector<std::string> command{program, "-", members.folder().path() + "/" + std::to_string(i), addresses[i]};
+    std::vector<std::string> command{
+        program,     "run",        "--data",   members.folder().path() + "/" + std::to_string(i),
+        "--address", addresses[i], "--members"};
     command.insert(command.end(), addresses.begin(), addresses.end());
     members.start(std::move(command));
   }
