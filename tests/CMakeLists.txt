@@ -171,7 +171,7 @@ function(gavel_allow_for_slow_programs)
   endif()
 endfunction()
 
-gavel_add_directories(unit property sim trace cluster python terminal web released fuzz lint install)
+gavel_add_directories(unit property sim trace cluster contract python terminal web released fuzz lint install)
 gavel_merge_tests()
 
 # The simulator's seeds run in batches, so that all cores have something to do. A failing seed prints its replay.

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -50,6 +51,7 @@ struct Call {
 
   /// A session's request must be done once; everything else may be done any number of times.
   bool once() const { return kind == wire::CallKind::command && !operation; }
+  bool lacks_number() const { return once() && !number && !visitor; }
   std::uint64_t wire_id() const { return (id.value << 8U) | (sends & 0xFFU); }
   bool is_latest(std::uint64_t wire_id) const { return wire_id == this->wire_id(); }
 };
@@ -74,22 +76,30 @@ class Calls {
     for (auto& [id, call] : open_) send_again(call);
   }
   /// Hands each call that is to be sent to `try_to_send`, in their order, those that it adds too; a call for which it
-  /// says true is under way.
+  /// says true is under way. Of the commands that wait for a number, it tries only the first of each group, and the
+  /// next one if that succeeds.
   template <class TryToSend>
   void send(TryToSend try_to_send) {
+    for (auto& [group, commands] : unnumbered_) try_first(commands, 0);
     std::size_t kept = 0;
     for (std::size_t i = 0; i < to_send_.size(); ++i) {
       const CallId id = to_send_[i];
       Call& call = *find(id);
+      const bool is_queued = call.lacks_number() && call.not_before == kLongAgo;
       call.in_flight = try_to_send(call);
-      if (!call.in_flight) {
+      if (call.in_flight) {
+        ++in_flight_;
+        lapses(attempt_deadline(call));
+        if (const auto queue = unnumbered_.find(call.group); is_queued && queue != unnumbered_.end())
+          try_first(queue->second, i + 1);
+      } else if (is_queued) {
+        unnumbered_[call.group].insert(id);
+      } else {
         to_send_[kept++] = id;
-        continue;
       }
-      ++in_flight_;
-      lapses(attempt_deadline(call));
     }
     to_send_.resize(kept);
+    std::erase_if(unnumbered_, [](const auto& queue) { return queue.second.empty(); });
   }
   /// When a call that is to be sent again may go; kNever if none waits for that.
   TimePoint resend_at() const {
@@ -139,6 +149,8 @@ class Calls {
     else if (const auto waits = std::lower_bound(to_send_.begin(), to_send_.end(), id);
              waits != to_send_.end() && *waits == id)
       to_send_.erase(waits);
+    else
+      unnumbered_[at->second.group].erase(id);
     open_.erase(at);
   }
   /// An id for a call that is completed before it is opened.
@@ -152,6 +164,12 @@ class Calls {
   auto end() const { return open_.end(); }
 
  private:
+  /// Moves a queue's first command to its place in `to_send_`, at or after the index `from`.
+  void try_first(std::set<CallId>& commands, std::size_t from) {
+    if (commands.empty()) return;
+    const CallId id = commands.extract(commands.begin()).value();
+    to_send_.insert(std::upper_bound(to_send_.begin() + static_cast<std::ptrdiff_t>(from), to_send_.end(), id), id);
+  }
   /// A response is usually for the oldest call, and the newest one is usually sent next.
   std::map<CallId, Call>::iterator position(CallId id) {
     if (open_.empty() || open_.begin()->first == id) return open_.begin();
@@ -160,7 +178,9 @@ class Calls {
   }
 
   std::map<CallId, Call> open_;
-  std::vector<CallId> to_send_;  ///< those of the open ones that are not in flight, ascending
+  // A call that is not in flight is in one of these two.
+  std::vector<CallId> to_send_;                     ///< Ascending.
+  std::map<GroupId, std::set<CallId>> unnumbered_;  ///< These wait for a session, or for room in its window.
   std::size_t in_flight_ = 0;
   TimePoint next_lapse_ = kNever;
   Duration round_trip_{};

@@ -156,13 +156,23 @@ void Client::set_log_in(std::string account, Bytes id) {
 
 void Client::watch(TimePoint now, GroupId group, Slot slot, std::uint32_t index, Bytes topic) {
   if (watches_.size() == 0) served_at_ = now;
+  if (watches_.contains({group, topic})) unwatch(group, topic);
   watches_.add({group, std::move(topic)}, slot, index);
   tick(now);
 }
 
 void Client::unwatch(GroupId group, const Bytes& topic) {
   watches_.remove({group, topic});
-  if (welcomed()) send(wire::Unwatch{group, topic});
+  if (!welcomed()) return;
+  send(wire::Unwatch{group, topic});
+  send(wire::Ping{++ping_id_});
+  watches_.drain({group, topic}, ping_id_);
+}
+
+void Client::refresh_watches(TimePoint now) {
+  // A rate limit may have dropped the Ping that a watch waits for, and a busy client sends no other.
+  if (watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); }))
+    send(wire::Ping{++ping_id_});
 }
 
 void Client::close(TimePoint /*now*/) {
@@ -183,7 +193,7 @@ void Client::tick(TimePoint now) {
   if (lapse) calls_.find_next_lapse();
   connect_if_wanted(now);
   if (!welcomed()) return;
-  watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
+  refresh_watches(now);
   pump(now);
   ping_if_due(now);
 }
@@ -201,7 +211,7 @@ TimePoint Client::next_deadline() const {
     if (!options_.only_given) at = std::min(at, probed_ + options_.probe_interval);
   }
   if (welcomed()) {
-    at = std::min({at, watches_.next_refresh(options_.watch_refresh), std::max(pinged_, heard_) + ping_interval()});
+    at = std::min({at, watches_.next_refresh(options_.watch_refresh), next_ping()});
     at = std::min(at, silence_deadline());
   }
   return at;
@@ -386,13 +396,15 @@ void Client::check_link(TimePoint now) {
   leave(now, NoteKind::gateway_slow, address_of(endpoint_) + ": request timed out, trying another node");
 }
 
-Duration Client::ping_interval() const {
-  if (calls_.size() > 0) return options_.ping_busy;
-  return watches_.size() > 0 ? options_.ping_watching : options_.ping_idle;
+TimePoint Client::next_ping() const {
+  const Duration quiet = watches_.size() > 0 ? options_.ping_watching : options_.ping_idle;
+  const TimePoint at = std::max(pinged_, heard_) + (calls_.size() > 0 ? options_.ping_busy : quiet);
+  // The nodes extend lots while they hear no web server, so it also pings while events keep arriving.
+  return options_.for_visitors ? std::min(at, pinged_ + options_.ping_watching) : at;
 }
 
 void Client::ping_if_due(TimePoint now) {
-  if (!welcomed() || now - std::max(pinged_, heard_) < ping_interval()) return;
+  if (!welcomed() || now < next_ping()) return;
   pinged_ = now;
   if (unanswered_since_ == kNever) unanswered_since_ = now;
   send(wire::Ping{++ping_id_});
@@ -444,7 +456,7 @@ void Client::pump(TimePoint now) {
   // A session's opening is added at the end, and is reached by the same round.
   calls_.send([&](Call& call) {
     if (call.not_before > now) return false;
-    if (call.once() && !call.number && !call.visitor && !number(call)) return false;
+    if (call.lacks_number() && !number(call)) return false;
     transmit(now, call);
     return true;
   });
@@ -658,8 +670,9 @@ void Client::on(TimePoint now, const wire::Welcome& welcome) {
   all_full_.clear();
   note(NoteKind::welcomed, gateway_name_ + " at " + endpoint_);
   pinged_ = now;
+  if (has(level(), Feature::client_labels) && !options_.label.empty()) send(wire::Label{options_.label});
   send_credential();
-  watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
+  refresh_watches(now);
 }
 
 /// An operator undoes a mistaken restore by stopping the restored node. The client tries every address meanwhile.
@@ -807,6 +820,7 @@ void Client::on_ok(const Call& call, wire::Answer& answer) {
   outcome.body = std::move(answer.body);
   outcome.message = std::move(answer.message);
   outcome.code = std::move(answer.code);
+  outcome.index = answer.index;
   outcome.session = call.kind == wire::CallKind::open ? answer.session : call.session;
   outcome.number = call.number;
   outcome.sends = call.sends;
@@ -865,7 +879,7 @@ void Client::on(TimePoint now, const wire::PushedGap& gap) {
   const bool recovered =
       seen && wire::recovered_since(seen, gap.slot) && gap.slot.value - seen.value < 3 * wire::kRecoverySlots;
   effects_.emplace_back(Resync{gap.group, gap.slot, gap.topic, restored || recovered, recovered});
-  watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
+  refresh_watches(now);
 }
 
 /// Another gateway may be on the right side of a partition. A client stays while any of its watches works.
@@ -879,7 +893,17 @@ void Client::on(TimePoint now, const wire::WatchStalled& stalled) {
   leave(now, NoteKind::gateway_slow, stalled.cause + "; trying another node");
 }
 
+void Client::on(TimePoint now, const wire::WatchRefused& refused) {
+  const bool is_unknown = refused.status == wire::AnswerStatus::unknown_group;
+  if (!watches_.accept(now, refused, is_unknown ? options_.unknown_group_patience : Duration{})) return;
+  effects_.emplace_back(Resync{.group = refused.group,
+                               .slot = watches_.seen({refused.group, refused.topic}).next(),
+                               .topic = refused.topic,
+                               .refusal = refused});
+}
+
 void Client::on(TimePoint now, const wire::Pong& pong) {
+  if (watches_.on_pong(pong.id)) refresh_watches(now);
   if (timed_ping_ == 0 || pong.id < timed_ping_) return;
   if (pong.id == timed_ping_) round_trip_.on_pong(now - timed_ping_at_);
   timed_ping_ = 0;

@@ -68,8 +68,8 @@ class Client {
   void set_log_in(std::string account, Bytes id);
 
   /// Events after (`slot`, `index`), each once and in order. {0, 0}: from now on, where "now" is when the gateway hears
-  /// of it. To miss nothing, read the state first and watch from the slot of that answer, with index 0, and skip
-  /// the events that the state includes. A query can precede commands in its log entry.
+  /// of it. To miss nothing, read the state first and watch from that outcome's `slot` and `index`. If it has no index,
+  /// use 0, and skip the events that the state includes. A second watch of a topic replaces the first.
   /// A group's topics are the service's to name; the main one is empty.
   void watch(TimePoint now, GroupId group, Slot slot = {}, std::uint32_t index = 0, Bytes topic = {});
   void unwatch(GroupId group, const Bytes& topic = {});
@@ -145,6 +145,8 @@ class Client {
   void on(TimePoint now, wire::Pushed& pushed);
   void on(TimePoint now, const wire::PushedGap& gap);
   void on(TimePoint now, const wire::WatchStalled& stalled);
+  void on(TimePoint, const wire::WatchProgress& progress) { watches_.accept(progress); }
+  void on(TimePoint now, const wire::WatchRefused& refused);
   void on(TimePoint now, const wire::Pong& pong);
   void on(TimePoint now, const wire::Redirect& redirect);
   void on(TimePoint, const wire::StatusReport& report) { on_operated<wire::StatusQuery>(report); }
@@ -164,11 +166,12 @@ class Client {
   void on_unknown_group(TimePoint now, Call& call, const wire::Answer& answer);
 
   // The link.
-  bool anything_wanted() const { return calls_.size() > 0 || watches_.size() > 0; }
+  bool anything_wanted() const { return calls_.size() > 0 || watches_.size() > 0 || options_.for_visitors; }
   void connect_if_wanted(TimePoint now);
   void leave(TimePoint now, NoteKind why, const std::string& text);
   void end_link();
   void send_credential();
+  void refresh_watches(TimePoint now);
   std::optional<std::string> next_gateway(TimePoint now);
   void probe_if_due(TimePoint now);
   void check_link(TimePoint now);
@@ -179,7 +182,7 @@ class Client {
   TimePoint silence_deadline() const;
   std::string why_unreachable(TimePoint now) const;
   void ping_if_due(TimePoint now);
-  Duration ping_interval() const;
+  TimePoint next_ping() const;
 
   // Calls.
   void expire_calls(TimePoint now);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -79,6 +80,8 @@ struct Outcome {
   bool needs_log_in = false;
   /// Why the gateway forbade the request, if it gave a code. A service's code is in `body`.
   std::string code = {};
+  /// Reads: a watch from (`slot`, `index`) gets exactly the later events. A node of 2.0.0 does not report it.
+  std::optional<std::uint32_t> index = {};
 };
 
 /// Leave the present gateway, if any, and connect to this one. What was queued for the former is worthless.
@@ -116,6 +119,8 @@ struct Resync {
   bool restored = false;
   /// Set with `restored` if only this group went back, because it was recovered from one replica.
   bool recovered = false;
+  /// Set if the watch gets no events: its group does not exist, or the service forbids it. The client keeps trying.
+  std::optional<wire::WatchRefused> refusal = {};
 };
 enum class NoteKind : std::uint8_t {
   connecting,

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <limits>
 #include <map>
 #include <optional>
 #include <string>
@@ -15,8 +14,7 @@
 
 namespace gavel::client {
 
-/// As the index of a watch: everything in that slot has been seen.
-inline constexpr std::uint32_t kWholeSlot = std::numeric_limits<std::uint32_t>::max();
+using wire::kWholeSlot;
 
 class Watches {
  public:
@@ -27,15 +25,47 @@ class Watches {
   };
 
   void add(Topic topic, Slot slot, std::uint32_t index) { open_[std::move(topic)] = {slot, index, kLongAgo}; }
+  bool contains(const Topic& topic) const { return open_.contains(topic); }
   void remove(const Topic& topic) { open_.erase(topic); }
+  /// An ended watch's frames can arrive until the Pong with this ID. A new watch of the topic waits for that Pong.
+  void drain(Topic topic, std::uint64_t ping) { draining_[std::move(topic)] = ping; }
+  /// Returns whether a watch has waited for this Pong, and is now due.
+  bool on_pong(std::uint64_t id) {
+    bool due = false;
+    std::erase_if(draining_, [&](const auto& one) {
+      if (one.second > id) return false;
+      if (const auto at = open_.find(one.first); at != open_.end()) {
+        at->second.fresh = kLongAgo;
+        due = true;
+      }
+      return true;
+    });
+    return due;
+  }
   std::size_t size() const { return open_.size(); }
 
   /// True if the event is the next one of its watch, which has then seen it; false if it is old or unwanted.
   bool accept(TimePoint now, const wire::Pushed& pushed) {
-    const auto at = open_.find({pushed.group, pushed.topic});
-    if (at == open_.end() || !at->second.before(pushed.slot, pushed.index)) return false;
-    at->second = {pushed.slot, pushed.index, now};
+    Seen* seen = started({pushed.group, pushed.topic});
+    if (seen == nullptr || !seen->before(pushed.slot, pushed.index)) return false;
+    *seen = {pushed.slot, pushed.index, now};
     return true;
+  }
+  void accept(const wire::WatchProgress& progress) {
+    Seen* seen = started({progress.group, progress.topic});
+    if (seen == nullptr) return;
+    seen->report_at = kNever;
+    seen->is_reported = false;
+    if (!seen->before(progress.slot, progress.index)) return;
+    seen->slot = progress.slot;
+    seen->index = progress.index;
+  }
+  /// Returns true once, when the refusals have lasted for `patience`.
+  bool accept(TimePoint now, const wire::WatchRefused& refused, Duration patience) {
+    Seen* seen = started({refused.group, refused.topic});
+    if (seen == nullptr) return false;
+    seen->report_at = std::min(seen->report_at, now + patience);
+    return now >= seen->report_at && !std::exchange(seen->is_reported, true);
   }
   /// Records that the gateway gets no events of a group. Returns true if that holds for every watch.
   bool stall(TimePoint now, TimePoint until, const wire::WatchStalled& stalled) {
@@ -62,9 +92,9 @@ class Watches {
   }
   /// True if the watch has really missed something; it then goes on with what the gateway holds.
   bool accept(const wire::PushedGap& gap) {
-    const auto at = open_.find({gap.group, gap.topic});
-    if (at == open_.end() || !at->second.before(gap.slot.prev(), kWholeSlot)) return false;
-    at->second = {gap.slot.prev(), kWholeSlot, kLongAgo};
+    Seen* seen = started({gap.group, gap.topic});
+    if (seen == nullptr || !seen->before(gap.slot.prev(), kWholeSlot)) return false;
+    *seen = {gap.slot.prev(), kWholeSlot, kLongAgo};
     return true;
   }
 
@@ -79,15 +109,21 @@ class Watches {
   }
 
   /// What to say to the gateway now: each watch that was not heard of for `refresh`; all of them after forget_link().
+  /// Returns true if such a watch still waits for its Pong.
   template <class Say>
-  void refresh(TimePoint now, Duration refresh, Say&& say) {
+  bool refresh(TimePoint now, Duration refresh, Say&& say) {
+    bool waits = false;
     for (auto& [topic, seen] : open_) {
       if (now < seen.due(refresh)) continue;
       seen.fresh = now;
-      say(wire::Watch{topic.group, seen.slot, seen.index, topic.name});
+      seen.is_sent = !draining_.contains(topic);
+      if (seen.is_sent) say(wire::Watch{topic.group, seen.slot, seen.index, topic.name});
+      waits = waits || !seen.is_sent;
     }
+    return waits;
   }
   void forget_link() {
+    draining_.clear();
     for (auto& [topic, seen] : open_) seen.fresh = kLongAgo;
   }
   TimePoint next_refresh(Duration refresh) const {
@@ -103,14 +139,23 @@ class Watches {
     TimePoint fresh = kLongAgo;
     TimePoint stalled_until = kLongAgo;
     std::string stall = {};
+    bool is_sent = false;
+    TimePoint report_at = kNever;  ///< When the gateways' refusals are believed.
+    bool is_reported = false;
     /// To watch from now on, said again, would leave out what happened in between: once a link is enough.
     TimePoint due(Duration refresh) const {
       const bool from_now_on = !slot && index == 0;
-      return from_now_on && fresh != kLongAgo ? kNever : fresh + refresh;
+      return from_now_on && is_sent && report_at == kNever && fresh != kLongAgo ? kNever : fresh + refresh;
     }
     bool before(Slot s, std::uint32_t i) const { return std::pair(slot, index) < std::pair(s, i); }
   };
+  Seen* started(const Topic& topic) {
+    const auto at = open_.find(topic);
+    return at == open_.end() || draining_.contains(topic) ? nullptr : &at->second;
+  }
+
   std::map<Topic, Seen> open_;
+  std::map<Topic, std::uint64_t> draining_;
 };
 
 }  // namespace gavel::client

@@ -46,14 +46,14 @@ ClusterResult<void> ChatRoom::enter(std::uint32_t history) {
   const auto& state = told->value;
   leader_ = state.leader;
   // What came before one entered is history, and told as much of as was asked for.
-  tell_kept(state);
+  for (const auto& line : state.lines) on_line(line);
   last_told_ = std::max(last_told_, state.last);
   seen_ = std::max(seen_, told->outcome.slot);
   for (const auto& member : state.members) people_.insert(member.name);
   Row row_of_room{{"event", "room"}};
   row_of_room.update(row(state, names_));
   hooks_.tell({std::move(row_of_room), describe(state, names_)});
-  watch(told->outcome.slot, state.topic);
+  watch(told->outcome, state.topic);
   return {};
 }
 
@@ -80,22 +80,23 @@ ClusterResult<void> ChatRoom::leave(Duration patience) {
 
 // ---- lines ----------------------------------------------------------------------------------------------------------
 
-void ChatRoom::watch(Slot slot, const Bytes& topic) {
+void ChatRoom::watch(const client::Outcome& read, const Bytes& topic) {
   watch_.reset();
-  // The read may precede a line in the same log entry. on_line() skips the known ones.
-  watch_ = cluster_.connection().watch(
-      place_.group, slot, 0, topic,
-      {[this](const client::Event& event) { on_event(event); },
-       [this](const client::Resync& resync) {
-         recovered_ = resync.recovered;
-         (resync.restored ? restored_ : resync.slot == wire::kNoMoreEvents ? group_gone_ : missed_) = true;
-       }});
+  // Without a position, lines of the read's own log entry come again. on_line() skips them.
+  watch_ = cluster_.connection().watch(place_.group, read.slot, read.index.value_or(0), topic,
+                                       {[this](const client::Event& event) { on_event(event); },
+                                        [this](const client::Resync& resync) {
+                                          if (!resync.restored && resync.slot != wire::kNoMoreEvents)
+                                            return gap_.open();
+                                          recovered_ = resync.recovered;
+                                          (resync.restored ? restored_ : group_gone_) = true;
+                                        }});
 }
 
 void ChatRoom::on_event(const client::Event& event) {
   const wire::Decoded<chat::Event> decoded(event.body);
   if (!decoded || restored_) return;
-  if (const auto* said = decoded.get_if<chat::Said>()) on_line(said->line);
+  if (const auto* said = decoded.get_if<chat::Said>(); said != nullptr && !gap_.hold(said->line)) on_line(said->line);
 }
 
 void ChatRoom::on_line(const chat::Line& line) {
@@ -109,22 +110,19 @@ void ChatRoom::on_line(const chat::Line& line) {
   if (line.slot > former_) hooks_.tell(describe(place_.room, line, {&names_, former, names_room_}));
 }
 
-void ChatRoom::tell_kept(const chat::RoomState& state) {
-  for (const auto& line : state.lines) on_line(line);
-}
-
 ClusterResult<void> ChatRoom::read_anew() {
+  const std::uint64_t gaps = gap_.count();
   const auto now = look(chat::kMostKept);
   if (!now) return fail(now.error());
   const auto& state = *now;
-  missed_ = false;
-  if (!state.lines.empty() && state.lines.size() >= state.rules.keep && state.lines.front().number > last_told_ + 1)
+  const auto repair = gap_.repair(gaps, state, last_told_);
+  if (repair.is_incomplete)
     hooks_.warn("you missed messages in " + place_.room + ": the room no longer stores those before number " +
-                std::to_string(state.lines.front().number));
+                std::to_string(repair.lines.empty() ? state.last + 1 : repair.lines.front().number));
   leader_ = state.leader;
   people_.clear();
   for (const auto& member : state.members) people_.insert(member.name);
-  tell_kept(state);
+  for (const auto& line : repair.lines) on_line(line);
   // Of what is not kept (who came and went) later events may still follow: last_told_ is not moved to state.last.
   return {};
 }
@@ -143,7 +141,8 @@ ClusterResult<void> ChatRoom::go_on_restored() {
       {{{"event", "restored"}, {"room", place_.room}},
        harmless(place_.room) + (recovered_ ? " was recovered after it lost its quorum; its last messages may be lost"
                                            : " was restored from a backup; messages sent after the backup are lost")});
-  group_gone_ = restored_ = missed_ = false;
+  group_gone_ = restored_ = false;
+  gap_ = {};
   former_ = seen_;
   last_told_ = last_own_ = 0;
   return enter(chat::kMostKept);
@@ -210,7 +209,7 @@ void ChatRoom::tick() {
   if (now >= learn_at_) learn_names();
   if (now >= stay_at_) stay();
   outbox_.tick();
-  if ((!missed_ && !group_gone_ && !restored_) || now < look_again_) return;
+  if ((!gap_.is_open() && !group_gone_ && !restored_) || now < look_again_) return;
   look_again_ = now + kLookAgain;
   const auto done = restored_ || (group_gone_ && place_.auction) ? go_on_restored() : read_anew();
   if (done) return;
@@ -221,7 +220,7 @@ void ChatRoom::tick() {
 TimePoint ChatRoom::next_deadline() const {
   if (over_) return kNever;
   TimePoint at = std::min({stay_at_, learn_at_, outbox_.next_deadline()});
-  if (missed_ || group_gone_ || restored_) at = std::min(at, look_again_);
+  if (gap_.is_open() || group_gone_ || restored_) at = std::min(at, look_again_);
   return at;
 }
 

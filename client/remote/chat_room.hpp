@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 
+#include "client/remote/chat_gap.hpp"
 #include "client/remote/chat_rows.hpp"
 #include "client/remote/outbox.hpp"
 
@@ -61,10 +62,9 @@ class ChatRoom {
   TimePoint next_deadline() const;
 
  private:
-  void watch(Slot slot, const Bytes& topic);
+  void watch(const client::Outcome& read, const Bytes& topic);
   void on_event(const client::Event& event);
   void on_line(const chat::Line& line);
-  void tell_kept(const chat::RoomState& state);
   void on_answered(const Outbox::Answered& answered);
   void on_reentry(const chat::RoomReply& reply);
   void stay();
@@ -86,7 +86,7 @@ class ChatRoom {
   Uid leader_;
   std::uint64_t last_told_ = 0;
   std::uint64_t last_own_ = 0;
-  bool missed_ = false;
+  ChatGap gap_;
   bool group_gone_ = false;
   bool restored_ = false;   ///< the cluster: what is pushed waits until it is told so
   bool recovered_ = false;  ///< Set with restored_ if the group was recovered from a replica.

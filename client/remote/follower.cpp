@@ -1,6 +1,7 @@
 #include "client/remote/follower.hpp"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 namespace gavel::cli {
@@ -43,27 +44,29 @@ ClusterResult<void> Follower::follow(const directory::Auction& auction, bool wit
     on_closed(followed, {auction.id, *summary->value.outcome});
     return {};
   }
-  watch(followed, summary->outcome.slot);
+  watch(followed, summary->outcome);
   return open_room_and_likes(followed);
 }
 
-// A read in the log can precede a bid in the same entry, so the watch starts at the beginning of that entry.
-void Follower::watch(Followed& followed, Slot slot) {
+// A read can precede a bid in the same log entry. Without a position, the watch starts at the beginning of that entry.
+void Follower::watch(Followed& followed, const client::Outcome& read) {
   const GroupId group = followed.auction.group;
-  const auto on_event = [this, group, slot](const client::Event& event) {
+  const Slot repeated = read.index ? Slot{} : read.slot;
+  const auto on_event = [this, group, repeated](const client::Event& event) {
     const auto at = followed_.find(group);
     const wire::Decoded<auction::Event> decoded(event.body);
     if (at == followed_.end() || at->second.restored || !decoded) return;
-    if (event.slot != slot || is_bid_or_close(*decoded)) on_auction_event(at->second, *decoded);
+    if (event.slot != repeated || is_bid_or_close(*decoded)) on_auction_event(at->second, *decoded);
   };
   const auto on_gap = [this, group](const client::Resync& resync) {
     const auto at = followed_.find(group);
     if (at == followed_.end()) return;
     auto& missed = at->second;
-    missed.recovered = resync.recovered;
+    if (resync.restored) missed.recovered = resync.recovered;
+    missed.had_gap = true;
     (resync.restored ? missed.restored : resync.slot == wire::kNoMoreEvents ? missed.given_up : missed.missed) = true;
   };
-  followed.watch = cluster_.connection().watch(group, slot, 0, {}, {on_event, on_gap});
+  followed.watch = cluster_.connection().watch(group, read.slot, read.index.value_or(0), {}, {on_event, on_gap});
 }
 
 ClusterResult<void> Follower::open_room_and_likes(Followed& followed) {
@@ -117,6 +120,8 @@ void Follower::watch_directory(Slot slot, std::uint32_t index) {
       {[this](const client::Event& event) { on_directory_event(event); },
        [this](const client::Resync& resync) {
          likes_opened_ = true;
+         if (!resync.restored && tells_directory_)
+           tell_({{{"event", "gap"}}, "some of the cluster's events may be missing here; run `gavel cluster status`"});
          if (resync.restored && tells_directory_)
            tell_({{{"event", "restored"}},
                   resync.recovered
@@ -185,14 +190,15 @@ ClusterResult<void> Follower::go_on_restored(GroupId from) {
   Followed& followed = followed_.insert(std::move(entry)).position->second;
   followed.watch.reset();
   followed.auction = *now;
-  followed.given_up = followed.restored = followed.missed = false;
+  followed.given_up = followed.restored = followed.missed = followed.had_gap = false;
+  followed.held.clear();
   followed.last_bid = kept;
   for (const auto& bid : bids) tell_bid(followed, bid);
   if (summary->value.outcome) {
     on_closed(followed, {now->id, *summary->value.outcome});
     return {};
   }
-  watch(followed, summary->outcome.slot);
+  watch(followed, summary->outcome);
   return in_room_and_likes(followed, [&](RoomAndLikes& room_and_likes) { return room_and_likes.go_on_restored(*now); });
 }
 
@@ -228,10 +234,20 @@ ClusterResult<void> Follower::catch_up_restored() {
 
 ClusterResult<void> Follower::catch_up_missed(GroupId group) {
   Followed& followed = followed_.at(group);
+  if (followed.closed) return {};
   followed.missed = false;
-  if (auto read = read_past(followed); !read) return read;
+  followed.repairing = true;
+  // The state is read first. If it is closed, the history then has every bid.
   const auto summary = cluster_.show(followed.auction);
-  if (!summary) return fail(summary.error());
+  const auto read = summary ? read_past(followed) : fail(summary.error());
+  followed.repairing = false;
+  followed.missed = followed.missed || !read;
+  if (!read) return read;
+  if (std::exchange(followed.had_gap, false))
+    tell_(
+        {{{"event", "gap"}, {"auction", followed.auction.id}},
+         harmless(followed.auction.id) + ": caught up with all bids; joins, departures and extensions may be missing"});
+  for (const auto& event : std::exchange(followed.held, {})) tell_(describe(event));
   if (summary->value.outcome) on_closed(followed, {followed.auction.id, *summary->value.outcome});
   return {};
 }
@@ -287,9 +303,19 @@ void Follower::on_directory_event(const client::Event& event) {
 }
 
 void Follower::on_auction_event(Followed& followed, const auction::Event& event) {
-  if (const auto* bid = std::get_if<auction::NewHighest>(&event)) return tell_bid(followed, bid->bid);
-  if (const auto* closed = std::get_if<auction::Closed>(&event)) return on_closed(followed, *closed);
-  tell_(describe(event));
+  const auto* bid = std::get_if<auction::NewHighest>(&event);
+  const auto* closed = std::get_if<auction::Closed>(&event);
+  const bool is_behind = followed.missed || followed.repairing;
+  if (bid != nullptr ? bid->bid.ordinal > followed.last_bid + 1 : closed != nullptr && is_behind)
+    followed.missed = true;  // catch_up() reads it, after the bids before it.
+  else if (bid != nullptr)
+    tell_bid(followed, bid->bid);
+  else if (closed != nullptr)
+    on_closed(followed, *closed);
+  else if (is_behind)
+    followed.held.push_back(event);
+  else
+    tell_(describe(event));
 }
 
 void Follower::on_closed(Followed& followed, const auction::Closed& closed) {

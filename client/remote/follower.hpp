@@ -9,6 +9,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "client/print/rows.hpp"
 #include "client/remote/cluster.hpp"
@@ -47,16 +48,19 @@ class Follower {
     std::uint64_t last_bid = 0;
     Slot seen;  ///< every bid up to there is counted in last_bid
     bool closed = false;
-    bool missed = false;
-    bool given_up = false;   ///< its group: the auction goes on in another one
-    bool restored = false;   ///< with the cluster; what is pushed waits until it is told so
-    bool recovered = false;  ///< It was recovered from a replica, and not restored from a backup.
+    bool missed = false;               ///< The history has bids that are not printed yet.
+    bool repairing = false;            ///< catch_up() is reading them.
+    bool had_gap = false;              ///< Events that the history lacks may be lost too.
+    std::vector<auction::Event> held;  ///< Other events wait here until the missed bids are printed.
+    bool given_up = false;             ///< its group: the auction goes on in another one
+    bool restored = false;             ///< with the cluster; what is pushed waits until it is told so
+    bool recovered = false;            ///< It was recovered from a replica, and not restored from a backup.
     Subscription watch;
     bool with_room_and_likes = true;
     /// Hold a copy while you call it. It waits for responses, and the auction can close and reset it meanwhile.
     std::shared_ptr<RoomAndLikes> room_and_likes;
   };
-  void watch(Followed& followed, Slot slot);
+  void watch(Followed& followed, const client::Outcome& read);
   void watch_directory(Slot slot, std::uint32_t index);
   ClusterResult<void> open_room_and_likes(Followed& followed);
   static ClusterResult<void> in_room_and_likes(Followed& followed,

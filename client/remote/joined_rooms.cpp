@@ -1,6 +1,7 @@
 #include "client/remote/joined_rooms.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace gavel::cli {
 
@@ -61,9 +62,10 @@ ClusterResult<void> JoinedRooms::listen_for_invitations() {
   if (!lobby) return {};
   const auto speaker = who();
   if (!speaker) return fail(speaker.error());
+  const bool was_missed = std::exchange(invitations_missed_, false);  // Another gap can open during the read.
   const auto told = rooms_in(cluster_, lobby->group, *speaker);
+  invitations_missed_ = invitations_missed_ || (!told && was_missed);
   if (!told) return fail(told.error());
-  invitations_missed_ = false;
   for (const auto& room : told->value)
     if (room.invited) tell({room.room, {}, speaker->name});
   if (invitations_) return {};

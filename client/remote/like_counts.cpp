@@ -74,9 +74,11 @@ ClusterResult<void> CountWatch::begin() {
   const bool restored = restored_;
   if (restored) watch_.reset();
   if (!group) return {};
+  const bool was_missed = std::exchange(missed_, false);  // Another gap can open during the read.
   const auto told = count_of(cluster_, *group, thing_);
+  missed_ = missed_ || (!told && was_missed);
   if (!told) return fail(told.error());
-  missed_ = restored_ = false;
+  if (restored) restored_ = false;
   if (restored) last_.reset();
   on_count(told->value, restored);
   if (watch_) return {};

@@ -8,9 +8,6 @@
 namespace gavel::cli {
 namespace {
 
-/// After a gap.
-constexpr std::uint32_t kLinesToLookAt = 200;
-
 bool is_told_here(chat::LineKind kind) {
   return kind == chat::LineKind::said || kind == chat::LineKind::going || kind == chat::LineKind::notice;
 }
@@ -37,21 +34,28 @@ ClusterResult<void> RoomAndLikes::open_likes() {
 
 ClusterResult<void> RoomAndLikes::read_room(bool tell_it) {
   const RoomPlace place{auction_.id, auction_.group, auction_};
-  const auto told = look_into_room(cluster_, place, {}, tell_it ? kLinesToLookAt : 0);
+  const std::uint64_t gaps = gap_.count();
+  const auto told = look_into_room(cluster_, place, {}, tell_it ? chat::kMostKept : 0);
   if (!told) return fail(told.error());
-  missed_ = false;
   if (!watch_)
-    watch_ = cluster_.connection().watch(
-        auction_.group, told->outcome.slot, 0, told->value.topic,
-        {[this](const client::Event& event) {
-           const wire::Decoded<chat::Event> decoded(event.body);
-           const auto* said = decoded.get_if<chat::Said>();
-           if (said != nullptr) on_line(said->line);
-         },
-         // (Of a restoration the auction's own watch tells.)
-         [this](const client::Resync& resync) { missed_ = resync.slot != wire::kNoMoreEvents && !resync.restored; }});
-  if (tell_it)
-    for (const auto& line : told->value.lines) on_line(line);
+    watch_ = cluster_.connection().watch(auction_.group, told->outcome.slot, told->outcome.index.value_or(0),
+                                         told->value.topic,
+                                         {[this](const client::Event& event) {
+                                            const wire::Decoded<chat::Event> decoded(event.body);
+                                            const auto* said = decoded.get_if<chat::Said>();
+                                            if (said != nullptr && !gap_.hold(said->line)) on_line(said->line);
+                                          },
+                                          // (Of a restoration the auction's own watch tells.)
+                                          [this](const client::Resync& resync) {
+                                            if (resync.slot != wire::kNoMoreEvents && !resync.restored) gap_.open();
+                                          }});
+  const bool had_gap = gap_.is_open();
+  const auto repair = gap_.repair(gaps, told->value, last_);
+  if (had_gap && repair.is_incomplete && !watch_.is_shared())
+    tell_({{{"event", "gap"}, {"room", auction_.id}},
+           harmless(auction_.id) + ": some chat messages are missing here, because the room no longer stores them"});
+  for (const auto& line : repair.lines)
+    if (tell_it) on_line(line);
   last_ = std::max(last_, told->value.last);
   seen_ = std::max(seen_, told->outcome.slot);
   return {};
@@ -70,11 +74,12 @@ ClusterResult<void> RoomAndLikes::go_on_restored(directory::Auction auction) {
   auction_ = std::move(auction);
   former_ = seen_;
   last_ = 0;
+  gap_ = {};
   return read_room(true);
 }
 
 ClusterResult<void> RoomAndLikes::catch_up() {
-  if (missed_)
+  if (gap_.is_open())
     if (auto read = read_room(true); !read) return read;
   return likes_.catch_up();
 }

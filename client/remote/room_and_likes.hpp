@@ -7,6 +7,7 @@
 #include <functional>
 #include <optional>
 
+#include "client/remote/chat_gap.hpp"
 #include "client/remote/chat_rows.hpp"
 #include "client/remote/like_counts.hpp"
 
@@ -42,7 +43,7 @@ class RoomAndLikes {
   std::uint64_t last_ = 0;
   Slot seen_;    ///< lines up to there have been told, or were said before one listened
   Slot former_;  ///< of those before a restoration
-  bool missed_ = false;
+  ChatGap gap_;
 };
 
 }  // namespace gavel::cli

@@ -37,6 +37,7 @@ struct Waiter {
   Bytes routing_id;
   std::uint64_t call = 0;
   std::uint64_t visit = 0;   ///< Client::visit
+  Level level = kLevel;      ///< Client::reply_level when the call arrived.
   bool is_answered = false;  ///< It got `lost` while the call stayed pending, and gets no second response.
   bool operator==(const Waiter&) const = default;
 };

@@ -18,6 +18,7 @@ namespace gavel::gateway {
 struct BasicClient {
   ClientId id;
   std::string name;
+  std::string label;  ///< Public, unlike the name.
   TimePoint heard;
   bool stays = false;
   bool for_visitors = false;     ///< It is a web server.
@@ -25,6 +26,7 @@ struct BasicClient {
   std::uint32_t redirected = 0;  ///< How often it was redirected before it came here.
   std::size_t calls = 0;         ///< In flight.
   Level level = kFirstLevel;     ///< The feature level that it understands.
+  Level reply_level = kLevel;    ///< Of its latest frame, which can ask for the replies of a lower level.
   Bytes owner;                   ///< The owner ID of its sessions. Empty if it has neither a key nor a secret.
   std::uint64_t visit = 0;       ///< Distinguishes it from earlier clients with the same routing ID.
 };
@@ -51,7 +53,7 @@ class ClientTable {
     client->sent_on = false;
     client->redirected = hello.redirected;
     client->heard = now;
-    client->level = level;
+    client->level = client->reply_level = level;
     return client;
   }
 

@@ -1,6 +1,7 @@
 #include "common/hosting/event_history.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -44,10 +45,7 @@ void EventHistory::append(const Bytes& name, Run run) {
   GAVEL_CHECK(last_ < run.first || order_.empty(), "the places of events grow");
   const auto at = topics_.try_emplace(name).first;
   Topic& topic = freshen(at);
-  if (run.first.slot <= complete_after_) {  // one slot had more than there is room for
-    topic.lost = run.first.slot;
-    return;
-  }
+  if (run.first.slot <= complete_after_) return note_loss(at, run.last());  // Its entry has too many events.
   last_ = run.last();
   if (hosting::broken(hosting::Mistake::keeps_first_count) && run.replaces && !topic.runs.empty()) return;
   if (run.replaces)
@@ -93,7 +91,20 @@ void EventHistory::restart(Slot complete_after) {
   topics_.clear();
   restarted_ = true;
   size_ = bytes_ = ordered_events_ = 0;
-  complete_after_ = complete_after;
+  dropped_.clear();
+  floor_ = complete_after_ = complete_after;
+}
+
+EventPlace EventHistory::lost_through(const Bytes& topic) const {
+  const EventPlace unlisted = floor_ ? after_slot(floor_) : EventPlace{};
+  const auto dropped = dropped_.find(topic);
+  return dropped == dropped_.end() ? unlisted : std::max(unlisted, dropped->second);
+}
+
+bool EventHistory::has_fresh_loss(const Bytes& topic) const {
+  if (restarted_ || fresh_.empty()) return restarted_;
+  const auto found = topics_.find(topic);
+  return found != topics_.end() && found->second.lost;
 }
 
 std::optional<EventHistory::Event> EventHistory::next(const Bytes& topic, EventPlace after) const {
@@ -118,15 +129,24 @@ void EventHistory::drop_first_slot() {
     --topic.ordered;
     if (!topic.runs.empty() && topic.runs.front().first.slot == slot) {
       complete_after_ = slot;
-      forget_first(topic);
+      note_loss(at, topic.runs.front().last());
+      pop_first(topic);
     }
     let_go(at);
   }
 }
 
-void EventHistory::forget_first(Topic& topic) {
-  if (topic.fresh) topic.lost = topic.runs.front().first.slot;
-  pop_first(topic);
+void EventHistory::note_loss(Topics::iterator topic, EventPlace last) {
+  if (topic->second.fresh) topic->second.lost = last.slot;
+  dropped_[topic->first] = last;
+  if (dropped_.size() <= bounds_.events) return;
+  // Forgetting the older half keeps the list bounded, and still serves the watchers that are nearly up to date.
+  auto slots =
+      dropped_ | std::views::values | std::views::transform(&EventPlace::slot) | std::ranges::to<std::vector>();
+  const auto middle = slots.begin() + std::ssize(slots) / 2;
+  std::ranges::nth_element(slots, middle);
+  floor_ = std::max(floor_, *middle);
+  std::erase_if(dropped_, [this](const auto& one) { return one.second.slot <= floor_; });
 }
 
 void EventHistory::pop_first(Topic& topic) {

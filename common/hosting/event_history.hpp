@@ -42,7 +42,8 @@ class EventHistory {
 
   /// Starts with nothing, in front of a state that was applied up to this slot.
   explicit EventHistory(Slot complete_after) : EventHistory(complete_after, Bounds()) {}
-  EventHistory(Slot complete_after, Bounds bounds) : bounds_(bounds), complete_after_(complete_after) {}
+  EventHistory(Slot complete_after, Bounds bounds)
+      : bounds_(bounds), complete_after_(complete_after), floor_(complete_after) {}
 
   /// Other bounds from now on.
   void bound(Bounds bounds);
@@ -55,6 +56,10 @@ class EventHistory {
 
   /// Every event after this slot is here, but for those that were replaced.
   Slot complete_after() const { return complete_after_; }
+  /// The place of the topic's last event that may be missing here. Other topics' events rarely move it.
+  EventPlace lost_through(const Bytes& topic) const;
+  /// Whether the next take_fresh() reports a loss that concerns the topic.
+  bool has_fresh_loss(const Bytes& topic) const;
   /// The topic's first event after the place, if there is one.
   std::optional<Event> next(const Bytes& topic, EventPlace after) const;
   /// What is new since this was last asked.
@@ -94,12 +99,15 @@ class EventHistory {
   Topic& freshen(Topics::iterator topic);
   void drop_what_is_over();
   void drop_first_slot();
-  void forget_first(Topic& topic);
+  void note_loss(Topics::iterator topic, EventPlace last);
   void pop_first(Topic& topic);
   void let_go(Topics::iterator topic);
 
   Bounds bounds_;
   Slot complete_after_;
+  /// The last dropped event of each topic. A topic that is not listed has lost nothing after `floor_`.
+  std::map<Bytes, EventPlace> dropped_;
+  Slot floor_;
   Topics topics_;
   /// All runs in their order, with those that were replaced since.
   std::deque<Ordered> order_;

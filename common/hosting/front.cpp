@@ -97,6 +97,7 @@ wire::Answer response_for(order::Answered&& answered) {
   response.slot = answered.slot;
   response.body = std::move(answered.body);
   response.session = answered.session;
+  response.index = answered.index;
   return response;
 }
 

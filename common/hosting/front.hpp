@@ -98,6 +98,7 @@ class Front {
                                         wire::RefusedFor::unknown_client},
                                        level});
     client->heard = at;
+    if (has(client->level, Feature::exact_watches)) client->reply_level = std::max(level, kOldestClientLevel);
     return Received{*std::move(message), level, client};
   }
 
@@ -184,6 +185,7 @@ class Front {
     if (client == nullptr || client->visit != waiter.visit) return false;
     if (client->calls > 0) --client->calls;
     response.id = waiter.call;
+    if (!has(client->level, Feature::exact_watches)) response.index.reset();
     return !waiter.is_answered;
   }
 
@@ -223,6 +225,16 @@ class Front {
                            wire::RefusedFor::too_much};
     if (history != nullptr) watches.pump(at, routing_id, topic, *history, push);
     return {};
+  }
+
+  /// Call it after watch() has succeeded. The history must have received all events up to the log index `applied`.
+  template <class Out>
+  void report_progress(BytesView routing_id, const wire::Watch& watch, const host::EventHistory& history, Slot applied,
+                       const Out& out) {
+    const Level level = clients.find(routing_id)->level;
+    if (!has(level, Feature::exact_watches)) return;
+    if (const auto place = watches.advance(routing_id, {watch.group, watch.topic}, history, applied))
+      send(routing_id, wire::WatchProgress{watch.group, place->slot, place->index, watch.topic}, level, out);
   }
 
   // ---- sending

@@ -71,13 +71,11 @@ std::vector<GroupId> Watches::of(BytesView routing_id) const {
 void Watches::pump(TimePoint now, GroupId group, host::EventHistory& history, const Push& push) {
   const auto fresh = history.take_fresh();
   if (fresh.restarted)
-    for (auto at = watches_.lower_bound({group, {}}); at != watches_.end() && at->first.group == group; ++at) {
-      for (auto& [routing_id, seen] : at->second.watchers) seen.caught_up = false;
-      pump(now, at->first, at->second, {}, history, push);
-    }
+    for (auto at = watches_.lower_bound({group, {}}); at != watches_.end() && at->first.group == group; ++at)
+      pump(now, at->first, at->second, true, history, push);
   for (const auto& [name, lost] : fresh.topics)
     if (const auto at = watches_.find({group, name}); at != watches_.end())
-      pump(now, at->first, at->second, lost, history, push);
+      pump(now, at->first, at->second, bool(lost), history, push);
 }
 
 void Watches::pump(TimePoint now, BytesView routing_id, const Topic& topic, const host::EventHistory& history,
@@ -85,15 +83,25 @@ void Watches::pump(TimePoint now, BytesView routing_id, const Topic& topic, cons
   const auto watched = watches_.find(topic);
   if (watched == watches_.end() || is_paced(now, topic, watched->second, history)) return;
   const auto at = watched->second.watchers.find(routing_id);
-  if (at != watched->second.watchers.end() && !pump(topic, at->first, at->second, {}, history, push))
-    behind_[{topic, at->first}] = now + kBehind;
+  if (at == watched->second.watchers.end()) return;
+  if (history.has_fresh_loss(topic.name)) at->second.caught_up = false;
+  if (!pump(topic, at->first, at->second, history, push)) behind_[{topic, at->first}] = now + kBehind;
+}
+
+std::optional<host::EventPlace> Watches::advance(BytesView routing_id, const Topic& topic,
+                                                 const host::EventHistory& history, Slot applied) {
+  Seen& seen = watches_.at(topic).watchers.find(routing_id)->second;
+  if (!applied || !seen.caught_up || history.has_fresh_loss(topic.name) || history.next(topic.name, seen.place))
+    return {};
+  return seen.place = std::max(seen.place, host::after_slot(applied));
 }
 
 void Watches::pump_due(TimePoint now, const std::function<const host::EventHistory*(GroupId)>& history_of,
                        const Push& push) {
   while (!paced_.empty() && paced_.begin()->first <= now) {
     const Topic topic = paced_.extract(paced_.begin()).value().second;
-    if (const auto* history = history_of(topic.group)) pump(now, topic, watches_.at(topic), {}, *history, push);
+    if (const auto* history = history_of(topic.group))
+      pump(now, topic, watches_.at(topic), history->has_fresh_loss(topic.name), *history, push);
   }
   std::vector<std::pair<Topic, Bytes>> due;
   for (const auto& [who, at] : behind_)
@@ -117,32 +125,28 @@ bool Watches::is_paced(TimePoint now, const Topic& topic, const Watched& watched
   return true;
 }
 
-void Watches::pump(TimePoint now, const Topic& topic, Watched& watched, Slot lost, const host::EventHistory& history,
+void Watches::pump(TimePoint now, const Topic& topic, Watched& watched, bool lost, const host::EventHistory& history,
                    const Push& push) {
-  if (is_paced(now, topic, watched, history)) {
-    if (lost)  // until then it may be forgotten what they missed
-      for (auto& [routing_id, seen] : watched.watchers) seen.caught_up = false;
-    return;
-  }
+  if (lost)
+    for (auto& [routing_id, seen] : watched.watchers) seen.caught_up = false;
+  if (is_paced(now, topic, watched, history)) return;
   const auto newest = history.next(topic.name, {});
   if (newest && newest->replaces) {
     paced_.erase({watched.paced_until, topic});
     watched.paced_until = now + kPace;
   }
   for (auto& [routing_id, seen] : watched.watchers)
-    if (!pump(topic, routing_id, seen, lost, history, push)) behind_[{topic, routing_id}] = now + kBehind;
+    if (!pump(topic, routing_id, seen, history, push)) behind_[{topic, routing_id}] = now + kBehind;
 }
 
-bool Watches::pump(const Topic& topic, const Bytes& routing_id, Seen& seen, Slot lost,
-                   const host::EventHistory& history, const Push& push) {
-  // Other topics' events may have pushed the history's beginning past what this one saw last.
-  const Slot complete_after = seen.caught_up ? lost : history.complete_after();
-  const host::EventPlace complete = host::after_slot(complete_after);
-  seen.caught_up = false;
-  if (complete_after && seen.place < complete) {
-    seen.place = complete;
+bool Watches::pump(const Topic& topic, const Bytes& routing_id, Seen& seen, const host::EventHistory& history,
+                   const Push& push) {
+  // A watcher that was caught up has lost nothing, even if the history no longer knows that of its topic.
+  const host::EventPlace lost = std::exchange(seen.caught_up, false) ? seen.place : history.lost_through(topic.name);
+  if (seen.place < lost) {
+    seen.place = host::after_slot(lost.slot);
     if (!hosting::broken(hosting::Mistake::hides_gaps))
-      push(routing_id, wire::PushedGap{topic.group, complete.slot.next(), topic.name});
+      push(routing_id, wire::PushedGap{topic.group, lost.slot.next(), topic.name});
   }
   std::size_t pushed = 0;
   for (auto event = history.next(topic.name, seen.place); event; event = history.next(topic.name, seen.place)) {

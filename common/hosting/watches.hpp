@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -54,6 +55,10 @@ class Watches {
             const Push& push);
   /// Pushes what is due of what was put off.
   void pump_due(TimePoint now, const std::function<const host::EventHistory*(GroupId)>& history_of, const Push& push);
+  /// Moves a watcher that lacks nothing to the end of `applied`, the history's last log entry, and returns its
+  /// position.
+  std::optional<host::EventPlace> advance(BytesView routing_id, const Topic& topic, const host::EventHistory& history,
+                                          Slot applied);
   /// When something that was put off is due.
   TimePoint next_due() const;
 
@@ -68,11 +73,11 @@ class Watches {
     TimePoint paced_until = kLongAgo;
   };
 
-  /// `lost`: up to there, fresh events are gone before they could be pushed.
-  void pump(TimePoint now, const Topic& topic, Watched& watched, Slot lost, const host::EventHistory& history,
+  /// `lost`: fresh events are gone before they could be pushed.
+  void pump(TimePoint now, const Topic& topic, Watched& watched, bool lost, const host::EventHistory& history,
             const Push& push);
   /// False: it lacks more.
-  bool pump(const Topic& topic, const Bytes& routing_id, Seen& seen, Slot lost, const host::EventHistory& history,
+  bool pump(const Topic& topic, const Bytes& routing_id, Seen& seen, const host::EventHistory& history,
             const Push& push);
   /// A topic whose events replace each other was told of a moment ago: it is put off.
   bool is_paced(TimePoint now, const Topic& topic, const Watched& watched, const host::EventHistory& history);

@@ -89,6 +89,7 @@ Outcome Applier::apply_request(Slot slot, WallTime time, const wire::RequestView
       sessions_.open(outcome.session, time, level_ < 2 ? BytesView() : request.body.substr(0, kMostOfOwner));
       break;
     case wire::RequestKind::query:
+      outcome.index = event_index_;
       if (own) outcome.body = machine_->query(request.body);
       if (broken(Mistake::query_chained)) chain_ = digest_of(chain_, outcome.body);
       break;

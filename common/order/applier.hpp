@@ -5,6 +5,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "common/order/effects.hpp"
@@ -19,6 +20,7 @@ struct Outcome {
   Slot slot;
   SessionId session;
   Bytes body;
+  std::optional<std::uint32_t> index = {};  ///< Of a query: how many events of its entry came before it.
 };
 
 /// What SnapshotRecord::state holds.

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -57,6 +58,7 @@ struct Answered {
   Slot slot;
   SessionId session;  ///< of an `open`
   Bytes body;
+  std::optional<std::uint32_t> index = {};  ///< See wire::Answer::index.
 };
 /// An event of the state machine, in total order, for those who watch. `index` starts at 1 in each slot.
 struct Happened {

@@ -66,7 +66,8 @@ void Publisher::applied(Applier::OwnBatch batch, TimePoint now, std::vector<Answ
   for (std::size_t i = 0; i < flying.requests.size() && i < batch.outcomes.size(); ++i) {
     auto& outcome = batch.outcomes[i];
     if (i < flying.repeated && is_forgotten(outcome.status)) outcome.status = wire::AnswerStatus::lost;
-    answers.push_back({flying.requests[i].id, outcome.status, outcome.slot, outcome.session, std::move(outcome.body)});
+    answers.push_back(
+        {flying.requests[i].id, outcome.status, outcome.slot, outcome.session, std::move(outcome.body), outcome.index});
   }
   in_flight_.pop_front();
   offer_backoff_ = 2 * options_.heartbeat;

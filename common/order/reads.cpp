@@ -103,7 +103,8 @@ void Reads::serve() {
     if (const auto* file = core_.applier.file(); file != nullptr && file->failed())
       refuse(id);
     else
-      core_.out->answers.push_back({id, wire::AnswerStatus::ok, core_.commit, {}, std::move(response)});
+      core_.out->answers.push_back(
+          {id, wire::AnswerStatus::ok, core_.commit, {}, std::move(response), wire::kWholeSlot});
     bytes_ -= request.body.size();
     waiting_.pop_front();
   }

@@ -55,6 +55,19 @@ struct Credential {
 };
 inline constexpr std::size_t kLeastSecret = 16;
 inline constexpr std::size_t kMostSecret = 64;
+/// What a library member accepts as `account` and `log_in`.
+inline constexpr std::size_t kMaxAccountBytes = 256;
+inline constexpr std::size_t kMaxTokenBytes = 8192;
+
+/// A public name for the client, which anyone who runs a sniffer sees. The client sends it after each Welcome, and
+/// gets no response. A gateway ignores a text that is too long or has control characters.
+struct Label {
+  static constexpr std::uint64_t kKind = 1023;
+  static constexpr Level kSince = level_of(Feature::client_labels);
+  static constexpr std::size_t kLongest = 32;
+  std::string text;
+  GAVEL_FIELDS(text);
+};
 
 /// For programs, what the reason tells people.
 enum class RefusedFor : std::uint8_t {
@@ -145,6 +158,9 @@ constexpr bool is_known(AnswerStatus status) {
   return status >= AnswerStatus::ok && status <= AnswerStatus::needs_log_in;
 }
 
+/// As an event's index in a position: after all events of that log entry.
+inline constexpr std::uint32_t kWholeSlot = UINT32_MAX;
+
 struct Answer {
   static constexpr std::uint64_t kKind = 64;
   static constexpr bool kHot = true;
@@ -156,8 +172,12 @@ struct Answer {
   Duration retry_after{};  ///< `busy` only
   std::string message;     ///< for people; empty when ok
   std::string code = {};   ///< See refusal_code.hpp.
-  GAVEL_FIELDS(id, status, slot, body, session, retry_after, message, code);
-  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 8 : 7; }
+  /// Reads only: the reply reflects the events up to (`slot`, `index`), and no later one.
+  std::optional<std::uint32_t> index = {};
+  GAVEL_FIELDS(id, status, slot, body, session, retry_after, message, code, index);
+  static constexpr std::size_t fields_at(Level at) {
+    return has(at, Feature::exact_watches) ? 9 : has(at, Feature::refusal_codes) ? 8 : 7;
+  }
 };
 
 /// Calls that a client had to make at the same time, in their order: as if each came by itself.
@@ -240,6 +260,26 @@ struct WatchStalled {
   GroupId group;
   std::string cause;
   GAVEL_FIELDS(group, cause);
+};
+/// The response to a Watch that lacks nothing: all events of the topic up to (`slot`, `index`) were sent before this.
+struct WatchProgress {
+  static constexpr std::uint64_t kKind = 1033;
+  static constexpr Level kSince = level_of(Feature::exact_watches);
+  GroupId group;
+  Slot slot;
+  std::uint32_t index = 0;
+  Bytes topic = {};
+  GAVEL_FIELDS(group, slot, index, topic);
+};
+/// The response to a Watch that gets no events. `status` is `unknown_group` or `forbidden`, as for a Call.
+struct WatchRefused {
+  static constexpr std::uint64_t kKind = 1034;
+  static constexpr Level kSince = level_of(Feature::exact_watches);
+  GroupId group;
+  Bytes topic = {};
+  AnswerStatus status = AnswerStatus::unknown_group;
+  std::string message = {};
+  GAVEL_FIELDS(group, topic, status, message);
 };
 
 struct Ping {
@@ -486,7 +526,9 @@ struct RecoverGroup {
   GroupId group;
   Term last_term;
   Slot last;
-  GAVEL_FIELDS(id, group, last_term, last);
+  bool lossless = false;  ///< Every quorum included a running node. Otherwise, a sale's lots wait for staff.
+  GAVEL_FIELDS(id, group, last_term, last, lossless);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::released_lots) ? 5 : 4; }
 };
 
 /// What the node logs from now on: "trace", "debug", "info", "warn" or "error".
@@ -499,8 +541,8 @@ struct SetLogLevel {
 
 using FromClient = std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead,
                                 SetFaults, BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall,
-                                SyncTime, RecoverGroup, VisitorCalls, ReportSiteDown, ReportMissingFont>;
+                                SyncTime, RecoverGroup, VisitorCalls, ReportSiteDown, ReportMissingFont, Label>;
 using ToClient = std::variant<Welcome, Refused, Answer, Pushed, PushedGap, Pong, StatusReport, Redirect, ClientList,
-                              Operated, BackupPiece, Answers, WatchStalled>;
+                              Operated, BackupPiece, Answers, WatchStalled, WatchProgress, WatchRefused>;
 
 }  // namespace gavel::wire

@@ -79,7 +79,11 @@ class Gateway {
 
   std::string missing_font(TimePoint now) const { return operations_.missing_font(now); }
 
+  TimePoint web_server_heard() const { return site_reports_.web_server_heard(); }
+
   Guard& guard() { return guard_; }
+  /// Empty if the client is unknown or has set none.
+  std::string_view label_of(BytesView routing_id) const;
   /// Whom it serves.
   wire::ClientList list(Now now) const;
   /// The directory wants this node drained.
@@ -121,6 +125,7 @@ class Gateway {
   void greet(Now now, BytesView routing_id, const wire::Hello& hello, Level level, host::NodeEffects& effects);
   wire::Welcome welcome(Now now) const;
   void on(Now now, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects);
+  void on(Now now, BytesView routing_id, const wire::Label& label, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, wire::Call& call, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, wire::VisitorCalls& gathered, host::NodeEffects& effects);
@@ -200,8 +205,9 @@ class Gateway {
   };
   Doubt doubt_about_directory(Now now) const;
   void answer_locally(Now now, BytesView routing_id, const Client& client, const wire::Call& call);
-  /// Fits the response to the client's feature level, and queues it for the end of the turn.
-  void answer(BytesView routing_id, const Client& client, wire::Answer&& response);
+  /// Fits the response to the client's feature level, and queues it for the end of the turn. Its body gets
+  /// `reply_level`, which defaults to that of the frame that is being handled.
+  void answer(BytesView routing_id, const Client& client, wire::Answer&& response, Level reply_level = {});
   void answer_waiter(const Waiter& waiter, wire::Answer&& message);
   void finish_lists(std::vector<SaleLists::Finished> finished);
   Watches::Push pusher(Now now, host::NodeEffects& effects);

@@ -52,9 +52,13 @@ void Gateway::send_to_node(const wire::Member& node, const wire::ToClient& answe
   wire::PassedAnswers passed{node.incarnation, {}};
   if (const auto* one = std::get_if<wire::Answer>(&answers)) passed.answers = {*one};
   if (const auto* all = std::get_if<wire::Answers>(&answers)) passed.answers = all->answers;
-  // This mark tells a client to leave its gateway, but the client's gateway is the other node.
-  for (wire::Answer& one : passed.answers)
+  const auto* metadata = replicas_.find(kDirectoryGroup);
+  const bool knows_positions = metadata != nullptr && has(metadata->replica->level(), Feature::exact_watches);
+  for (wire::Answer& one : passed.answers) {
+    // This mark tells a client to leave its gateway, but the client's gateway is the other node.
     if (wire::is_unavailable(one)) one.body.clear();
+    if (!knows_positions) one.index.reset();
+  }
   const wire::Envelope envelope{setup_.cluster, {}, setup_.self.uid, setup_.self.incarnation};
   effects.peers.push_back({node.uid, wire::seal(envelope, passed)});
   counters_.count_out(effects.peers.back().frame);

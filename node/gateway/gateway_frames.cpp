@@ -2,6 +2,7 @@
 #include <utility>
 #include <variant>
 
+#include "common/base/plain_text.hpp"
 #include "node/gateway/gateway.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -9,6 +10,14 @@ namespace gavel::gateway {
 namespace {
 
 constexpr const char* kWebServerOnly = "only a web server may send requests on behalf of visitors";
+
+/// A rate limit must not drop Unwatch, or the client would take the old watch's events for those of its next one.
+bool is_unwatch(BytesView frame, const std::string& cluster) {
+  constexpr std::size_t kLongest = 256;
+  if (frame.size() > kLongest) return false;
+  const auto opened = wire::open(frame, cluster);
+  return opened && opened->kind == wire::Unwatch::kKind && opened->body<wire::FromClient>();
+}
 
 /// A request that the gateway handles itself, after the guard has checked it.
 template <class Message>
@@ -41,7 +50,7 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
   if (auto* known = front_.clients.find(routing_id)) {
     if (!guard_.comes_from(*known))
       on_unreachable(routing_id);
-    else if (!guard_.heeds(now.at, *known, frame.size()))
+    else if (!guard_.heeds(now.at, *known, frame.size()) && !is_unwatch(frame, setup_.cluster))
       return;
   }
   auto received = front_.receive(now.at, routing_id, frame);
@@ -53,6 +62,7 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
   if (const auto* hello = std::get_if<wire::Hello>(&received->message))
     return greet(now, routing_id, *hello, received->level, effects);
   Client* client = received->client;
+  if (client != nullptr && client->for_visitors) site_reports_.on_web_server(now, effects);
   std::visit(
       [&]<class Message>(Message& m) {
         if constexpr (RequestToGateway<Message>) {
@@ -102,6 +112,15 @@ wire::Welcome Gateway::welcome(Now now) const {
   const auto* directory = replicas_.find(kDirectoryGroup);
   const Level agreed = directory ? directory->replica->level() : kFirstLevel;
   return {setup_.self.uid, setup_.name, mesh_.gateways(now.at, agreed), setup_.level, mesh_.cluster()};
+}
+
+void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Label& label, host::NodeEffects& /*effects*/) {
+  if (is_plain_text(label.text, 1, wire::Label::kLongest)) front_.clients.find(routing_id)->label = label.text;
+}
+
+std::string_view Gateway::label_of(BytesView routing_id) const {
+  const auto client = front_.clients.all().find(routing_id);
+  return client == front_.clients.all().end() ? std::string_view() : client->second.label;
 }
 
 void Gateway::greet_again(Now now, host::NodeEffects& effects) {

@@ -1,4 +1,5 @@
 // The path of a response out of the gateway, and what a client receives while its call is delayed.
+#include <algorithm>
 #include <utility>
 
 #include "common/wire/unavailable.hpp"
@@ -56,11 +57,13 @@ void Gateway::finish(Now now, order::SubmitId id, wire::Answer&& message) {
 
 void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   Client* client = find(waiter.routing_id);
-  if (Front::end_wait(client, waiter, message)) answer(waiter.routing_id, *client, std::move(message));
+  if (Front::end_wait(client, waiter, message)) answer(waiter.routing_id, *client, std::move(message), waiter.level);
 }
 
-void Gateway::answer(BytesView routing_id, const Client& client, wire::Answer&& response) {
-  if (client.level < kLevel) fit_to_level(response, client.level);
+void Gateway::answer(BytesView routing_id, const Client& client, wire::Answer&& response, Level reply_level) {
+  if (!has(client.level, Feature::exact_watches)) response.index.reset();
+  const Level level = std::min(client.level, reply_level != 0 ? reply_level : client.reply_level);
+  if (level < kLevel) fit_to_level(response, level);
   ++counters_.answers;
   front_.gathered.add(routing_id, std::move(response));
 }

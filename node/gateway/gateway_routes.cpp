@@ -171,7 +171,7 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   // A node that passes a call on has made this check for its own client.
   if (!client.node && call.kind != wire::CallKind::local && !unavailability_.cause(now, call.group).empty())
     return decline(now, routing_id, client, call.group, busy(call));
-  Waiter waiter{Bytes(routing_id), call.id, client.visit};
+  Waiter waiter{Bytes(routing_id), call.id, client.visit, client.reply_level};
   // Visitors share a connection, and only a replica knows who owns a session.
   const auto attach = replica ? Front::Attach::to_any : client.visitor ? Front::Attach::never : Front::Attach::to_own;
   const auto entered = front_.enter(client, waiter, call, attach, client.max_calls());
@@ -233,6 +233,7 @@ void Gateway::answer_locally(Now now, BytesView routing_id, const Client& client
   wire::Answer message;
   message.id = call.id;
   message.slot = hosted.replica->commit();
+  message.index = wire::kWholeSlot;
   auto [objection, caution] = call.group == kDirectoryGroup ? doubt_about_directory(now) : Doubt();
   message.message = std::move(caution);
   if (objection.empty())

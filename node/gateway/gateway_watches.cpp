@@ -2,6 +2,7 @@
 #include <utility>
 #include <variant>
 
+#include "common/base/print.hpp"
 #include "node/gateway/gateway.hpp"
 
 namespace gavel::gateway {
@@ -10,14 +11,30 @@ void Gateway::on(Now now, BytesView routing_id, const wire::Watch& watch, host::
   if (auto refusal = objection_to(watch)) return refuse(routing_id, *std::move(refusal), effects);
   if (placement_.given_up(watch.group))
     return send(routing_id, wire::PushedGap{watch.group, wire::kNoMoreEvents, watch.topic}, effects);
-  if (placement_.reach(now, watch.group, effects) == host::Placement::Reach::elsewhere)
+  const auto reach = placement_.reach(now, watch.group, effects);
+  if (reach == host::Placement::Reach::elsewhere)
     return send(routing_id, passing_.way_to(now.at, watch.group), effects);
   const auto* hosted = replicas_.find(watch.group);
-  const auto most = front_.clients.find(routing_id)->for_visitors ? Watches::kMostOfServer : Watches::kMostOfOne;
+  const Client& client = *front_.clients.find(routing_id);
+  const auto most = client.for_visitors ? Watches::kMostOfServer : Watches::kMostOfOne;
   if (auto refusal = front_.watch(now.at, routing_id, watch, most, hosted ? &hosted->history : nullptr,
                                   hosted ? hosted->replica->commit() : Slot{}, pusher(now, effects)))
     return refuse(routing_id, *std::move(refusal), effects);
   report_stall(now, routing_id, watch.group, effects);
+  if (!has(client.level, Feature::exact_watches)) return;
+
+  // A draft looks like a group that does not exist. The watch stays, because the group or a login can still come.
+  const wire::Call read{.group = watch.group, .kind = wire::CallKind::local, .session = {}, .number = {}, .body = {}};
+  const auto hidden = guard_.check_draft(now, client, read, effects);
+  const bool is_unknown = reach == host::Placement::Reach::unknown && archives_.archived_sale(watch.group) == nullptr;
+  if (is_unknown || (hidden && hidden->status == wire::AnswerStatus::unknown_group))
+    send(routing_id,
+         wire::WatchRefused{
+             .group = watch.group, .topic = watch.topic, .message = "group " + print(watch.group) + " does not exist"},
+         effects, client.level);
+  else if (!hidden && reach == host::Placement::Reach::here && hosted != nullptr && hosted->serves())
+    front_.report_progress(routing_id, watch, hosted->history, hosted->replica->commit(),
+                           ClientOutlet{effects, counters_});
 }
 
 void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Unwatch& unwatch, host::NodeEffects& /*effects*/) {

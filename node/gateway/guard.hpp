@@ -59,6 +59,9 @@ class Guard {
   bool is_draft(GroupId group) const;
   /// Whether the group is a draft sale that the client may not see, or whose login cannot be checked now.
   bool hides_draft(Now now, const Client& client, GroupId group, host::NodeEffects& effects);
+  /// Returns the response to a call that concerns such a draft.
+  std::optional<wire::Answer> check_draft(Now now, const Client& client, const wire::Call& call,
+                                          host::NodeEffects& effects);
 
   /// Call it periodically. It keeps connected clients' logins alive, and drops idle logins and rate limits from memory.
   void run(Now now, const Clients& clients, host::NodeEffects& effects);
@@ -90,8 +93,6 @@ class Guard {
   /// After a restart, a sale can serve before the metadata that says whether it is a draft. It counts as one until
   /// then.
   bool is_unlisted_sale(GroupId group) const;
-  std::optional<wire::Answer> check_draft(Now now, const Client& client, const wire::Call& call,
-                                          host::NodeEffects& effects);
   std::optional<wire::Answer> check_placement_query(Now now, const Client& client, const wire::Call& call,
                                                     host::NodeEffects& effects);
   /// Tells the directory whether its answer may include drafts.

@@ -20,6 +20,8 @@ gavel_link_mutants(property_recovery node/services node/host)
 if(NOT GAVEL_MUTANTS)
   return()
 endif()
+# The client's watches against the gateways' side of them.
+gavel_add_test(property_watch LABEL property SOURCES watch_model.cpp LIBRARIES gavel_client gavel_hosting)
 # The marketplace beside a plain model of it, with mistakes that can be switched on.
 gavel_add_test(property_shop LABEL property SOURCES shop_model.cpp shop_world.cpp LIBRARIES gavel_shop)
 # Card payments with the real payment simulator.

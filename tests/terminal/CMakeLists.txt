@@ -1,7 +1,7 @@
 # What the program `gavel` prints, says and returns: its parts, and the real binary at a real terminal.
 gavel_add_test(terminal_parts LABEL unit SOURCES advice_test.cpp archive_test.cpp chatting_test.cpp cluster_result_test.cpp health_findings_test.cpp
                healing_test.cpp internal_failures_test.cpp names_test.cpp printing_test.cpp reading_test.cpp ring_test.cpp survivor_test.cpp
-               typed_call_test.cpp typed_words_test.cpp callbacks_test.cpp LIBRARIES gavel_cli)
+               typed_call_test.cpp typed_words_test.cpp callbacks_test.cpp gaps_test.cpp LIBRARIES gavel_cli)
 gavel_add_test(terminal_market LABEL unit SOURCES market_test.cpp market_archive_test.cpp LIBRARIES gavel_cli gavel_shop)
 gavel_add_test(terminal_bid_screen LABEL unit SOURCES bid_screen_test.cpp LIBRARIES gavel_cli)
 gavel_add_test(terminal_backup LABEL unit SOURCES backup_checks_test.cpp LIBRARIES gavel_cli gavel_serve gavel_process)

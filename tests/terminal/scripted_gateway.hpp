@@ -8,6 +8,7 @@
 #include <string>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "common/bus/bus.hpp"
 #include "common/wire/client_messages.hpp"
@@ -23,9 +24,10 @@ class ScriptedGateway final : private bus::Sink {
   /// Returns the body of the response, or nothing to let the request time out. Runs on the gateway's thread.
   using Script = std::function<std::optional<Bytes>(const wire::Call& call, const std::string& own_endpoint)>;
 
-  /// `level` is that of the gateway's program.
-  explicit ScriptedGateway(Script script, wire::StatusReport report = {}, Level level = kLevel)
-      : script_(std::move(script)), report_(std::move(report)), level_(level) {
+  /// `level` is that of the gateway's program. It responds to each Watch with `pushes`.
+  explicit ScriptedGateway(Script script, wire::StatusReport report = {}, Level level = kLevel,
+                           std::vector<wire::ToClient> pushes = {})
+      : script_(std::move(script)), report_(std::move(report)), level_(level), pushes_(std::move(pushes)) {
     auto opened = opened_.get_future();
     thread_ = std::thread([this] { run(); });
     endpoint_ = opened.get();
@@ -79,6 +81,8 @@ class ScriptedGateway final : private bus::Sink {
       report_.id = query->id;
       send(client, report_);
     }
+    if (std::holds_alternative<wire::Watch>(*message))
+      for (const auto& push : pushes_) send(client, push);
     if (const auto* call = std::get_if<wire::Call>(&*message)) respond(client, *call);
     if (const auto* calls = std::get_if<wire::Calls>(&*message))
       for (const auto& call : calls->calls) respond(client, call);
@@ -87,6 +91,7 @@ class ScriptedGateway final : private bus::Sink {
   Script script_;
   wire::StatusReport report_;
   Level level_;
+  std::vector<wire::ToClient> pushes_;
   std::unique_ptr<bus::Bus> bus_;
   std::promise<std::string> opened_;
   std::string endpoint_;

@@ -7,14 +7,16 @@ import { decode, encode } from '@msgpack/msgpack';
 import { Dealer } from 'zeromq';
 
 const Kind = {
-  Hello: 60, Welcome: 61, Refused: 62, Call: 63, Answer: 64, Watch: 65, Pushed: 67, PushedGap: 68, Ping: 69, Pong: 70,
-  Redirect: 73, Bye: 74, Answers: 85, Credential: 86, WatchStalled: 1030, AskAuction: 123, AuctionAnswer: 133, Bid: 152, NewHighest: 170,
+  Hello: 60, Welcome: 61, Refused: 62, Call: 63, Answer: 64, Watch: 65, Unwatch: 66, Pushed: 67, PushedGap: 68, Ping: 69, Pong: 70,
+  Redirect: 73, Bye: 74, Answers: 85, Credential: 86, WatchStalled: 1030, WatchProgress: 1033, WatchRefused: 1034,
+  AskAuction: 123, AuctionAnswer: 133, Bid: 152, NewHighest: 170,
 };
 const Call = { open: 1, command: 2, query: 3 };
 const Status = { ok: 1, expired: 2, stale: 3, busy: 4, unknown_group: 5, lost: 7 };
 const directory = 1;
-/** The lowest feature level that a gateway accepts. */
-const level = 3;
+/** From this feature level, a gateway reports the progress and the refusal of a watch. */
+const level = 11;
+const wholeEntry = 0xffffffff;
 /** The MessagePack string "unavailable", with its first byte. */
 const unavailable = Buffer.from('\xabunavailable', 'latin1');
 
@@ -38,13 +40,16 @@ class Client {
   waiting = new Map();
   /** @type {Map<bigint, {id: bigint, last: number}>} */
   sessions = new Map();
-  /** @type {{place: unknown[], tell: (event: any[]) => void} | undefined} */
+  /** @type {{place: unknown[], tell: (event: any[]) => void, refusedAt?: number} | undefined} */
   watched;
   /** @type {Dealer | undefined} */
   socket;
   /** The reason of the gateway's Refused. */
   refusal = '';
-  hasPong = false;
+  lastPing = 0;
+  lastPong = 0;
+  /** Until the Pong with this ID, events can belong to an earlier watch. */
+  drainedAt = 0;
   isStalled = false;
   wasWelcomed = false;
 
@@ -84,6 +89,7 @@ class Client {
       if (!welcome && this.refusal && !this.wasWelcomed) throw new Error(this.refusal);
       if (!welcome) continue;
       this.wasWelcomed = true;
+      this.drainedAt = 0;
       this.roundTrip = (Date.now() - began) / 3;
       await this.send(Kind.Credential, [this.secret]);
       await this.repeatWatch();
@@ -105,15 +111,29 @@ class Client {
       }
       if (kind === Kind.Refused) this.refusal = text(fields[0]);
       if (kind === Kind.Refused || kind === Kind.Redirect) for (const resolve of this.waiting.values()) resolve();
-      if (kind === Kind.Pong) this.hasPong = true;
-      if (kind === Kind.WatchStalled) this.isStalled = true;
-      if (kind === Kind.PushedGap) throw new Error('events were missed: read the state again');
-      if (kind === Kind.Redirect) this.gateways.splice(1, 0, ...fields[0].map(text));
-      if (kind === Kind.Pushed && this.watched && isAfter(fields, this.watched.place)) {
-        this.watched.place = fields.slice(0, 3);
-        this.watched.tell(unpack(fields[3]));
+      if (kind === Kind.Pong) {
+        const wasDraining = this.lastPong < this.drainedAt;
+        this.lastPong = Number(fields[0]);
+        if (wasDraining) await this.repeatWatch();
       }
+      if (kind === Kind.WatchStalled) this.isStalled = true;
+      if (kind === Kind.Redirect) this.gateways.splice(1, 0, ...fields[0].map(text));
+      if (this.lastPong >= this.drainedAt) this.onWatchFrame(kind, fields);
     }
+  }
+
+  /** @param {number} kind @param {any[]} fields */
+  onWatchFrame(kind, fields) {
+    const { watched } = this;
+    if (!watched) return;
+    if (kind === Kind.PushedGap && isAfter([0, BigInt(fields[1]) - 1n, wholeEntry], watched.place)) throw new Error('events were missed: read the state again');
+    // The nodes learn of a new group one after another.
+    if (kind === Kind.WatchRefused && (fields[2] !== Status.unknown_group || Date.now() > (watched.refusedAt ??= Date.now()) + 600)) throw new Error(text(fields[3]));
+    if (kind !== Kind.Pushed && kind !== Kind.WatchProgress) return;
+    watched.refusedAt = undefined;
+    if (!isAfter(fields, watched.place)) return;
+    watched.place = fields.slice(0, 3);
+    if (kind === Kind.Pushed) watched.tell(unpack(fields[3]));
   }
 
   /**
@@ -125,8 +145,8 @@ class Client {
     for (const deadline = Date.now() + 20000; Date.now() < deadline;) {
       const id = ++this.lastCall;
       const answer = await this.ask(id, Kind.Call, [id, group, kind, ...request, body ? pack(body) : '']);
-      const [, status = Status.lost, slot, reply, session, retryAfter = 0, message] = answer ?? [];
-      if (status === Status.ok) return { slot, session, reply: reply.length ? unpack(reply) : [] };
+      const [, status = Status.lost, slot, reply, session, retryAfter = 0, message, , index] = answer ?? [];
+      if (status === Status.ok) return { slot, index, session, reply: reply.length ? unpack(reply) : [] };
       uncertain ||= status === Status.lost;
       if (status === Status.expired || status === Status.stale) {
         if (uncertain) break;
@@ -150,24 +170,32 @@ class Client {
     }
   }
 
-  /** 7. Delivers the events from the start of that log index. @param {bigint} group @param {bigint} slot @param {(event: any[]) => void} tell */
-  async watch(group, slot, tell) {
-    this.watched = { place: [group, slot, 0], tell };
-    await this.repeatWatch();
+  /**
+   * 7. Replaces the watch. It delivers the events after a query's `slot` and `index`, or with index 0 all of that log entry.
+   * @param {bigint} group @param {bigint} slot @param {number} index @param {(event: any[]) => void} tell
+   */
+  async watch(group, slot, index, tell) {
+    const former = this.watched;
+    this.watched = { place: [group, slot, slot || index ? index : 1], tell }; // [0, 0] would mean "from now on".
+    if (!former) return this.repeatWatch();
+    const ping = this.drainedAt = ++this.lastPing;
+    await this.send(Kind.Unwatch, [former.place[0], '']);
+    await this.send(Kind.Ping, [ping]);
   }
 
   async repeatWatch() {
-    if (this.watched) await this.send(Kind.Watch, [...this.watched.place, '']);
+    if (this.watched && this.lastPong >= this.drainedAt) await this.send(Kind.Watch, [...this.watched.place, '']);
   }
 
   /** Waits for events, and leaves a gateway that is silent or cut off. @param {() => boolean} isDone */
   async watchUntil(isDone) {
     while (!isDone()) {
-      this.hasPong = this.isStalled = false;
+      this.isStalled = false;
       await this.repeatWatch();
-      await this.send(Kind.Ping, [0]);
+      const ping = ++this.lastPing;
+      await this.send(Kind.Ping, [ping]);
       for (const end = Date.now() + 1000 + 2 * this.roundTrip; !isDone() && Date.now() < end;) await sleep(20);
-      if (!isDone() && (!this.hasPong || this.isStalled)) await this.connect();
+      if (!isDone() && (this.lastPong < ping || this.isStalled)) await this.connect();
     }
   }
 }
@@ -182,7 +210,7 @@ const group = fields[0][1];
 // A bid of nothing is refused, and its reply says what would be enough.
 let { slot, reply: [, [, enough]] } = await client.command(group, [Kind.Bid, [name, [0, 'EUR']]]);
 let [printed, placed] = [0, 0];
-await client.watch(group, slot, ([kind, [, bid]]) => {
+await client.watch(group, slot, 0, ([kind, [, bid]]) => {
   if (kind !== Kind.NewHighest) return;
   printed = Number(bid[0]);
   console.log(`${printed} ${text(bid[3])} ${bid[4][0]}`);

@@ -74,7 +74,7 @@ void SaleNotices::on_notices(const std::string& id, const client::Outcome& outco
   come_.push_back({id, std::move(page)});
   if (followed.watch || cluster_.connection().watched() >= kMostForNotices) return;
   followed.watch =
-      cluster_.connection().watch(followed.group, outcome.slot, client::kWholeSlot, Bytes(sale::kNoticesTopic),
+      cluster_.connection().watch(followed.group, outcome.slot, outcome.index.value_or(0), Bytes(sale::kNoticesTopic),
                                   {[&followed](const client::Event& /*event*/) { followed.due = true; },
                                    [&followed](const client::Resync& resync) {
                                      followed.due = true;

@@ -15,7 +15,7 @@ void Gateway::take_for_archive(Now now, BytesView routing_id, Client& client, wi
                   declined(call, wire::AnswerStatus::unknown_group,
                            "sale " + archives_.archived_sale(call.group)->id +
                                " is archived and cannot change. To correct it, an operator must restore it")));
-  Waiter waiter{Bytes(routing_id), call.id, client.visit};
+  Waiter waiter{Bytes(routing_id), call.id, client.visit, client.reply_level};
   if (front_.enter(client, waiter, call, Front::Attach::never, client.max_calls()) == Front::Entry::full ||
       !front_.gathered.has_room() || !archives_.has_room() || files_.is_setting_up())
     return answer(routing_id, client, busy(call));

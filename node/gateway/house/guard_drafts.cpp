@@ -74,6 +74,7 @@ std::optional<wire::Answer> Guard::check_placement_query(Now now, const Client& 
   wire::Answer answer;
   answer.id = call.id;
   answer.slot = replicas_.find(kDirectoryGroup)->replica->commit();
+  answer.index = wire::kWholeSlot;
   answer.body = wire::encode_as<directory::Answer>(shown);
   return answer;
 }

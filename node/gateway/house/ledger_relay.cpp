@@ -22,7 +22,7 @@ bool LedgerRelay::refers_to_ledger(const wire::Answer& response) {
 }
 
 void LedgerRelay::take(TimePoint at, order::SubmitId id, GroupId group, const wire::Answer& response) {
-  Waiting waiting{group, response.slot, at};
+  Waiting waiting{group, response.slot, response.index, at};
   const wire::Decoded<sale::Reply> reply(response.body);
   const wire::Decoded<sale::Answer> answer(response.body);
   if (const auto* deferred = reply.get_if<sale::Deferred>()) waiting.ticket = deferred->ticket;
@@ -90,6 +90,7 @@ void LedgerRelay::finish(order::SubmitId id, wire::Answer& response) {
   const auto found = waiting_.find(id);
   if (found == waiting_.end()) return;
   response.slot = found->second.slot;
+  response.index = found->second.index;
   // A client would take this to mean that the sale's group is unknown.
   if (response.status == wire::AnswerStatus::unknown_group) response.status = wire::AnswerStatus::lost;
   waiting_.erase(found);

@@ -43,6 +43,7 @@ class LedgerRelay {
   struct Waiting {
     GroupId sale;
     Slot slot;
+    std::optional<std::uint32_t> index;
     TimePoint since;
     std::uint64_t ticket = 0;  ///< Of a command.
     Bytes question = {};       ///< Of a query that is not sent yet.

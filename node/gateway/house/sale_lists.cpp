@@ -43,7 +43,8 @@ std::optional<wire::Answer> SaleLists::take(Now now, BytesView routing_id, const
   if (session == nullptr)
     return declined(call, wire::AnswerStatus::needs_log_in,
                     "listing your sales needs " + std::string(wire::kLacksLogIn));
-  return find_own(now, client, {{Bytes(routing_id), call.id, client.visit}, session->account}, effects);
+  return find_own(now, client, {{Bytes(routing_id), call.id, client.visit, client.reply_level}, session->account},
+                  effects);
 }
 
 std::vector<SaleLists::Listed> SaleLists::sales_with_replicas(Now now, host::NodeEffects& effects) {
@@ -142,6 +143,7 @@ wire::Answer SaleLists::response_with(std::uint64_t call, Bytes body) const {
   wire::Answer response;
   response.id = call;
   if (const auto* metadata = replicas_.find(kDirectoryGroup)) response.slot = metadata->replica->commit();
+  response.index = wire::kWholeSlot;
   response.body = std::move(body);
   return response;
 }

@@ -1,4 +1,6 @@
 // Who may call a member over the network, and what happens past a limit. tests/install/clients_test.py has the faults.
+#include <poll.h>
+
 #include <deque>
 
 #include "client/library/client.hpp"
@@ -57,7 +59,8 @@ class ServingMembers : public Members {
 /// Speaks the protocol by hand, as a client in another language would.
 class HandClient final : private bus::ClientSink {
  public:
-  HandClient(Members& members, const Bytes& secret, std::optional<bus::Pass> pass = {}) : members_(members) {
+  HandClient(Members& members, const Bytes& secret, std::optional<bus::Pass> pass = {}, Level level = kLevel)
+      : members_(members), level_(level) {
     socket_.set_pass(std::move(pass));
     REQUIRE(socket_.connect("tcp://" + members.address(0)));
     send(wire::Hello{.client = {7}, .name = {}});
@@ -66,7 +69,7 @@ class HandClient final : private bus::ClientSink {
   }
 
   void send(const wire::FromClient& message) {
-    REQUIRE(socket_.send(wire::seal({"group", {}, {7}, {kLevel}}, message)));
+    REQUIRE(socket_.send(wire::seal({"group", {}, {7}, {level_}}, message)));
   }
   template <class Message>
   Message receive() {
@@ -91,6 +94,7 @@ class HandClient final : private bus::ClientSink {
   }
 
   Members& members_;
+  Level level_;
   bus::ClientSocket socket_;
   std::deque<wire::ToClient> received_;
 };
@@ -299,6 +303,7 @@ TEST_CASE("a client past a limit gets a refusal that names it") {
       client.send(wire::Watch{kServedGroup, {}, 0, std::to_string(topic)});
       CHECK(installed->watch({}, watcher, std::to_string(topic)).has_value() == (topic < 64));
     }
+    for (int topic = 0; topic < 64; ++topic) client.receive<wire::WatchProgress>();
     CHECK_THAT(client.receive<wire::Refused>().reason, Contains("at most 64 topics"));
   }
   SECTION("size") { CHECK_THAT(members.send(*members.client(), Bytes(65'537, 'x')), Contains("too_large: ")); }
@@ -442,6 +447,113 @@ TEST_CASE("a watcher gets each event once, or a gap where its member loaded a sn
   members.ask(2, "c");
   REQUIRE(members.poll_until(*late, [&seen] { return seen.ends_with("c;"); }));
   CHECK_THAT(seen, Catch::StartsWith("gap;"));
+}
+
+TEST_CASE("a watch from a query's position gets exactly the later events, also those of the query's own entry") {
+  ServingMembers members(1);
+  const auto client = members.client();
+  members.send(*client, "first");  // The session is open from here on, so the next three requests share an entry.
+  std::optional<Reply> state;
+  std::optional<Reply> last;
+  client->command("before", {});
+  client->query("", [&state](const Result<Reply>& reply) { state = reply.value(); });
+  client->command("after", [&last](const Result<Reply>& reply) { last = reply.value(); });
+  REQUIRE(members.poll_until(*client, [&] { return state && last; }));
+  REQUIRE(state->slot == last->slot);
+  CHECK(state->body == "own,first,before");
+
+  std::string seen;
+  const Watcher watcher{.on_event = [&seen](const Reply& event) { seen += event.body + ";"; },
+                        .on_gap = [&seen] { seen += "gap;"; }};
+  CHECK_THAT(client->watch_after(last->position, watcher).error().message, Contains("without a position"));
+  REQUIRE(client->watch_after(state->position, watcher));
+  REQUIRE(members.poll_until(*client, [&seen] { return !seen.empty(); }));
+  CHECK(seen == "after;");
+
+  members.ask(0, "unread");  // This event is on its way to the first watch when the second one starts.
+  seen.clear();
+  REQUIRE(client->watch({}, watcher));
+  REQUIRE(members.poll_until(*client, [&seen] { return seen.ends_with("unread;"); }));
+  CHECK(seen == "own;first;before;after;unread;");
+}
+
+TEST_CASE("a member sends positions, progress and refused watches only to a client of level 11") {
+  ServingMembers members(1);
+  HandClient current(members, kAlicesSecret);
+  const wire::Answer read = current.call(CallKind::query);
+  CHECK(read.index.has_value());
+  current.send(wire::Watch{kServedGroup, {}, 1, "quiet"});
+  CHECK(current.receive<wire::WatchProgress>().slot >= read.slot);
+  current.send(wire::Watch{{2}, {}, 1});
+  CHECK(current.receive<wire::WatchRefused>().status == AnswerStatus::unknown_group);
+
+  HandClient released(members, kBobsSecret, {}, 10);
+  CHECK_FALSE(released.call(CallKind::query).index.has_value());
+  released.send(wire::Watch{kServedGroup, {}, 1, "quiet"});
+  released.send(wire::Watch{{2}, {}, 1});
+  CHECK_THAT(released.receive<wire::Refused>().reason, Contains("number 1"));
+}
+
+TEST_CASE("a service checks the account and token of commands, queries and watches") {
+  std::string log;
+  ServingMembers members(1, [&log](Settings& settings) {
+    settings.log = [&log](const std::string& note) { log += note; };
+    settings.clients->authorize = [](const ClientCall& call) -> Result<void> {
+      if (call.account == "ann" && call.token == "s3cret") return {};
+      return fail("log in");
+    };
+  });
+  const auto client = *Client::open({.members = {members.address(0)}, .account = "ann", .token = "guess"});
+  std::string seen;
+  const Watcher watcher{.on_event = [&seen](const Reply& event) { seen += event.body + ";"; },
+                        .on_gap = [&seen] { seen += "gap;"; },
+                        .on_error = [&seen](const Error& error) { seen += error.message + ";"; }};
+  const auto watch = [&](const std::string& expected) {
+    seen.clear();
+    REQUIRE(client->watch({}, watcher));
+    REQUIRE(members.poll_until(*client, [&] { return seen.size() >= expected.size(); }));
+    CHECK(seen == expected);
+  };
+  CHECK(members.send(*client, "a") == "forbidden: log in");
+  CHECK(members.send(*client, "", ClientRequest::query) == "forbidden: log in");
+  watch("log in;");
+
+  REQUIRE(client->set_login("ann", "s3cret"));
+  CHECK(members.send(*client, "b") == "2");
+  watch("own;b;");
+
+  REQUIRE(client->set_login({}, {}));
+  CHECK(members.send(*client, "c") == "forbidden: log in");
+  members.ask(0, "private");
+  REQUIRE(members.poll_until(*client, [&seen] { return seen != "own;b;"; }));
+  CHECK(seen == "own;b;log in;");
+  CHECK_THAT(log, !Contains("s3cret"));
+  CHECK_FALSE(client->set_login("ann", Bytes(wire::kMaxTokenBytes + 1, 't')));
+}
+
+TEST_CASE("an event loop needs only the client's descriptor, for replies and for a call's own timeout") {
+  ServingMembers members(1);
+  const auto client = members.client();
+  pollfd descriptor{.fd = client->fd(), .events = POLLIN, .revents = 0};
+  const auto run_loop = [&](const std::function<bool()>& done) {
+    return members.until([&] {
+      if (::poll(&descriptor, 1, 0) > 0) client->poll({});
+      return done();
+    });
+  };
+  int replies = 0;
+  for (int i = 0; i < 100; ++i)
+    client->command("a", [&replies](const Result<Reply>& reply) { replies += reply ? 1 : 0; });
+  CHECK(run_loop([&replies] { return replies == 100; }));
+  CHECK(run_loop([&descriptor] { return descriptor.revents == 0; }));  // An idle client lets the loop sleep.
+
+  members.kill(0);
+  std::optional<Result<Reply>> failed;
+  client->query(
+      "", [&failed](Result<Reply> reply) { failed = std::move(reply); }, 50ms);
+  REQUIRE(run_loop([&failed] { return failed.has_value(); }));  // It gives up before the default timeout.
+  CHECK(failed->error().refusal == "unavailable");
+  CHECK(client->query("", 50ms).error().refusal == "unavailable");
 }
 
 TEST_CASE("a client names what is wrong with its settings") {

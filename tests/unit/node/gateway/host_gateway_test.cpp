@@ -370,6 +370,64 @@ TEST_CASE(
   CHECK(heard.bodies("ann") == std::vector<Bytes>{"hello", "again"});
 }
 
+TEST_CASE("a new watcher gets a gap only if its own topic has lost an event after its position") {
+  host::EventHistory history({}, {.events = 4, .bytes = 1000});
+  history.append({{1}, 1}, {"hello", "quiet"});
+  for (std::uint32_t index = 1; index <= 9; ++index) history.append({{2}, index}, {"bid", "busy"});
+  const auto gaps_after = [&history](const Bytes& topic, host::EventPlace place) {
+    Watches watches;
+    Heard heard;
+    REQUIRE(watches.watch("ann", {{5}, topic}, place));
+    watches.pump({}, "ann", {{5}, topic}, history, heard.push());
+    return heard.gaps.size();
+  };
+  CHECK(gaps_after("quiet", {{1}, 1}) == 0);
+  CHECK(gaps_after("quiet", {{1}, 0}) == 1);
+  CHECK(gaps_after("busy", {{2}, 9}) == 0);
+  CHECK(gaps_after("busy", {{2}, 8}) == 1);
+  // The history can list only so many topics. It then assumes that the others have lost something.
+  for (std::uint64_t slot = 3; slot < 30; ++slot) history.append({{slot}, 1}, {"like", std::to_string(slot)});
+  CHECK(gaps_after("quiet", {{1}, 0}) == 1);
+  CHECK(gaps_after("quiet", {{29}, 0}) == 0);
+}
+
+TEST_CASE("progress never passes an event that a watcher has not been sent") {
+  host::EventHistory history({}, {.events = 4, .bytes = 1000});
+  Watches watches;
+  Heard heard;
+  const Watches::Topic topic{{5}, {}};
+  REQUIRE(watches.watch("ann", topic, {{1}, 0}));
+  watches.pump({}, "ann", topic, history, heard.push());
+  CHECK(watches.advance("ann", topic, history, {3}) == host::after_slot({3}));
+  const std::uint32_t events = GENERATE(1U, 9U);
+  for (std::uint32_t index = 1; index <= events; ++index) history.append({{4}, index}, {"bid"});
+  CHECK_FALSE(watches.advance("ann", topic, history, {4}));
+  watches.pump({}, {5}, history, heard.push());
+  CHECK(heard.pushed.size() + heard.gaps.size() == 1);
+  CHECK(watches.advance("ann", topic, history, {4}) == host::after_slot({4}));
+}
+
+TEST_CASE("a node sends positions, progress and an unknown group only to a client of level 11") {
+  SmallWorld world;
+  found_one(world);
+  world.run(2s);
+  const Level level = GENERATE(10U, 11U);
+  const auto send = [&](const wire::FromClient& message) {
+    world.client_sends_bytes(1, "ann", wire::seal(wire::Envelope{"gavel", {}, {8}, {level}}, message));
+  };
+  send(wire::Hello{{8}, "ann"});
+  for (const auto kind : {wire::CallKind::query, wire::CallKind::local}) {
+    send(call_of(kind, kDirectoryGroup, ask_nodes()));
+    CHECK(world.next<wire::Answer>("ann").value().index.has_value() == (level == 11));
+  }
+  send(wire::Watch{kDirectoryGroup, {}, 0, "quiet"});
+  CHECK(world.next<wire::WatchProgress>("ann", 100ms).has_value() == (level == 11));
+  send(wire::Watch{{77}, {1}, 0});
+  const auto refused = world.next<wire::WatchRefused>("ann", 100ms);
+  REQUIRE(refused.has_value() == (level == 11));
+  if (refused) CHECK(refused->message == "group 77 does not exist");
+}
+
 TEST_CASE("an event that is withheld from a watcher is pushed later") {
   host::EventHistory history({});
   Watches watches;

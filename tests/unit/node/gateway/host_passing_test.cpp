@@ -259,6 +259,30 @@ TEST_CASE("after five wrong passwords their place waits at a node without the ma
   CHECK(std::holds_alternative<customers::SessionNow>(market.enter(kFront, "ann", 's')));
 }
 
+TEST_CASE("a forwarded query has a position, and each reply has the level of the frame that asked for it") {
+  Front front;
+  auto& market = front.market;
+  const auto send = [&market](Level level, const wire::FromClient& message) {
+    market.world.client_sends_bytes(kFront, "ann", wire::seal(wire::Envelope{"gavel", {}, {99}, {level}}, message));
+  };
+  const auto next_answer = [&market] { return market.world.next<wire::Answer>("ann").value(); };
+  market.enter(kFront, "ann", 's');
+  const auto item = std::get<products::ItemNow>(market.tell_products(kFront, "ann", said(lamp("ann", 's')))).item;
+  send(kLevel, wire::Hello{{99}, "ann"});
+  const SessionId session = market.world.open_session(kFront, "ann", market.wares);
+  send(kLevel, host::asking(market.wares, wire::CallKind::query, asked(products::AskItem{item.id})));
+  CHECK(next_answer().index.has_value());
+
+  products::SetItemPhotos stale{.by = front.by, .item = item.id};
+  stale.seen.emplace(1);
+  for (const Level level : {3U, kLevel}) {
+    send(level, host::command(market.wares, session, level, said(stale)));
+    send(level == kLevel ? 3 : kLevel, wire::Ping{1});
+    const auto reply = wire::decode_any<products::Reply>(next_answer().body).value();
+    CHECK(std::get<products::Refused>(reply).code == (level == kLevel ? "edit_conflict" : ""));
+  }
+}
+
 TEST_CASE("who watches the marketplace at a node without it is sent to one that has it") {
   Front front;
   front.market.world.client_sends(kFront, "ann", wire::Watch{front.market.wares, {}, 0, {}});
