@@ -38,7 +38,7 @@ use.INTERFACE = node --interface
 use.KEY       = node --key
 use.CLUSTER   = node bid sniff --cluster
 use.JOIN      = node bid sniff --join
-use.ARGS      = node serve bench-features bench-peers --args
+use.ARGS      = node serve bench-features bench-peers bench-python --args
 use.HOUSE     = serve
 use.SEED      = chaos soak
 use.MINUTES   = chaos soak fuzz fuzz-programs
@@ -276,7 +276,7 @@ bench-peers: deps-programs ## compare with other systems (ARGS="--only etcd --ru
 	@$(call targets,release,gavel-node gavel-payment gavel-bench gavel-bench-peers,-D GAVEL_BENCH_PEERS=ON)
 	@build/bin/gavel-bench-peers $(ARGS)
 
-bench-python: deps-programs ## compare the Python client with python3-etcd3 (ARGS="--runs 1")
+bench-python: deps-programs ## compare the Python client with etcd's (ARGS="--runs 1")
 	@$(call targets,release,gavel-node gavel)
 	@tools/bench/peers/python_clients.py $(ARGS)
 
@@ -431,7 +431,7 @@ install-lib: ## install only the library under PREFIX
 
 package: ## build Debian packages into build/package/ (REVISION=2)
 	@$(install) programs documents package
-	@$(call targets,release,$(shipped) gavel_group gavel_group_client)
+	@$(call targets,release,$(shipped) gavel_group gavel_group_client gavel_server)
 	@tools/package/build $(REVISION)
 
 check-package: package ## test the packages in containers (five minutes; needs root)

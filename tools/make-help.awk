@@ -32,6 +32,6 @@ END {
   group("Faults (name a node with N=2 or NODE=2)", "kill freeze thaw isolate partition slow drop heal")
   group("Build and install", "serve build quick bus all install install-lib package image deps clean")
   group("Checks", "check model lint tidy format generate sim chaos field fuzz asan tsan trials serve-trials house-trials sniffer-trials check-package check-image check-lab-image check-arm64 release-check")
-  group("Benchmarks", "bench bench-features bench-limits bench-peers deps-peers")
+  group("Benchmarks", "bench bench-features bench-limits bench-peers bench-python deps-peers")
   group("Other", all)
 }

@@ -25,8 +25,9 @@ class MakeTargets(unittest.TestCase):
 
     def command(self, target: str) -> list[str]:
         """The target skips the build, and uses this test's cluster."""
-        return ["env", "MAKEFLAGS=", f"XDG_STATE_HOME={self.directory}", "make", "--silent", "-C", str(ROOT), "--old-file=bus",
-                "--old-file=deps-lab", f"cluster=tools/cluster/cluster --dir {self.directory / 'cluster'}", *target.split()]
+        return ["env", "-u", "MAKELEVEL", "MAKEFLAGS=", f"XDG_STATE_HOME={self.directory}", "make", "--silent", "-C", str(ROOT),
+                "--old-file=bus", "--old-file=deps-lab", f"cluster=tools/cluster/cluster --dir {self.directory / 'cluster'}",
+                *target.split()]
 
     def make(self, target: str, code: int = 0) -> str:
         done = subprocess.run(self.command(target), capture_output=True, text=True, timeout=COMMAND_LIMIT, check=False)
@@ -256,6 +257,43 @@ class MakeTargets(unittest.TestCase):
         for target in ("freeze N=2", "thaw N=2", "isolate N=2"):
             self.assertIn("n2 is not running", self.make(target, code=2))
         self.assertIn("no node 9", self.make("isolate N=9", code=2))
+
+    def test_named_auction(self) -> None:
+        """AUCTION= chooses the leader, and the bid of make isolate stays uncommitted, is replaced, and never counts"""
+        def row_of(node: str) -> dict:
+            return wait_until(f"{node} responds", lambda: client.members("vase").get(node), PATIENCE)
+
+        self.make("up N=3")
+        client = LocalCluster.load(self.directory / "cluster").client()
+        for item in ("lamp", "vase"):
+            client.start_auction(client.add_item(item, "5.00", "0.50", "--id", item), 600)
+            client.wait_for_voters(item, ["n1", "n2", "n3"], PATIENCE)
+        wait_until("the transfer begins", lambda: client.operate("cluster", "transfer-leader", "vase", "n1"), PATIENCE, interval=0.5)
+        wait_until("n1 leads the vase", lambda: client.leader("vase") == "n1", PATIENCE)
+
+        shown = self.make("isolate AUCTION=vase")
+        self.assertRegex(shown, "(?s)^isolated n1, the leader of vase.*Sent n1 a bid")
+        index, = map(int, re.findall(r"Entry (\d+) stays uncommitted", shown))
+        wait_until("n1 steps down", lambda: row_of("n1")["role"] != "leader", PATIENCE)
+        self.assertEqual((row_of("n1")["last"], row_of("n1")["commit"]), (index, index - 1))
+        self.assertGreaterEqual(row_of(client.wait_for_leader("vase", PATIENCE))["last"], index, "the new term has taken that index")
+        self.make("heal")
+        wait_until("the bid is refused", lambda: (client.try_ask("auction", "show", "vase") or {}).get("rejected"), PATIENCE)
+        self.assertEqual(client.ask("auction", "history", "vase"), [])
+        self.assertEqual(len({replica["digest"] for replica in client.settled_replicas("vase", ["n1", "n2", "n3"], PATIENCE)}), 1)
+
+        self.assertIn("not allowed with", self.make("freeze N=1 AUCTION=vase", code=2))
+        self.assertRegex(self.make("freeze AUCTION=vase"), r"^froze n\d, the leader of vase")
+        self.make("thaw")
+        self.assertIn("cannot find the leader of urn", self.make("kill-leader AUCTION=urn", code=2))
+        self.assertRegex(self.make("kill-leader AUCTION=vase"), r"^killed n\d, the leader of vase")
+
+    def test_isolate_without_a_price(self) -> None:
+        """make isolate sends no bid to an auction that would accept 0"""
+        self.make("up N=2")
+        client = LocalCluster.load(self.directory / "cluster").client()
+        client.start_auction(client.add_item("A lamp", "0", "0.50", "--id", "lamp"), 600)
+        self.assertNotIn("a bid", self.make("isolate"))
 
     def test_help(self) -> None:
         """make help lists every described target once, with the everyday ones first, in 80 columns"""

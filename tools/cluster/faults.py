@@ -5,6 +5,7 @@ of a LocalCluster are. Which ones it has stands in cluster.json, so that `slow` 
 A node that starts again has none.
 """
 
+import contextlib
 import dataclasses
 from typing import TYPE_CHECKING
 
@@ -33,29 +34,37 @@ class Faults:
 
 def inject(node, **changes):
     """These faults from now on, beside those that the node has."""
-    faults = dataclasses.replace(node.faults, **changes)
-    if faults == node.faults:
-        return
-    tell(node, faults)
-    node.faults = faults
-    node.cluster.save()
+    inject_together({node: dataclasses.replace(node.faults, **changes)})
 
 
-def tell(node, faults):
-    if outage := outage_of(node):
+def inject_together(wanted, then=None):
+    """Sets the faults of several nodes within one round trip, and calls `then` as soon as all have confirmed."""
+    wanted = {node: faults for node, faults in wanted.items() if faults != node.faults}
+    for outage in filter(None, map(outage_of, wanted)):
         raise Failure(f"{outage} before you inject a fault")
-    blocked = [int(node.cluster.node(number).uid, 16) for number in faults.blocked]
-    try:
-        with Gateway(node.address(), node.cluster.name, "faults") as gateway:
-            _, done, message = gateway.ask(SET_FAULTS, OPERATED, blocked, faults.drop, faults.delay * MILLISECOND,
-                                           faults.sync_delay * MILLISECOND)
-    except (OSError, Refused, ValueError) as error:
-        raise Failure(f"cannot inject a fault into {node.name}: {error}") from error
-    if not done:
-        raise Failure(f"cannot inject a fault into {node.name}: {message.decode(errors='replace')}")
+    with contextlib.ExitStack() as stack:
+        gateways = {}
+        try:
+            for node in wanted:
+                gateways[node] = stack.enter_context(Gateway(node.address(), node.cluster.name, "faults"))
+            for node, faults in wanted.items():
+                blocked = [int(node.cluster.node(number).uid, 16) for number in faults.blocked]
+                gateways[node].send(SET_FAULTS, blocked, faults.drop, faults.delay * MILLISECOND, faults.sync_delay * MILLISECOND)
+                # It is recorded before the response, so that `heal` removes it even if another node fails.
+                node.faults = faults or node.faults
+                stack.callback(node.cluster.save)
+            for node, faults in wanted.items():
+                _, done, message = gateways[node].receive(OPERATED)
+                if not done:
+                    raise Refused(message.decode(errors="replace"))
+                node.faults = faults
+            if then:
+                then()
+        except (OSError, Refused, ValueError) as error:
+            raise Failure(f"cannot inject a fault into {node.name}: {error}") from error
 
 
-def partition(cluster, sides, one_way=False):
+def partition(cluster, sides, one_way=False, then=None):
     """`sides`: two lists of nodes, which hear nothing of each other from now on; one way: the second hears nothing of the first,
     which goes on hearing the second. Everybody else hears both."""
     first, second = sides
@@ -64,9 +73,9 @@ def partition(cluster, sides, one_way=False):
     both = [node.name for node in first if node in second]
     if both:
         raise Failure(f"{', '.join(both)} cannot be on both sides")
-    for node, others in [*((node, second) for node in first if not one_way), *((node, first) for node in second)]:
-        if node.alive():
-            inject(node, blocked=sorted({*node.faults.blocked, *(other.number for other in others)}))
+    cuts = [*((node, second) for node in first if not one_way), *((node, first) for node in second)]
+    inject_together({node: dataclasses.replace(node.faults, blocked=sorted({*node.faults.blocked, *(other.number for other in others)}))
+                     for node, others in cuts if node.alive()}, then)
 
 
 def heal(cluster):

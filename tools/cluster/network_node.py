@@ -1,5 +1,6 @@
 """The node of `make node`. Its data and settings are in .node/, because `make clean` deletes build/."""
 
+import contextlib
 import json
 import os
 import pathlib
@@ -12,6 +13,7 @@ from typing import Any
 import join_code
 import network_interfaces
 import procfs
+import saved_choice
 from local_cluster import ROOT, LocalCluster, programs_directory
 from processes import Failure, plain_environment, stat_of, stop_with_terminal
 
@@ -22,7 +24,7 @@ DATA = DIRECTORY / "data"
 SETTINGS = DIRECTORY / "settings.json"
 CODE = DIRECTORY / "join-code"
 CODE_KEY = DIRECTORY / "cluster.key"  # Each start derives it from the code.
-DEFAULTS = {"interface": "", "cluster": "gavel", "key": "", "join": ""}
+DEFAULTS = {"interface": "", "cluster": "gavel", "key": "", "join": "", "name": ""}
 
 
 def remembered() -> dict[str, str]:
@@ -30,7 +32,7 @@ def remembered() -> dict[str, str]:
     if not SETTINGS.exists():
         return dict(DEFAULTS)
     try:
-        stored = json.loads(SETTINGS.read_bytes())
+        stored = {"name": ""} | json.loads(SETTINGS.read_bytes())  # Version 2.0.0 stored no name.
         return {name: os.fspath(stored[name]) for name in DEFAULTS}
     except (OSError, ValueError, KeyError, TypeError) as error:
         raise Failure(f"cannot read {SETTINGS} ({error}). Remove it, and run `make node` with all its settings again") from error
@@ -80,6 +82,13 @@ def obtain_code(first: bool, settings: dict[str, str]) -> join_code.JoinCode:
     elif os.isatty(0):
         print("Type the code that `make node FIRST=1` printed on the first machine.", file=sys.stderr)
     return join_code.ask(settings["cluster"], settings["join"])
+
+
+def check_saved_choice(code: join_code.JoinCode) -> None:
+    """A new node knows only its cluster's key. The file that a client saves for a join code has the fingerprint in its name."""
+    with contextlib.suppress(Failure):  # An unreadable choice must not stop the node.
+        if (choice := saved_choice.load()) and code.fingerprint not in (choice["key"] or ""):
+            saved_choice.offer_to_forget(choice)
 
 
 def card() -> dict[str, Any]:
@@ -202,15 +211,20 @@ def run(first: bool, changes: dict[str, str], arguments: str) -> None:
     given = {word.partition("=")[0] for word in extra}
     if "--key" in given:
         raise Failure("name the key with KEY=FILE instead of ARGS, so that `make bid` and the next start use it too")
+    if both := [name for name, value in changes.items() if value and f"--{name}" in given]:
+        raise Failure(f"{both[0].upper()}= and ARGS set the same option. Remove --{both[0]} from ARGS")
     bootstraps = first and cluster_id() is None
     # The lesson lets a bidder use any name, so the cluster requires no accounts.
     creation = ["--bootstrap", *([] if given & {"--require-accounts", "--restore"} else ["--allow-any-name"])]
     command = [str(programs_directory() / "gavel-node"), "--data-dir", str(DATA), "--listen", f"{interface.name}:{PORT}",
-               *(f"--{name}={settings[name]}" for name in ("cluster", "join") if settings[name]), *creation * bootstraps, *extra]
+               *(f"--{name}={settings[name]}" for name in ("cluster", "join", "name") if settings[name] and f"--{name}" not in given),
+               *creation * bootstraps, *extra]
     uses_code = not settings["key"] and (CODE.exists() or "--allow-plaintext" not in given)
     check_settings(command, settings["key"])
     code = obtain_code(first, settings) if uses_code else None
     if code:
+        if cluster_id() is None:
+            check_saved_choice(code)
         write_private(CODE_KEY, code.key_file)
         write_private(CODE, code.text)
     write_private(SETTINGS, json.dumps(settings, indent=1))

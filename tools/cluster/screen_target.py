@@ -10,7 +10,8 @@ from typing import NoReturn
 
 import network_node
 import sample_auction
-from client import EXIT_NOT_FOUND, Client, ClientError
+import saved_choice
+from client import Client, ClientError
 from local_cluster import ROOT, LocalCluster, programs_directory
 from processes import Failure, wait_until
 
@@ -50,15 +51,6 @@ def wait_until_joined() -> None:
 
 def own_cluster() -> NetworkCluster:
     return NetworkCluster(network_node.client_options(), has_own_node=True)
-
-
-def saved_choice() -> dict[str, str] | None:
-    try:
-        return dict(NetworkCluster([], has_own_node=False).client().ask("cluster", "use", "--show"))
-    except ClientError as error:
-        if error.code == EXIT_NOT_FOUND:
-            return None
-        raise
 
 
 @dataclasses.dataclass
@@ -102,10 +94,13 @@ def choose_by_state(directory: pathlib.Path) -> Target:
         return Target()
     local = LocalCluster.load(directory)
     local = local if local and local.live() else None
-    if choice := saved_choice():
+    if choice := saved_choice.load():
         if local and choice["cluster"] == local.name:
             return Target()
-        return Target(NetworkCluster([], has_own_node=network_node.is_running() and choice["id"] == network_node.cluster_id()))
+        own_id = network_node.cluster_id() if network_node.is_running() else None
+        if own_id not in (None, choice["id"]) and saved_choice.offer_to_forget(choice):
+            return Target(own_cluster())
+        return Target(NetworkCluster([], has_own_node=choice["id"] == own_id))
     node = f"Your node of cluster '{network_node.card().get('cluster', '?')}'"
     started, joined = network_node.start_time(), network_node.cluster_id() is not None
     if started is None:

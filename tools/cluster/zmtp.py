@@ -197,8 +197,15 @@ class Gateway:
 
     def ask(self, kind, answer, *fields):
         """The fields of the answer, whose kind is `answer`. Both begin with a number that names the question."""
+        self.send(kind, *fields)
+        return self.receive(answer)
+
+    def send(self, kind, *fields):
         self.asked += 1
         self._send(kind, [self.asked, *fields])
+
+    def receive(self, answer):
+        """Waits for the response to the latest request."""
         while True:
             body = self._answer(answer)
             if body[0] == self.asked:
