@@ -314,6 +314,9 @@ void Search::look_at(const NodeAnswer& one) {
 }
 
 bool Search::is_superseded(const NodeAnswer& one, const wire::Alarm& alarm) const {
+  if (alarm.code == finding::kKeyMismatch && alarm.notice)  // Every node sees the other team.
+    return std::ranges::any_of(
+        found_, [&](const Finding& other) { return other.code == alarm.code && other.health == Health::healthy; });
   if (alarm.code == finding::kClockOffset)
     return clocks_ && clocks_->differs_from_cluster() && std::ranges::count(clocks_->nodes, one.node.uid) > 0;
   if (alarm.code == finding::kRestartWaiting)

@@ -3,6 +3,7 @@
 #include <sys/statvfs.h>
 
 #include <algorithm>
+#include <format>
 #include <system_error>
 #include <thread>
 #include <utility>
@@ -76,6 +77,7 @@ void Lookout::look(Now now, const host::Node& node, const bus::Bus& bus) {
   look_at_disk(now);
   machine_findings_.refresh();
   look_at_objections(now.at);
+  look_at_outsiders(now.at, node.cluster_id());
   const auto doors = bus.doors();
   conditions_.update(now.at, wire::finding::kConnectionLimit, "connection limit reached",
                      !doors.clients_wait
@@ -104,6 +106,29 @@ void Lookout::look_at_objections(TimePoint now) {
                        gone ? std::string() : objection.why);
     return now > objection.heard + 2 * kObjectionGone + kOverAgain;
   });
+}
+
+/// Another team may use the same cluster name on this network. That does no harm, so it is a notice and not an alarm.
+void Lookout::look_at_outsiders(TimePoint now, ClusterId own) {
+  constexpr std::size_t kMostNamed = 4;
+  constexpr std::size_t kMostLogged = 64;
+  std::string nodes;
+  std::size_t count = 0;
+  bool is_news = false;
+  for (const auto& other : sightings_.recent(now)) {
+    if (!other.is_outsider(own)) continue;
+    if (logged_outsiders_.size() < kMostLogged && logged_outsiders_.insert(other.uid).second) is_news = true;
+    if (++count <= kMostNamed)
+      nodes += std::format("{}node {} at {}", count == 1 ? "" : ", ", other.name,
+                           other.endpoint.substr(other.endpoint.rfind('/') + 1));
+  }
+  outsiders_notice_ = {.code = wire::finding::kKeyMismatch, .text = {}, .group = {}, .notice = true};
+  if (count == 0) return;
+  outsiders_notice_.text = std::format(
+      "ignores nodes that use the cluster name '{}' with another key, and are not members: {}{}. Another team's "
+      "cluster does no harm. To join this cluster, a node needs its join code or its --key FILE",
+      settings_.cluster, nodes, count > kMostNamed ? std::format(" and {} more", count - kMostNamed) : "");
+  if (is_news) log_.info(wire::with_code(outsiders_notice_.text, wire::finding::kKeyMismatch));
 }
 
 void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& bus) {

@@ -65,6 +65,7 @@ class Lookout {
   void on_unsent(Uid peer) { unsent_.insert(peer); }
   void add_alarms(std::vector<wire::Alarm>& alarms) const {
     conditions_.add_to(alarms);
+    if (!outsiders_notice_.text.empty()) alarms.push_back(outsiders_notice_);
     machine_findings_.add_alarms(alarms);
   }
   void add_counters(std::vector<wire::Counter>& counters) const { machine_findings_.add_counters(counters); }
@@ -76,6 +77,7 @@ class Lookout {
   void look_at_callers(TimePoint now, const host::Company& company, const Reach& reach);
   void look_at_disk(Now now);
   void look_at_objections(TimePoint now);
+  void look_at_outsiders(TimePoint now, ClusterId own);
 
   const Settings& settings_;
   const Sightings& sightings_;
@@ -102,6 +104,8 @@ class Lookout {
     TimePoint seen;
   };
   std::map<Uid, OneWay> one_way_;
+  std::set<Uid> logged_outsiders_;
+  wire::Alarm outsiders_notice_;  ///< Its text is empty while there are none.
   TimePoint alone_since_ = kNever;
   std::string lost_address_;
   bool warned_without_beacons_ = false;  ///< The warning about isolation has named no other cluster.

@@ -117,7 +117,8 @@ Result<void> Runtime::open_bus(const Whereabouts& place) {
   auto opened = bus::Bus::open(options);
   if (!opened) return tl::unexpected<Error>(opened.error());
   bus_ = *std::move(opened);
-  tap_.emplace(wire::Envelope{settings_.cluster, {}, options.self, options.incarnation}, *bus_);
+  tap_.emplace(wire::Envelope{settings_.cluster, {}, options.self, options.incarnation}, *bus_,
+               [this](BytesView routing_id) { return node_->client_label(routing_id); });
   if (!bus_->beacon_trouble().empty())
     log_.warn("cannot send or receive beacons: " + bus_->beacon_trouble() +
               " (--beacon-address), or connect nodes with --join");

@@ -162,7 +162,7 @@ class BiddingClient(ClusterTest):
         self.enter(screen, "200", "(?s)accept these terms.*a bid of 200.00 EUR on winter/10")
         self.assertNotRegex(self.enter(screen, "y", "(?s)You were outbid by paddle 1.*outbid immediately"), r"\b777\b")
         self.kill(self.leader("winter"))
-        screen.wait_for(r"Leader n\d replaced")
+        screen.wait_for(r"Leader n\d took over")
         self.enter(screen, "max 900", "(?s)You are the high bidder.*accepted")
         self.enter(screen, "\thello", "(?s): hello.*sent message")
         self.client.ask("sale", "end", "winter", "--reason", "closing time")
@@ -184,7 +184,7 @@ class BiddingClient(ClusterTest):
         screen.wait_for("Bid on lot-7: 35")
         self.kill(leader)
         self.resume(follower)
-        screen.wait_for(rf"Leader n\d replaced {leader.name}. Bidding continues.*\n.* accepted: 30.00 EUR")
+        screen.wait_for(rf"Leader n\d took over from {leader.name}. Bids continue.*\n.* accepted: 30.00 EUR")
         self.assertEqual(self.amounts("lot-7"), ["25.00 EUR", "30.00 EUR"])
 
         self.kill(follower)

@@ -286,6 +286,54 @@ class NextWeek(LaptopsTest):
             self.run_on(laptop, use, typed=typed)
 
 
+class TwoTeams(LaptopsTest):
+    LANE = "patient"
+    COUNT = 3
+
+    def test_two_teams(self) -> None:
+        """another team is one notice, a join code chooses between two clusters, and make offers to forget the other team's"""
+        def findings() -> list[dict[str, str]]:
+            report = json.loads(run_program(self.command(1, "gavel -o json health --timeout 30"), 2 * PATIENCE).stdout)
+            return [one for one in report["findings"] if one["code"] == "key_mismatch"]
+
+        self.start(1, "make node FIRST=1 NAME=ann")
+        ben = self.start(2, "make node NAME=ben", typed=self.join_code())
+        self.run_on(1, "gavel health --wait 60s --expect 2")
+        self.start(3, "make node FIRST=1 NAME=zoe")
+        for laptop in (1, 2):
+            self.assertNotIn("wrong cluster key", self.machines.wait_for_log(laptop, "node zoe at"))
+        notice, = findings()
+        self.assertIn(f"node zoe at {self.at(3)}", notice["what"])
+        self.run_on(1, "gavel health --wait 60s --expect 2")
+
+        choosing = self.terminal(2, "gavel cluster use --duration 2s --timeout 30")
+        for typed, shown in (("", "Type your join code"), (self.join_code(3)[:-1] + "\r", "this one has 15"),
+                             (self.unused_join_code() + "\r", "No listed cluster"), (self.join_code(3).replace("-", " ") + "\r", "")):
+            choosing.type(typed)
+            choosing.wait_for(shown, PATIENCE)
+        self.assertEqual(choosing.wait_for_exit(), 0)
+        for answer, laptop in (("n", 3), ("y", 1)):
+            self.assertIn(self.cluster_id(3), self.run_on(2, "gavel cluster use --show"))
+            screen = self.terminal(2, "make bid")
+            screen.wait_for(r"Forget it.*\[y/N\]", PATIENCE)
+            screen.type(answer + "\r")
+            screen.wait_for(rf"Cluster 'gavel' \(ID {self.cluster_id(laptop)}", PATIENCE)
+            screen.press("q")
+        self.run_on(2, "gavel cluster use --show", code=4)
+
+        ben.end(30)
+        ben = self.start(2, "make node")
+        self.assertEqual(json.loads((self.home(2) / ".node/data/node.json").read_text())["name"], "ben")
+        ben.end(30)
+        self.run_on(2, "gavel cluster keygen other.key")
+        self.start(2, "make node KEY=other.key")
+        self.machines.wait_for_log(1, "wrong cluster key")  # A member with another key is still an alarm.
+
+        self.run_on(CLIENT, f"gavel cluster use --node {self.at(3)} --timeout 30", typed=self.join_code(3))
+        self.start(CLIENT, "make node", typed=self.join_code())
+        self.assertIn("gavel cluster use --forget", self.machines.log(CLIENT))
+
+
 class TwoClusters(LaptopsTest):
     """A laptop that has both build/cluster and the node of `make node`."""
     LANE = "patient"
@@ -302,7 +350,7 @@ class TwoClusters(LaptopsTest):
         return node
 
     def open_screen(self, target: str, *shown: str, amount: int = 0) -> None:
-        screen = self.terminal(1, f"make {target} BIDDER=bidder{amount}")
+        screen = self.terminal(1, f"make {target}" + f" BIDDER=bidder{amount}" * (target == "bid"))
         for pattern in ("q quit", *shown):
             screen.wait_for(pattern, PATIENCE)
         if amount:

@@ -64,7 +64,7 @@ def capture_screens(directory: str) -> str:
         lab.type("make kill-leader\r")
         lab.wait_for(r"killed n\d.*\n.*\$")
         lab.type("client/python/bid.py lamp-1 2\r")
-        lab.wait_for(r"Leader n\d replaced")
+        lab.wait_for(r"Leader n\d took over")
         lab.wait_for("frozen, down")
         lab.wait_for(r"(?s)ann +bid 25.00.*replaces.*python +bid 2.00[^\n]*refused.*the minimum bid")
         capture = lab.text(styles=True)

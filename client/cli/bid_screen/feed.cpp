@@ -19,11 +19,11 @@ class FailoverNotice {
     if (std::exchange(selected_, selected) != selected) leader_ = {};
     // If the gateway was also the leader, the change of leader is the better description.
     if (!gateway.empty() && !gateway_.empty() && gateway != gateway_ && bus::steady_now() >= leader_shown_until_)
-      show("Reconnected from " + gateway_ + " to " + gateway + ".");
+      show("Reconnected from " + gateway_ + " to " + gateway + ". Bidding continues.");
     if (leader && leader_ && leader != leader_) {
       const Names names = cluster.names().value_or(Names());
-      // A client cannot tell a failover from a planned leadership transfer, so the notice claims neither.
-      show("Leader " + names.of(leader) + " replaced " + names.of(leader_) + ".");
+      // A client cannot tell a failover from a planned leadership transfer, so these words are true of both.
+      show("Leader " + names.of(leader) + " took over from " + names.of(leader_) + ". Bids continue.");
       leader_shown_until_ = until_;
     }
     if (!gateway.empty()) gateway_ = gateway;
@@ -34,7 +34,7 @@ class FailoverNotice {
 
  private:
   void show(const std::string& change) {
-    text_ = change + " Bidding continues.";
+    text_ = change;
     until_ = bus::steady_now() + 30s;
   }
 

@@ -30,7 +30,10 @@ void list_beacon(ClustersByIdentity& clusters, BytesView datagram) {
   ListedCluster& listed = clusters[identity];
   listed.name = beacon->cluster;
   listed.id = beacon->cluster_id;
-  listed.requires_key = listed.requires_key || wire::signed_introduction_in(beacon->node).requires_key;
+  const auto introduction = wire::signed_introduction_in(beacon->node);
+  listed.requires_key = listed.requires_key || introduction.requires_key;
+  for (const auto& proof : introduction.proofs)
+    if (listed.fingerprints.size() < kMostListed) listed.fingerprints.insert(proof.key);
   if (listed.nodes.size() < kMostListed) listed.nodes[bus::to_text(*address)] = harmless(beacon->node.name);
 }
 

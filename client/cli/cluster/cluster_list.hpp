@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,7 @@ struct ListedCluster {
   std::string name;
   ClusterId id;
   bool requires_key = false;
+  std::set<std::string> fingerprints;        ///< Of the keys that its beacons claim.
   std::map<std::string, std::string> nodes;  ///< The members' names, by "host:port".
 };
 

@@ -37,10 +37,25 @@ std::vector<ListedCluster> clusters_matching(std::vector<ListedCluster> clusters
   return clusters;
 }
 
+/// Saves the code's key if a cluster has it, so that the user types the code only once.
+std::vector<ListedCluster> clusters_with_code(std::vector<ListedCluster> clusters, const keys::JoinCode& code) {
+  const keys::Key key = code.cluster_key();
+  const std::string fingerprint = keys::fingerprint(key.open);
+  std::erase_if(clusters, [&](const ListedCluster& one) { return !one.fingerprints.contains(fingerprint); });
+  if (!clusters.empty()) need(save_join_key(key));
+  return clusters;
+}
+
+/// Two teams' clusters often have the same name, so a join code also chooses one.
 ListedCluster prompt_for_cluster(Context& context, const std::vector<ListedCluster>& clusters) {
-  const std::string numbers = clusters.size() == 1 ? "[1]" : "(1-" + std::to_string(clusters.size()) + ")";
+  const bool asks_for_code =
+      context.settings.key.empty() && std::ranges::any_of(clusters, &ListedCluster::requires_key);
+  const std::string range = "(1-" + std::to_string(clusters.size()) + ")";
+  const std::string choices = clusters.size() == 1 ? "[1]"
+                              : asks_for_code      ? "Type your join code, or a number " + range + ":"
+                                                   : range;
   for (;;) {
-    const std::string line = read_answer(context, "Use which cluster? " + numbers);
+    const std::string line = read_answer(context, "Use which cluster? " + choices);
     context.made.reset();
     std::string word;
     std::istringstream(line) >> word;
@@ -49,7 +64,18 @@ ListedCluster prompt_for_cluster(Context& context, const std::vector<ListedClust
     for (std::size_t i = 0; i < clusters.size(); ++i)
       if (word == std::to_string(i + 1)) return clusters[i];
     if (const auto matching = clusters_matching(clusters, word); matching.size() == 1) return matching.front();
-    std::cerr << "Type a number from the list, or q to cancel.\n";
+    constexpr std::size_t kShortestAttempt = 10;
+    const auto code = keys::JoinCode::parse(line.substr(0, line.find('\n')));
+    if (code) {
+      const auto matching = clusters_with_code(clusters, *code);
+      if (matching.size() == 1) return matching.front();
+      std::cerr << (matching.empty()
+                        ? "No listed cluster has that join code. Check that your team's nodes are running.\n"
+                        : "Several clusters have that join code.\n");
+    } else if (asks_for_code && line.size() > kShortestAttempt) {
+      std::cerr << "gavel: " << code.error().message << '\n';
+    }
+    std::cerr << "Type " << (asks_for_code ? "a join code, " : "") << "a number from the list, or q to cancel.\n";
   }
 }
 

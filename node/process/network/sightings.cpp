@@ -4,13 +4,13 @@
 
 namespace gavel::node {
 
-void Sightings::on_datagram(TimePoint now, BytesView datagram, bool wrong_key) {
+const Sightings::Sighting* Sightings::on_datagram(TimePoint now, BytesView datagram, bool wrong_key) {
   const auto sent = wire::beacon_of_any_cluster(datagram);
-  if (!sent) return;
+  if (!sent) return nullptr;
   const wire::Beacon* beacon = &sent->node;
   if (!by_uid_.contains(beacon->uid)) {
     std::erase_if(by_uid_, [&](const auto& entry) { return now > entry.second.heard + kExpiry; });
-    if (by_uid_.size() >= kMostNodes) return;
+    if (by_uid_.size() >= kMostNodes) return nullptr;
   }
   by_uid_[beacon->uid] = {.uid = beacon->uid,
                           .name = beacon->name,
@@ -20,6 +20,7 @@ void Sightings::on_datagram(TimePoint now, BytesView datagram, bool wrong_key) {
                           .member = beacon->member,
                           .wrong_key = wrong_key,
                           .heard = now};
+  return &by_uid_[beacon->uid];
 }
 
 std::vector<Sightings::Sighting> Sightings::recent(TimePoint now) const {

@@ -1,5 +1,5 @@
 // The nodes whose beacons arrive here, whatever their cluster or key. Anyone can send a beacon,
-// so the list is bounded and is only ever displayed.
+// so the list is bounded and affects only what is displayed.
 #pragma once
 
 #include <map>
@@ -22,10 +22,13 @@ class Sightings {
     bool member = false;     ///< Of its own cluster.
     bool wrong_key = false;  ///< Only known for nodes with this node's cluster name.
     TimePoint heard;
+
+    /// It has this node's cluster name and another key, and is not a member. `own` is 0 until this node has joined.
+    bool is_outsider(ClusterId own) const { return wrong_key && own && cluster_id != own; }
   };
 
-  /// Ignores a datagram that is not a beacon.
-  void on_datagram(TimePoint now, BytesView datagram, bool wrong_key);
+  /// Returns the sender, which is valid until the next call. Null if the datagram is not a beacon, or the list is full.
+  const Sighting* on_datagram(TimePoint now, BytesView datagram, bool wrong_key);
   /// The nodes that sent a beacon in the last few seconds.
   std::vector<Sighting> recent(TimePoint now) const;
   /// The clusters of those nodes except this one, in words that are safe to print.
