@@ -1,11 +1,15 @@
 #include "node/gateway/malformed.hpp"
 
+#include <algorithm>
+#include <array>
+#include <format>
 #include <memory>
 
 #include "common/requests/row.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/kind_ranges.hpp"
+#include "common/wire/services/refusals.hpp"
 
 namespace gavel::gateway {
 namespace {
@@ -34,6 +38,22 @@ std::string explain_request(BytesView request, const requests::Row& row) {
   return explain_fields({variant.get(), family.emplace}, row.kind, root[1]);
 }
 
+struct Destination {
+  requests::Group group;
+  std::string_view service;  ///< As in wire::kServiceKinds.
+  std::string_view words;
+};
+
+constexpr std::array kDestinations{Destination{requests::Group::directory, "directory", "the metadata group"},
+                                   Destination{requests::Group::auction, "auction", "an auction"},
+                                   Destination{requests::Group::room, "chat", "a room's group"},
+                                   Destination{requests::Group::likes, "likes", "the likes"},
+                                   Destination{requests::Group::products, "products", "the shop"},
+                                   Destination{requests::Group::customers, "customers", "the accounts"},
+                                   Destination{requests::Group::sale, "sale", "a sale"},
+                                   Destination{requests::Group::people, "people", "the people"},
+                                   Destination{requests::Group::ledger, "ledger", "the ledger"}};
+
 }  // namespace
 
 std::string explain_malformed_frame(BytesView frame, const std::string& cluster) {
@@ -60,6 +80,7 @@ std::string explain_malformed_frame(BytesView frame, const std::string& cluster)
 
 std::string explain_malformed_call(const wire::Call& call) {
   if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark) return {};
+  if (call.kind == wire::CallKind::query && call.body.empty()) return {};  // This is the probe of `gavel health`.
   const bool is_command = call.kind == wire::CallKind::command;
   if (is_command && !call.session) return malformed_because("Call.session: 1 or more expected");
   if (is_command && !call.number) return malformed_because("Call.number: 1 or more expected");
@@ -69,6 +90,16 @@ std::string explain_malformed_call(const wire::Call& call) {
   if (row.mode == requests::Mode::command && !is_command) return malformed_because("Call.kind: 2 (command) expected");
   if (row.mode == requests::Mode::query && is_command) return malformed_because("Call.kind: 3 (query) expected");
   return {};
+}
+
+std::string explain_wrong_group(std::uint64_t kind, GroupId group, BytesView reply) {
+  const requests::Row& row = requests::row_of(kind);
+  const auto* wanted = std::ranges::find(kDestinations, row.group, &Destination::group);
+  const std::string_view responder = wire::service_of_kind(wire::claimed_kind(reply).value_or(0));
+  if (wanted == kDestinations.end() || wanted->service == responder || wire::refusal_code_in(reply) != "malformed")
+    return {};
+  return malformed_because(std::format("{} ({}) is for {}, not for group {}", row.name.substr(row.name.rfind(':') + 1),
+                                       kind, wanted->words, group.value));
 }
 
 }  // namespace gavel::gateway

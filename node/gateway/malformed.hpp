@@ -14,4 +14,7 @@ std::string explain_malformed_frame(BytesView frame, const std::string& cluster)
 /// Empty if the call is well-formed.
 std::string explain_malformed_call(const wire::Call& call);
 
+/// For a well-formed request of this kind. Empty unless `reply` is another service's refusal of it as malformed.
+std::string explain_wrong_group(std::uint64_t kind, GroupId group, BytesView reply);
+
 }  // namespace gavel::gateway

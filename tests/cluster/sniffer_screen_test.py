@@ -127,6 +127,8 @@ class LiveScreen(ClusterTest):
             "Bid: missing field amount": lambda: send(pack([bid, [b"ann"]])),
             "Bid: only 2 fields expected": lambda: send(pack([bid, [b"ann", amount, 987654]])),
             "unknown kind": lambda: send(pack([2499, []])),
+            f"Bid (503) is for a sale, not for group {group}": lambda: send(
+                pack([503, [b"1", b"ann", amount, False, False, 0, amount, False]])),
             "Call.body: msgpack expected": lambda: send(b"bid 987654", query),
             "frame: msgpack expected": lambda: stranger.send(b'{"bid": 987654}'),
             "Call: missing field body": lambda: stranger.send(sealed(call, [1, group, command, session, 987654], name)),

@@ -84,6 +84,26 @@ TEST_CASE("the explanation of a malformed call names the field, and never a valu
   CHECK(explained("\x4d") == "malformed: Call.body: [kind, fields] expected");
 }
 
+TEST_CASE("the empty query of a health check is not malformed") {
+  wire::Call call{.group = {}, .kind = wire::CallKind::query, .session = {1}, .number = {1}, .body = {}};
+  CHECK(gateway::explain_malformed_call(call).empty());
+  call.kind = wire::CallKind::command;
+  CHECK(gateway::explain_malformed_call(call) == "malformed: Call.body: msgpack expected");
+}
+
+TEST_CASE("the explanation of a request to the wrong group names its kind and the group") {
+  const auto explained = [](std::uint64_t kind, const Bytes& reply) {
+    return gateway::explain_wrong_group(kind, GroupId{12}, reply);
+  };
+  const Bytes of_auction = wire::encode_as<auction::Reply>(auction::Refused{"a secret"});
+  const Bytes of_sale = wire::encode_as<sale::Reply>(sale::Refused{"a secret", "malformed"});
+  CHECK(explained(sale::Bid::kKind, of_auction) == "malformed: Bid (503) is for a sale, not for group 12");
+  CHECK(explained(auction::Bid::kKind, of_sale) == "malformed: Bid (152) is for an auction, not for group 12");
+  CHECK(explained(auction::Bid::kKind, of_auction).empty());
+  CHECK(explained(auction::Bid::kKind, wire::encode_as<sale::Reply>(sale::Refused{"", "a_code"})).empty());
+  CHECK(explained(0, of_auction).empty());
+}
+
 TEST_CASE("every corruption of a frame that the gateway refuses has an explanation") {
   const Bytes valid = wire::seal({.cluster = "lab", .group = {}, .from = {}, .incarnation = {}},
                                  wire::Call{.id = 7, .group = GroupId{9}, .session = {}, .number = {}, .body = "body"});
