@@ -177,6 +177,60 @@ TEST_CASE("a group's state is made for backups once a second, however often it i
   CHECK(exporter.ask(at(3s), "ann", 0).digest != first);
 }
 
+TEST_CASE("two clients back up at once, and each keeps its own export across pings and reconnections") {
+  SmallWorld world;
+  found(world, 1);
+  world.client_sends(1, "seller", wire::Hello{{7}, "seller"});
+  const SessionId session = world.open_session(1, "seller", kDirectoryGroup);
+  std::uint64_t items = 0;
+  const auto add_items = [&](std::uint64_t count) {
+    const Bytes add = wire::encode_any(directory::Command(directory::AddItem{
+        "", std::string(directory::kMaxText, 't'), std::string(auction::kMaxName, 's'), {1000, {}}, {100, {}}}));
+    for (const std::uint64_t last = items + count; items < last;) {
+      wire::Call call = command(kDirectoryGroup, session, ++items, add);
+      call.id = 1'000'000 + items;
+      world.client_sends(1, "seller", call);
+      if (items % 32 == 0) world.run(20ms);
+    }
+    world.run(1100ms);  // A state is shared by the backups that begin within a second.
+  };
+  const auto send = [&](std::uint64_t client, const std::string& connection, const auto& message) {
+    world.client_sends_bytes(1, connection, wire::seal(wire::Envelope{"gavel", {}, {client}, {kLevel}}, message));
+  };
+  const auto connect_and_ask = [&](std::uint64_t client, const std::string& connection, std::uint64_t offset) {
+    send(client, connection, wire::Hello{{client}, "backup"});
+    send(client, connection, wire::BackupQuery{1, kDirectoryGroup, offset});
+    const auto piece = world.next<wire::BackupPiece>(connection);
+    REQUIRE(piece);
+    return piece.value_or(wire::BackupPiece{});
+  };
+  const auto check_rest = [&](std::uint64_t client, const wire::BackupPiece& first) {
+    const auto rest = connect_and_ask(client, "again-" + std::to_string(client), first.bytes->size());
+    REQUIRE(rest.message.empty());
+    CHECK(rest.slot == first.slot);
+    CHECK(digest_of(*first.bytes + *rest.bytes) == first.digest);
+  };
+
+  add_items((1U << 20U) / (directory::kMaxText + auction::kMaxName));  // The state now needs two pieces.
+  const auto ann = connect_and_ask(11, "ann", 0);
+  add_items(1);
+  const auto ben = connect_and_ask(12, "ben", 0);
+  REQUIRE(ann.bytes->size() < ann.size);
+  REQUIRE(ann.digest != ben.digest);
+  SECTION("both finish") {
+    check_rest(11, ann);
+    check_rest(12, ben);
+  }
+  SECTION("a ping keeps only its sender's export") {
+    for (int i = 0; i < 3; ++i) {
+      world.run(4s);
+      send(11, "ann", wire::Ping{1});
+    }
+    check_rest(11, ann);
+    CHECK_THAT(connect_and_ask(12, "ben", ben.bytes->size()).message, Catch::Matchers::Contains("has expired"));
+  }
+}
+
 TEST_CASE("P10 boundedness: only a few backups are made at a time") {
   Exporter exporter;
   for (const char* client : {"a", "b", "c", "d"}) CHECK(exporter.ask(at(2s), client, 0).message.empty());
