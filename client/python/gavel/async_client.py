@@ -1,9 +1,10 @@
 """The client for asyncio."""
 
 import asyncio
+import contextlib
 import os
 from collections.abc import AsyncIterator, Callable
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from .base_client import BaseClient, BaseWatch, deadline_after
 from .calls import Call
@@ -20,11 +21,12 @@ class AsyncWatch(BaseWatch[LoopRunner], AsyncIterator[T]):
 
     async def get(self, timeout: float | None = None) -> T | None:
         """Returns the next item, or None after `timeout` seconds. Cancelling it loses no item."""
+        self._runner.check_process()
         return self._item(await self._runner.wait(self._source, deadline_after(timeout)))
 
     async def __anext__(self) -> T:
         try:
-            return self._item(await self._runner.wait(self._source))
+            return cast(T, await self.get())
         except WatchEnded:
             raise StopAsyncIteration from None
 
@@ -85,11 +87,8 @@ class AsyncClient(BaseClient[LoopRunner]):
     async def _run(self, steps: Steps[Any]) -> Any:
         if not self._settings.is_located:  # The method may need the account.
             await self.__aenter__()
-        task = self._task(steps)
-        try:
+        with contextlib.closing(self._task(steps)) as task:
             return BaseWatch._item(await self._runner().wait(task))
-        finally:
-            task.close()
 
     def _stream(self, steps: Steps[Any]) -> AsyncWatch[Any]:
         return AsyncWatch(self._task(steps, is_stream=True), self._runner(), self)

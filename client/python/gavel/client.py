@@ -1,15 +1,15 @@
 """The blocking client."""
 
+import contextlib
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from .base_client import BaseClient, BaseWatch, deadline_after
 from .calls import Call
 from .codec import COMMAND, QUERY, Body, Reply, Request
 from .errors import WatchEnded
 from .operations import Steps
-from .source import Source
 from .thread_runner import ThreadRunner
 
 T = TypeVar("T")
@@ -20,11 +20,12 @@ class Watch(BaseWatch[ThreadRunner], Iterator[T]):
 
     def get(self, timeout: float | None = None) -> T | None:
         """Returns the next item, or None after `timeout` seconds."""
+        self._runner.check_process()
         return self._item(self._runner.wait(self._source, deadline_after(timeout)))
 
     def __next__(self) -> T:
         try:
-            return self._item(self._runner.wait(self._source))
+            return cast(T, self.get())
         except WatchEnded:
             raise StopIteration from None
 
@@ -85,20 +86,17 @@ class Client(BaseClient[ThreadRunner]):
     def _prepare(self) -> None:
         self._settings.locate()
 
-    def _call(self, call: Call[T]) -> Reply[T]:
+    def _call(self, call: Call[Any]) -> Any:
         runner = self._runner()
-        runner.start(call)
-        return self._result(runner, call)
-
-    @staticmethod
-    def _result(runner: ThreadRunner, source: Source[Any]) -> Any:
         try:
-            return runner.wait(source)
+            runner.start(call)
+            return runner.wait(call)
         finally:
-            source.close()  # After Ctrl-C, the request must not be sent later.
+            call.is_closed = True  # After Ctrl-C, the request must not be sent later.
 
-    def _run(self, steps: Steps[T]) -> T:
-        return self._result(self._runner(), self._task(steps)).item
+    def _run(self, steps: Steps[Any]) -> Any:
+        with contextlib.closing(self._task(steps)) as task:
+            return BaseWatch._item(self._runner().wait(task))
 
     def _stream(self, steps: Steps[Any]) -> Watch[Any]:
         return Watch(self._task(steps, is_stream=True), self._runner(), self)

@@ -79,7 +79,8 @@ class Engine:
     def signal_finished(self) -> None:
         """This is not part of step(), so that a listener may use the client."""
         while self.finished:
-            self.finished.popleft().signal()
+            if (source := self.finished.popleft()).listeners:
+                source.signal()
 
     def change_login(self, login: tuple[str, bytes]) -> None:
         self.calls.renew_sessions()
@@ -87,24 +88,23 @@ class Engine:
             self.link.send(codec.CREDENTIAL, [self._secret, login[0].encode(), login[1]])
 
     def _step(self, now: float) -> None:
+        calls, watches = self.calls, self.watches
         # A request that directly follows a response goes out first. What has arrived meanwhile is noticed below.
         if self.link and not (self.inbox and now < self._looked_at + 0.002):
             self._receive(self.link, now)
-        if not self._has_work():
-            self._heard_at = now
+        if not (calls.pending or watches.feeds):
+            self._heard_at, self.due = now, math.inf
+            if not (self.inbox or self.is_closed):
+                return
         while self.inbox:
             action, argument = self.inbox.popleft()
             action(argument)
         if self.is_closed:
             return self._shut_down()
-        calls, watches = self.calls, self.watches
         if now >= calls.due:
             calls.check_timers(now, f"{self.link.gateway}: no response" if self.link else self._dialer.problem)
-        link_due = self._check_link(self.link, now) if self.link else math.inf
-        if not self.link and self._has_work():
-            self._connect(now)
-            link_due = now
-        if not (link := self.link):
+        link_due = self._check_link(self.link, now) if self.link else now
+        if not (link := self.link or self._connect(now)):
             self.due = calls.due
             return
         if now < self._leave_at:
@@ -119,18 +119,18 @@ class Engine:
     def _receive(self, link: Link, now: float) -> None:
         self._looked_at = now
         for count in range(_FRAMES_PER_STEP):
-            if not link.has_frame():
-                if not count and link.is_broken():  # After a frame, its descriptor causes another step.
-                    self._leave("connection lost")
-                elif now > link.sent_at + _IDLE_SECONDS:
-                    self._leave("the client was idle", quietly=True)
-                return
-            self._heard_at, self._pinged_at = now, math.inf
             try:
-                self._handle(link, *link.receive())
+                kind, fields = link.receive() if not count or link.has_frame() else (0, [])
+                if kind:
+                    self._heard_at, self._pinged_at = now, math.inf
+                    self._handle(link, kind, fields)
             except (*codec.UNEXPECTED_SHAPE, InvalidSetting):
-                self._leave("its response is not valid")
-            if self.link is not link:
+                return self._leave("its response is not valid")
+            if not kind and (not count or self.inbox) and link.is_broken():  # Otherwise its descriptor causes another step.
+                self._leave("connection lost")
+            elif not kind and now > link.sent_at + _IDLE_SECONDS:
+                self._leave("the client was idle", quietly=True)
+            if not kind or self.link is not link or not (self.calls.pending or self.watches.feeds or self.inbox):
                 return
 
     def _handle(self, link: Link, kind: int, fields: Fields) -> None:
@@ -174,8 +174,6 @@ class Engine:
             if now >= leave_at:
                 self._leave(self._complaint)
             return leave_at
-        if not self._has_work():
-            return math.inf
         if self._pinged_at == math.inf:
             ping_at = min(self._heard_at + (_PING_FOR_CALLS if self.calls.pending else _PING_FOR_WATCHES),
                           link.sent_at + _KEEP_ALIVE_SECONDS)
@@ -204,7 +202,7 @@ class Engine:
         self._has_served, self._silent_gateways = True, 0
         self._dialer.logged.clear()
 
-    def _connect(self, now: float) -> None:
+    def _connect(self, now: float) -> Link | None:
         self.watches.on_disconnect()
         outcome = self._dialer.poll() if self._has_work() else None
         if isinstance(outcome, Exception):
@@ -218,6 +216,7 @@ class Engine:
                 outcome.send(codec.LABEL, [self._settings.label_of(self._dialer.client)])
             account, token = self._settings.login
             outcome.send(codec.CREDENTIAL, [self._secret, account.encode(), token])
+        return self.link
 
     def _leave(self, problem: str, quietly: bool = False) -> None:
         if link := self.link:

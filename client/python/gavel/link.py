@@ -5,12 +5,13 @@ import time
 from typing import Any
 
 import msgpack  # type: ignore[import]
-import zmq  # type: ignore[import]
+import zmq.backend  # type: ignore[import]
 
 from .codec import BYE, Fields
 from .keys import Key
 
 _EVENTS, _POLLIN, _NOBLOCK = int(zmq.EVENTS), int(zmq.POLLIN), int(zmq.NOBLOCK)  # Enumerations are slow.
+_send: Any = zmq.backend.Socket.send  # So is the wrapper in zmq.Socket.
 _A_DAY_IN_MS = 86_400_000
 
 
@@ -43,7 +44,7 @@ class Link:
         """Text in `fields` must be bytes."""
         self.sent_at = time.monotonic()
         try:
-            self._dealer.send(self._pack((1, self._cluster, 0, self._client, level or self.level, kind, fields)), _NOBLOCK)
+            _send(self._dealer, self._pack((1, self._cluster, 0, self._client, level or self.level, kind, fields)), _NOBLOCK)
         except zmq.Again:
             pass  # The connection is broken, which is_broken() or the silence shows.
 
@@ -54,13 +55,16 @@ class Link:
         return bool(self._monitor.get(_EVENTS) & _POLLIN)
 
     def receive(self) -> tuple[int, Fields]:
-        *_, kind, fields = msgpack.unpackb(self._dealer.recv(_NOBLOCK))
+        """Returns the next message, or the kind 0 if there is none."""
+        try:
+            *_, kind, fields = msgpack.unpackb(self._dealer.recv(_NOBLOCK))
+        except zmq.Again:
+            return 0, []
         return kind, fields
 
     def wait(self, seconds: float) -> tuple[int, Fields]:
-        """Returns the next message, or the kind 0 if none arrives."""
         zmq.select([self._dealer, self._monitor], [], [], seconds)
-        return self.receive() if self.has_frame() else (0, [])
+        return self.receive()
 
     def close(self) -> None:
         is_open = bool(self.gateway) and not self.is_broken()

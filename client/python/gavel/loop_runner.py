@@ -32,7 +32,6 @@ class LoopRunner(Runner):
 
     async def wait(self, source: Source[T], deadline: float = math.inf) -> T | None:
         """Returns the source's next result, or None at the deadline. Cancelling it loses no result."""
-        self.check_process()
         if (loop := asyncio.get_running_loop()) is not self._loop:
             self._move_to(loop)
         is_late = False

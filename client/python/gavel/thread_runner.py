@@ -6,6 +6,7 @@ import functools
 import math
 import os
 import queue
+import select
 import threading
 import time
 from collections.abc import Callable
@@ -64,7 +65,6 @@ class ThreadRunner(Runner):
 
     def wait(self, source: Source[T], deadline: float = math.inf) -> T | None:
         """Returns the source's next result, or None at the deadline."""
-        self.check_process()
         try:
             while (result := source.poll()) is None:
                 if self._turn.acquire(blocking=False):
@@ -113,7 +113,7 @@ class ThreadRunner(Runner):
                 self._step()
 
     def _watch_descriptors(self, descriptors: list[int]) -> None:
-        self._poller = zmq.Poller()
+        self._descriptors, self._poller = descriptors, getattr(select, "poll", zmq.Poller)()  # Windows has no poll().
         for descriptor in descriptors:
             self._poller.register(descriptor, zmq.POLLIN)
 
@@ -123,19 +123,21 @@ class ThreadRunner(Runner):
             self.engine.step()
         finally:
             self._is_stepping = False
-        self.engine.signal_finished()
+        if self.engine.finished:
+            self.engine.signal_finished()
 
     def _drive(self, source: Source[T], deadline: float) -> T | None:
         if self._is_stepping:
             raise Error("a signal handler or a log handler cannot use the client that it has interrupted. Use a second client")
         engine, outer = self.engine, self._driver
+        if outer:  # The interrupted wait may be using the poller.
+            self._watch_descriptors(self._descriptors)
         try:
             self._driver = threading.get_ident()
             while True:
                 was_closed = engine.is_closed
                 self._step()
-                now = time.monotonic()
-                if (result := source.poll()) is not None or now >= deadline:
+                if (result := source.poll()) is not None or (now := time.monotonic()) >= deadline:
                     return result
                 if was_closed and not engine.inbox:
                     raise Error("the client is closed")
