@@ -100,7 +100,7 @@ class LostSale(RecoveryTest):
         self.restart(*lost)
         self.wait_for_replicas("winter", 4)
         self.assertEqual(self.price(), "40.00 EUR")
-        self.typed("health --wait 60s")
+        self.assertNotIn("sale_held", self.typed("health --wait 60s"))
         self.typed("sale audit winter")
         kept, = (leader.data / "archive").glob("winter.index-*.gavel")
         self.typed(f"cluster verify --file {kept}")
@@ -151,7 +151,7 @@ class LostCluster(RecoveryTest):
         self.restart(*lost)
         for group in ("winter", auction, "shop/customers", "shop/products", "directory"):
             self.wait_for_replicas(group, 3)
-        self.typed("health --wait 60s")
+        self.assertIn("sale winter will pause its lots", self.typed("health --wait 60s"))
         self.kill(survivor)
         self.assertEqual(self.price(), "25.00 EUR")
         found = self.typed("shop search lamps")

@@ -18,7 +18,7 @@ add_library(gavel_simulator_cluster OBJECT
   cluster/purchase_aims.cpp cluster/purchase_checks.cpp cluster/room_checks.cpp cluster/service_checks.cpp
   cluster/cluster_sale.cpp cluster/sale_checks.cpp cluster/domain_checks.cpp cluster/domain_drill.cpp cluster/cluster_mail.cpp
   cluster/ledger_checks.cpp cluster/pool_drill.cpp cluster/closing_drill.cpp cluster/drills.cpp
-  cluster/bid_outcomes.cpp cluster/cut_off_drill.cpp)
+  cluster/bid_outcomes.cpp cluster/cut_off_drill.cpp cluster/lockout_drill.cpp)
 target_link_libraries(gavel_simulator_cluster PUBLIC gavel_wire)
 
 gavel_unity(gavel_simulator_parts gavel_simulator_cluster)

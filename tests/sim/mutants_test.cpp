@@ -87,6 +87,11 @@ X(needs_no_receipt)
 X(outage_costs_time)
 #undef X
 
+#define X(name, text) \
+  TEST_CASE("a checker of lockouts fires on " #name ": " text) { is_caught(sale::Mistake::name, #name, Mode::lockout); }
+GAVEL_LOCKOUT_MISTAKES(X)
+#undef X
+
 TEST_CASE("the record of bids exposes a false report that nothing happened, and a bid that applies twice") {
   const auto [mistake, finding] = GENERATE(
       table<cluster::Mistake, std::string>({{cluster::Mistake::declines_pending_bids, "reported that nothing happened"},

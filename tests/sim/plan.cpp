@@ -145,7 +145,7 @@ Result<Mode> parse_mode(const std::string& name) {
 }
 
 Plan plan_of(const RunOptions& run, Random& random) {
-  if (run.mode == Mode::closing || run.mode == Mode::thin) return plan_with_defaults(run, random);
+  if ((run.mode && closes_one_lot(*run.mode)) || run.mode == Mode::thin) return plan_with_defaults(run, random);
   Plan plan;
   plan.mode = run.mode.value_or(mode_of(run.seed));
   plan.founders = number(random, 3, 5);

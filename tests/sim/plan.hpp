@@ -41,6 +41,7 @@ class Onlooker;
   X(domains, "a cluster in failure domains, which fail as a whole; runs only with --mode")           \
   X(mail, "a sale that sends e-mail while adapters and the SMTP server fail; runs only with --mode") \
   X(closing, "a lot closes during a fault, and no timely bid may lose; runs only with --mode")       \
+  X(lockout, "a lot closes without web servers, or after a restore; runs only with --mode")          \
   X(slow, "a slow quorum must make progress while other nodes keep failing; runs only with --mode")  \
   X(thin, "a member of the quorum catches up over a slow link; runs only with --mode")
 
@@ -55,6 +56,8 @@ inline constexpr std::size_t kModes = 0 GAVEL_MODES(X);
 
 /// Of a whole cluster, not of one group.
 constexpr bool is_cluster(Mode mode) { return mode >= Mode::house && mode < Mode::slow; }
+/// Of one lot that closes, in a cluster with production's settings.
+constexpr bool closes_one_lot(Mode mode) { return mode == Mode::closing || mode == Mode::lockout; }
 /// The mode of a run for which none was asked: two of thirteen are of a cluster.
 Mode mode_of(std::uint64_t seed);
 const char* name_of(Mode mode);

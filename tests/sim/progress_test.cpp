@@ -31,6 +31,7 @@ TEST_CASE("P9: a member catches up over a thin link with at most three times the
   check_each_policy(Mode::thin, 20);
 }
 TEST_CASE("a fault at the end of a lot costs no timely bidder the bid") { check_each_policy(Mode::closing, 100); }
+TEST_CASE("no lot closes while its bidders have no way in") { check_each_policy(Mode::lockout, 20); }
 
 TEST_CASE("a client leaves a node that is cut off, its bid applies once, and its report is true") {
   Statistics statistics;

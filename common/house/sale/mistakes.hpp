@@ -61,7 +61,7 @@ namespace gavel::sale {
   X(restore_forgets_moves, "a restored sale offers lots that left it after its backup") \
   X(shop_keeps_proceeds, "the shop's proceeds go to the house")
 
-// The simulator's closing mode looks for these.
+// The simulator's lockout mode looks for these.
 #define GAVEL_LOCKOUT_MISTAKES(X)                                               \
   X(forgets_web_bidders, "a sale does not record that its bidders use the web") \
   X(closes_unreleased, "a restored lot closes before staff have released it")   \

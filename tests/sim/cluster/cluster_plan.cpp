@@ -58,7 +58,7 @@ void draw_domains(ClusterPlan& out, Random& random) {
 ClusterPlan cluster_plan_of(const Plan& plan, Random& random) {
   ClusterPlan out;
   const auto mode = plan.mode;
-  if (mode == Mode::closing) {
+  if (closes_one_lot(mode)) {
     out.replace_after = 1h;
     return out;
   }
@@ -100,7 +100,7 @@ std::map<std::size_t, Distance> distant_clients_of(const RunOptions& options) {
   std::map<std::size_t, Distance> distant;
   // The mail scenario sends over 100 requests one after another, which takes a distant client too long.
   if (options.mode == Mode::mail) return distant;
-  if (options.mode == Mode::closing) return distant;
+  if (options.mode && closes_one_lot(*options.mode)) return distant;
   if (!random.chance(0.15) && !options.client_round_trip) return distant;
   for (int i = 0; i < 2; ++i) {
     const auto client = static_cast<std::size_t>(random.between(0, kClusterClients - 2));  // not the operator

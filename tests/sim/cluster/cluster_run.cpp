@@ -14,6 +14,7 @@
 #include "tests/sim/cluster/cluster_users.hpp"
 #include "tests/sim/cluster/domain_drill.hpp"
 #include "tests/sim/cluster/drills.hpp"
+#include "tests/sim/cluster/lockout_drill.hpp"
 #include "tests/sim/cluster/meeting.hpp"
 #include "tests/sim/cluster/pool_drill.hpp"
 #include "tests/sim/cluster/purchase_aims.hpp"
@@ -148,9 +149,9 @@ void ClusterWithUsers::end(Statistics& statistics) {
 
 /// `other`: a second cluster of the same name, or null.
 void play(ClusterWorld& world, ClusterWorld* other, const RunOptions& options, Statistics& statistics) {
-  if (world.plan.mode == Mode::closing) {
+  if (closes_one_lot(world.plan.mode)) {
     found(world, world.plan.founders);
-    return drill_closing(world);
+    return world.plan.mode == Mode::closing ? drill_closing(world) : drill_lockout(world);
   }
   ClusterWithUsers cluster(world, options.faults);
   std::optional<ClusterWithUsers> namesake;

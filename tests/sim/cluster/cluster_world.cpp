@@ -120,7 +120,8 @@ void ClusterWorld::start(ClusterNode& node, bool bootstrap) {
   setup.log_memory = 4 * plan.options.compact_bytes;  // of more than four groups each has less
   setup.seed = random.next();
   if (plan.rests) setup.rest_from = 0;
-  if (plan.mode != Mode::closing) setup.rest_pace = 2 * plan.options.suspicion;
+  setup.allow_restore = plan.mode == Mode::lockout;
+  if (!closes_one_lot(plan.mode)) setup.rest_pace = 2 * plan.options.suspicion;
   setup.observer_idle = 2s;
   setup.slots = cluster.slots[node.index];
   setup.room = cluster.room;

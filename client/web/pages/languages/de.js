@@ -1348,9 +1348,9 @@ export default {
   'Discard held e-mail': 'E-Mails verwerfen',
   'These messages may be outdated, or your customers may have received them already.':
     'Diese Nachrichten können veraltet oder bereits zugestellt sein.',
-  'Lots are paused after a restore': 'Lose sind nach einer Wiederherstellung angehalten',
-  'Bids placed after the backup are lost. Check the lots under Sale day, then resume or end them.':
-    'Gebote nach der Sicherung sind verloren. Prüfen Sie die Lose unter Auktionstag, und setzen Sie die Auktion dann fort oder beenden Sie die Lose.',
+  'Lots are on hold after a restore': 'Lose warten nach einer Wiederherstellung auf Freigabe',
+  'Bids may be lost, so lots pause instead of closing. Check them under Sale day, then resume the sale.':
+    'Gebote können fehlen, daher werden Lose angehalten statt beendet. Prüfen Sie sie unter Auktionstag, und setzen Sie die Auktion dann fort.',
   'Schedule late lots': 'Nachgereichte Lose planen',
   'Reschedule': 'Termin ändern',
   'The records have different bank accounts. The merge keeps {0} and deletes {1}.':

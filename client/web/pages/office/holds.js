@@ -37,7 +37,11 @@ export const heldMailSection = held =>
 export const heldSaleSection = sale =>
   sale.view.held &&
   section(
-    t('Lots are paused after a restore'),
+    t('Lots are on hold after a restore'),
     [action(t('Resume the sale'), () => correctSale(sale, 'resume', t('Resume the sale')))],
-    h('p', null, t('Bids placed after the backup are lost. Check the lots under Sale day, then resume or end them.')),
+    h(
+      'p',
+      null,
+      t('Bids may be lost, so lots pause instead of closing. Check them under Sale day, then resume the sale.'),
+    ),
   );
