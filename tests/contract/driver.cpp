@@ -6,6 +6,7 @@
 //     command "add KEY"                    Increments a counter, and replies with its value.
 //     query "KEY" or "TOPIC"               Replies with that number.
 //     A body or topic that contains "private" needs the account "ann" and the token "secret".
+//     SIGUSR1 cuts it off from its peers, and SIGUSR2 heals that.
 //
 //   contract_driver client MEMBER[,MEMBER...] [ACCOUNT TOKEN]
 //     command|query ID TIMEOUT_MS BODY     Prints "reply ID SLOT INDEX BODY" or "error ID CODE MESSAGE".
@@ -28,6 +29,7 @@
 #include "client/library/client.hpp"
 #include "common/base/digest.hpp"
 #include "common/group/host.hpp"
+#include "tests/install/partition.hpp"
 
 namespace {
 
@@ -84,6 +86,7 @@ int run_member(const Words& words) {
   group::Settings settings{.data = words.at(0), .members = {words.begin() + 2, words.end()}, .self = words.at(1)};
   settings.clients = group::ClientPolicy{.authorize = authorize};
   settings.log = [](const std::string& note) { std::clog << note << '\n'; };
+  allow_partitions(std::stoi(settings.self.substr(settings.self.find(':') + 1)));
   const auto host = group::Host::open(settings, std::make_unique<Counters>()).value();
   static group::Host* const kRunning = host.get();
   std::signal(SIGTERM, [](int /*signal*/) { kRunning->stop(); });

@@ -3,9 +3,6 @@
 //   counter member KEY DATA POLICY SESSIONS SELF MEMBER...    SIGUSR1 cuts it off from its peers, and SIGUSR2 heals
 //   that counter clients KEY COUNT MEMBER...                       increments until SIGTERM, and prints each result
 //   counter watch KEY MEMBER...                               prints each event or gap
-#include <netinet/in.h>
-#include <sys/socket.h>
-
 #include <atomic>
 #include <csignal>
 #include <iostream>
@@ -14,6 +11,7 @@
 #include "client/library/client.hpp"
 #include "common/group/host.hpp"
 #include "common/keys/key_file.hpp"
+#include "partition.hpp"
 
 namespace {
 
@@ -43,18 +41,7 @@ class Counter final : public order::StateMachine {
   std::uint64_t count_ = 0;
 };
 
-std::atomic<bool> is_cut_off = false;
 std::atomic<bool> is_ending = false;
-std::atomic<int> client_port = 0;
-
-/// While the member is cut off, this breaks each of its connections that is not a client's.
-void apply_partition(int fd) {
-  sockaddr_in own{};
-  socklen_t size = sizeof own;
-  if (is_cut_off && ::getsockname(fd, reinterpret_cast<sockaddr*>(&own), &size) == 0 && own.sin_family == AF_INET &&
-      ntohs(own.sin_port) != client_port)
-    ::shutdown(fd, SHUT_RDWR);
-}
 
 int run_member(const Words& words) {
   group::Settings settings{.data = words.at(1), .members = {words.begin() + 5, words.end()}, .self = words.at(4)};
@@ -68,9 +55,7 @@ int run_member(const Words& words) {
   settings.clients.emplace();
   settings.log = [](const std::string& note) { std::clog << note << std::endl; };
   settings.on_leader = [](const group::HostStatus& status) { std::clog << "leader: " << status.leader << std::endl; };
-  client_port = std::stoi(settings.self.substr(settings.self.find(':') + 1)) + settings.keys[0].door;
-  std::signal(SIGUSR1, [](int) { is_cut_off = true; });
-  std::signal(SIGUSR2, [](int) { is_cut_off = false; });
+  allow_partitions(std::stoi(settings.self.substr(settings.self.find(':') + 1)) + settings.keys[0].door);
   const auto host = group::Host::open(settings, std::make_unique<Counter>());
   const auto ended = host.and_then([](const auto& member) { return member->run(); });
   if (!ended) std::clog << ended.error().message << std::endl;
@@ -114,16 +99,6 @@ int run_watcher(const Words& words) {
 }
 
 }  // namespace
-
-// ZeroMQ calls these two in place of the C library's.
-extern "C" ssize_t send(int fd, const void* bytes, std::size_t size, int flags) {
-  apply_partition(fd);
-  return ::sendto(fd, bytes, size, flags | MSG_NOSIGNAL, nullptr, 0);
-}
-extern "C" ssize_t recv(int fd, void* bytes, std::size_t size, int flags) {
-  apply_partition(fd);
-  return ::recvfrom(fd, bytes, size, flags, nullptr, nullptr);
-}
 
 int main(int argc, char** argv) {
   if (argc < 4) return 2;
