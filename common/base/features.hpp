@@ -93,7 +93,10 @@ enum class Feature : Level {
   doubts = 11,                ///< The node refuses a doubtful request until it names its doubts.
   client_labels = 11,         ///< A client has a public label, which sniffers show.
   exact_watches = 11,         ///< A query's reply has a position, and a watch learns its progress or its refusal.
+  service_versions = 11,      ///< A library group stores the version of its service's rules.
   recorded_advances = 11,     ///< Staff record an advance to a consignor, and a settlement deducts it.
+  photo_folders = 11,         ///< A photograph records the folders that its file came from.
+  seen_results = 11,          ///< A correction names the result that its clerk saw.
   web_outages = 11,           ///< A sale whose bidders use the web site counts an outage while no web server is up.
   released_lots = 11,         ///< After a restore or a lossy recovery, lots pause instead of closing.
 };

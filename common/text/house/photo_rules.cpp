@@ -81,7 +81,8 @@ Result<void> check_photo(const Photo& photo) {
   if (photo.type != "image/jpeg" && photo.type != "image/png")
     return fail("photo_type_invalid"_code,
                 "photograph " + quoted(photo.name) + " must have the type image/jpeg or image/png");
-  if (photo.hash.size() != files::kHashBytes || !std::ranges::all_of(photo.sizes(), is_photo_file))
+  if (photo.hash.size() != files::kHashBytes || photo.folders.size() > kMaxPhotoFolders ||
+      !std::ranges::all_of(photo.sizes(), is_photo_file))
     return fail("upload_invalid"_code,
                 "photograph " + quoted(photo.name) + " has an invalid hash or size; upload it again");
   return {};

@@ -30,14 +30,26 @@ struct KnockDown {
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::named_steps) ? 4 : 3; }
 };
 
+/// The buyer and the hammer price of a sold lot.
+struct SeenResult {
+  Paddle paddle = 0;
+  Amount price = 0;
+  GAVEL_FIELDS(paddle, price);
+  bool operator==(const SeenResult&) const = default;
+};
+
 /// A paddle and a price of 0 mean that the lot is not sold.
 struct EnteredResult {
   std::string lot = {};
   Paddle paddle = 0;
   Amount price = 0;
-  std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID (see Catalogue).
-  GAVEL_FIELDS(lot, paddle, price, lot_id);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 4 : 3; }
+  std::string lot_id = {};              ///< If set, the command fails unless `lot` has this ID (see Catalogue).
+  std::optional<SeenResult> seen = {};  ///< If set, the command fails unless the lot is still sold like this.
+  GAVEL_FIELDS(lot, paddle, price, lot_id, seen);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::seen_results)) return 5;
+    return has(level, Feature::checked_edits) ? 4 : 3;
+  }
 };
 
 /// Records all of these results, or none. No lot opens for bidding. A result that a lot already has is skipped.

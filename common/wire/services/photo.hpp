@@ -23,6 +23,7 @@ constexpr std::size_t max_photos(Level level) {
   return has(level, Feature::large_catalogues) ? kMaxPhotos : kMaxPhotosInCommand;
 }
 inline constexpr std::size_t kMaxPhotoName = 255;
+inline constexpr std::size_t kMaxPhotoFolders = 8;
 
 /// One scaled copy of a photograph.
 struct PhotoFile {
@@ -44,7 +45,11 @@ struct Photo {
   PhotoFile small = {};
   PhotoFile medium = {};
   PhotoFile large = {};
-  GAVEL_FIELDS(hash, name, type, small, medium, large);
+  /// A checksum of each folder in the original file's path, outermost first, or nothing if they are unknown. The names
+  /// themselves would be public, and a folder is often named after a consignor.
+  std::vector<std::uint32_t> folders = {};
+  GAVEL_FIELDS(hash, name, type, small, medium, large, folders);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::photo_folders) ? 7 : 6; }
   bool operator==(const Photo&) const = default;
 
   std::array<const PhotoFile*, 3> sizes() const { return {&small, &medium, &large}; }

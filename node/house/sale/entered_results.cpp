@@ -37,6 +37,9 @@ class ResultChecks {
     if (!seen_.insert(*index).second) return fail("result_repeated"_code, "it is listed twice; keep one result");
     const Lot& lot = book_.lot(*index);
     if (has_result(lot.record(), result)) return {};
+    if (result.seen &&
+        (lot.state() != State::sold || *result.seen != SeenResult{lot.record().buyer, lot.record().price}))
+      return fail("edit_conflict"_code, "its result has just changed; check the lot and try again");
     if (auto checked = check_lot_state(lot.record()); !checked) return checked;
     if (auto checked = check_clerk(lot.record(), result); !checked) return checked;
     if (result.paddle == 0 && result.price == 0) return {};
