@@ -24,6 +24,8 @@ struct Options {
   Bytes secret;
   /// Who the client says it is; may be empty.
   std::string name;
+  /// What sniffers call the client (wire::Label); may be empty.
+  std::string label;
   /// Endpoints ("tcp://a.b.c.d:port") of gateways to try before all others.
   std::vector<std::string> gateways;
   /// Go to no other gateway than those given, whatever beacons and gateways tell.

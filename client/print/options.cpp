@@ -12,6 +12,8 @@
 #include "client/print/times.hpp"
 #include "common/base/money.hpp"
 #include "common/base/nearest.hpp"
+#include "common/base/plain_text.hpp"
+#include "common/wire/client_messages.hpp"
 
 namespace gavel::cli {
 
@@ -56,6 +58,12 @@ void add_global_options(args::Command& app, Settings& settings) {
       ->envname("GAVEL_AS")
       ->check(given)
       ->type_name("NAME");
+  app.add_option("--label", settings.label, "Public name of this client in gavel-sniff")
+      ->envname("GAVEL_LABEL")
+      ->check([](const std::string& text) {
+        return is_plain_text(text, 1, wire::Label::kLongest) ? "" : "use 1 to 32 bytes of text on one line";
+      })
+      ->type_name("TEXT");
   add_output_option(app, settings);
   app.add_option_function<std::string>(
          "--timeout", [&settings](const std::string& text) { settings.timeout = *parse_timeout(text); },

@@ -43,6 +43,8 @@ struct Settings {
   std::string as;
   /// That was asked for; otherwise it is the user's name.
   bool as_given = false;
+  /// What sniffers call this client. If it is empty, they show the program's name and a short client ID.
+  std::string label = {};
   /// Who is logged in, and the id of that log-in, which nothing prints; empty: nobody.
   std::string account;
   std::string log_in;

@@ -42,6 +42,8 @@ GAVEL_REQUEST(wire::Calls, wire::Answers, Group::gateway, needs(Role::everybody,
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::Credential, NoReply, Group::gateway, needs(Role::everybody, "connecting"), kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
+GAVEL_REQUEST(wire::Label, NoReply, Group::gateway, needs(Role::everybody, "connecting"), kNoSubject, kNotLogged,
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::VisitorCall, wire::Answer, Group::gateway, needs(Role::everybody, "connecting"), kNoSubject,
               kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::VisitorCalls, wire::Answers, Group::gateway, needs(Role::everybody, "connecting"), kNoSubject,

@@ -9,8 +9,10 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "common/base/features.hpp"
 #include "common/wire/client_messages.hpp"
@@ -32,6 +34,8 @@ struct Tapped {
   GAVEL_FIELDS(published, to, group, kind, size, frame);
 };
 inline constexpr std::size_t kMostTapped = 64 * 1024;
+/// The caller sets `published`.
+Tapped copy_for_tap(const std::string& cluster, Uid to, BytesView frame);
 
 /// A frame between the sender of this and one of its clients, without its body.
 struct TappedClient {
@@ -48,12 +52,15 @@ struct TappedClient {
   std::optional<AnswerStatus> status;  ///< of answers
   Slot slot;                           ///< of answers and events
   Bytes refusal{};            ///< Why a request was refused, or what is wrong with a client's frame. Never a value.
-  std::uint64_t request = 0;  ///< The kind of the request in a call, or 0.
+  std::uint64_t request = 0;  ///< The kind of the request in a call or of an event, or 0.
   GAVEL_FIELDS(published, incoming, client, kind, size, group, id, session, number, status, slot, refusal, request);
   static constexpr std::size_t fields_at(Level level) {
     return has(level, Feature::named_calls) ? 13 : level < 2 ? 11 : 12;
   }
 };
+
+/// The `request` of a query without a body, with which `gavel health` tests a group.
+inline constexpr std::uint64_t kHealthCheck = Ping::kKind;
 
 /// Goes out every 100 ms, whatever else was sent: lets a sniffer count what it missed of all lanes, also when nothing
 /// is copied.
@@ -62,7 +69,39 @@ struct TapMark {
   std::uint64_t published = 0;
   GAVEL_FIELDS(published);
 };
+inline constexpr Duration kTapMarkInterval = 100ms;
 
-using TapMessage = std::variant<Tapped, TappedClient, TapMark>;
+/// The messages below are published only while a sniffer subscribes to this topic too, because older sniffers do not
+/// understand them.
+inline constexpr std::string_view kExtendedTapTopic{"\0\0\0\0\0\0\0\0x", 9};
+
+/// The Label of one of the sender's clients. It is repeated every second while the client sends frames.
+struct TappedLabel {
+  static constexpr std::uint64_t kKind = 93;
+  static constexpr Level kSince = Label::kSince;
+  std::uint64_t published = 0;
+  ClientId client = {};
+  std::string label = {};
+  GAVEL_FIELDS(published, client, label);
+};
+
+struct ListedMember {
+  Uid uid = {};           ///< 0 if the sender does not know it.
+  std::string name = {};  ///< "host:port", as on the list of members.
+  GAVEL_FIELDS(uid, name);
+};
+/// What a member of a library's group publishes instead of a TapMark, because no metadata group lists its peers.
+struct TappedMembers {
+  static constexpr std::uint64_t kKind = 94;
+  static constexpr Level kSince = Label::kSince;
+  std::uint64_t published = 0;
+  GroupId group = {};
+  bool leads = false;
+  std::vector<Uid> voters = {};
+  std::vector<ListedMember> members = {};
+  GAVEL_FIELDS(published, group, leads, voters, members);
+};
+
+using TapMessage = std::variant<Tapped, TappedClient, TapMark, TappedLabel, TappedMembers>;
 
 }  // namespace gavel::wire

@@ -46,7 +46,7 @@ std::string bash_completion(const std::vector<std::string>& options) {
          "      -o|--output) words=\"table json jsonl\" ;;\n"
          "      --record|--read|--out) COMPREPLY=($(compgen -f -- \"$word\")); return ;;\n"
          "      *) words=\"node= from= to= group= auction= sale= lot= channel= lane= type= index= slot= client= "
-         "bidder= text= number= time= and or "
+         "label= bidder= text= number= time= and or "
          "not " +
          cli::joined(options, " ") +
          "\"\n"

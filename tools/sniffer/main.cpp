@@ -63,7 +63,7 @@ std::unique_ptr<View> make_view(const SniffOptions& options, int fd, std::ostrea
   const bool colour = wants_colour(options.colour, fd);
   if (options.diagnose) return make_report(out, names, options.jsonl);
   if (options.screen)
-    return make_screen(names,
+    return make_screen(names, sniffing.cluster(),
                        options.read.empty() ? "cluster " + options.settings.cluster
                                             : std::filesystem::path(options.read).filename().string(),
                        options.filter_text, colour);

@@ -56,6 +56,7 @@ constexpr const char* kFooter =
     "  time               the arrival time in UTC: 16:20, 16:20:05.25..16:21,\n"
     "                     2026-11-21T16:20:00Z..\n"
     "  client             the first digits of a client ID\n"
+    "  label              the start of a client's label: bot\n"
     "With --requests, a filter applies to the whole row, including its result.\n\n"
     "Exit codes:\n"
     "  0    success, also after Ctrl-C\n"

@@ -51,6 +51,7 @@ Result<void> Sniffing::take(const Capture& capture) {
     count(capture, header);
   }
   if (auto written = record(capture, header, before); !written) return written;
+  if (view_) view_->captured(capture);
   if (view_ || options_.watches) look(capture);
   return {};
 }
@@ -94,7 +95,9 @@ void Sniffing::count(const Capture& capture, const std::optional<Header>& header
   if (missed == 0) return;
   unsaid_[header->from] += missed;
   watch_.missed(header->from);
-  if (view_) view_->fell_behind();
+  if (!view_) return;
+  view_->fell_behind();
+  view_->missed(missed, capture.at);
 }
 
 /// What this program itself, or another one like it, asks of the directory.
@@ -106,6 +109,7 @@ bool Sniffing::is_of_a_sniffer(const Seen& seen) const {
 void Sniffing::look(const Capture& capture) {
   auto seen = decoder_.decode(capture);
   if (!seen || is_of_a_sniffer(*seen)) return;
+  if (const auto* tapped = seen->as<wire::TappedLabel>()) names_.learn_label(tapped->client, tapped->label);
   if (options_.watches) watch(*seen);
   if (!seen->fault.empty()) ++not_understood_;
   if (!view_) return;

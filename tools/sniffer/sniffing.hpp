@@ -36,6 +36,7 @@ class Sniffing {
 
   /// For views, which are made with them.
   const Names& names() const { return names_; }
+  const std::string& cluster() const { return options_.cluster; }
   /// What nodes and groups are called, before the first capture comes; nothing happens if it is not understood.
   void learn_names(BytesView encoded) { names_.learn_encoded(encoded); }
   /// By the filters.

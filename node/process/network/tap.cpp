@@ -8,47 +8,52 @@
 namespace gavel::node {
 
 template <class Message>
-void Tap::publish(Message message) {
+void Tap::publish(Message message, BytesView topic) {
   message.published = bus_.counters().published;
-  bus_.publish(wire::kTapTopic, wire::seal(self_, message));
+  bus_.publish(topic, wire::seal(self_, message));
 }
 
 void Tap::on_subscribed(TimePoint now, BytesView prefix, bool wanted) {
+  if (prefix == wire::kExtendedTapTopic) wants_labels_ = wanted;
   if (prefix != wire::kTapTopic) return;
   wanted_ = wanted;
   mark_at_ = wanted ? now : kNever;
   clients_.clear();
-  malformed_calls_.clear();
+  pending_calls_.clear();
 }
 
 void Tap::tick(TimePoint now) {
   if (now < mark_at_) return;
-  mark_at_ = now + kMarkInterval;
+  mark_at_ = now + wire::kTapMarkInterval;
   publish(wire::TapMark{});
+  if (now < repeat_labels_at_) return;
+  repeat_labels_at_ = now + kRepeatLabelsAfter;
+  labelled_.clear();
 }
 
-void Tap::copy(Uid to, BytesView frame) {
-  wire::Tapped tapped;
-  tapped.to = to;
-  tapped.size = frame.size();
-  if (const auto opened = wire::open(frame, self_.cluster)) {
-    tapped.group = opened->envelope.group;
-    tapped.kind = opened->kind;
-  }
-  if (frame.size() <= wire::kMostTapped) tapped.frame = frame;
-  publish(std::move(tapped));
+void Tap::copy(Uid to, BytesView frame) { publish(wire::copy_for_tap(self_.cluster, to, frame)); }
+
+void Tap::announce_label(BytesView routing_id, ClientId client) {
+  if (!wants_labels_ || labelled_.contains(client)) return;
+  const std::string_view label = label_of_(routing_id);
+  if (label.empty()) return;
+  labelled_.insert(client);
+  publish(wire::TappedLabel{.client = client, .label = std::string(label)}, wire::kExtendedTapTopic);
 }
 
 void Tap::explain(const wire::Call& call, wire::TappedClient& tapped) {
-  std::string explanation = gateway::explain_malformed_call(call);
-  if (explanation.empty()) return;
-  if (malformed_calls_.size() >= kMostClients) malformed_calls_.clear();
-  malformed_calls_.insert_or_assign({tapped.client, call.id}, std::move(explanation));
+  if (pending_calls_.size() >= kMostClients) pending_calls_.clear();
+  pending_calls_.insert_or_assign({tapped.client, call.id},
+                                  PendingCall{tapped.request, call.group, gateway::explain_malformed_call(call)});
 }
 
 void Tap::explain(const wire::Answer& answer, wire::TappedClient& tapped) {
-  auto call = malformed_calls_.extract({tapped.client, answer.id});
-  if (call && is_refusal(answer)) tapped.refusal = std::move(call.mapped());
+  auto entry = pending_calls_.extract({tapped.client, answer.id});
+  if (!entry || !is_refusal(answer)) return;
+  auto& [kind, group, mistake] = entry.mapped();
+  if (mistake.empty()) mistake = gateway::explain_wrong_group(kind, group, answer.body);
+  // A group passes a health check by refusing it.
+  if (!mistake.empty() || kind == wire::kHealthCheck) tapped.refusal = std::move(mistake);
 }
 
 template <class Message>
@@ -84,6 +89,7 @@ void Tap::copy_client(BytesView routing_id, BytesView frame, bool incoming) {
       tapped.client = ClientId{opened->envelope.from.value};
       if (clients_.size() >= kMostClients) clients_.clear();
       clients_.insert_or_assign(Bytes(routing_id), tapped.client);
+      announce_label(routing_id, tapped.client);
     }
     const auto publish_each = [&](const auto& message) { publish_identities(message, tapped); };
     if (incoming) {

@@ -39,6 +39,7 @@ inline void note_identity(const wire::Call& call, wire::TappedClient& out) {
   out.id = call.id;
   out.group = call.group;
   out.request = wire::claimed_kind(call.body).value_or(0);
+  if (call.kind == wire::CallKind::query && call.body.empty()) out.request = wire::kHealthCheck;
   if (call.kind != wire::CallKind::command) return;
   out.session = call.session;
   out.number = call.number;
@@ -48,6 +49,11 @@ inline void note_identity(const wire::Answer& answer, wire::TappedClient& out) {
   out.slot = answer.slot;
   out.status = answer.status;
   if (answer.status == wire::AnswerStatus::ok) out.refusal = refusal_in(answer.body);
+}
+inline void note_identity(const wire::Pushed& event, wire::TappedClient& out) {
+  out.group = event.group;
+  out.slot = event.slot;
+  out.request = wire::claimed_kind(event.body).value_or(0);
 }
 inline void note_identity(const wire::Refused& refused, wire::TappedClient& out) {
   if (refused.why == wire::RefusedFor::unknown_client) out.refusal = "no Hello";

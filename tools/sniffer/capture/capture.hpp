@@ -22,6 +22,8 @@ constexpr bool is_known(Channel channel) { return channel >= Channel::published 
 inline constexpr BytesView kVotersTopic = "voters";     ///< whose acks count in each group
 inline constexpr BytesView kLeftOutTopic = "left out";  ///< LeftOut, before what was not recorded would have come
 inline constexpr BytesView kBehindTopic = "behind";     ///< The sniffer is reading late. It has no payload.
+/// Another cluster has sent a beacon. The payload is its name and address, as text.
+inline constexpr BytesView kNeighbourTopic = "neighbour";
 
 struct Capture {
   WallTime at;  ///< by the sniffer's clock

@@ -98,6 +98,7 @@ void Directory::run() {
 DirectoryNews Directory::ask(bool groups_too) {
   DirectoryNews news;
   news.nodes = cli::need(cluster_.nodes());
+  news.cluster = cluster_.connection().client().cluster_id();
   for (const auto& node : news.nodes) news.voters[kWholeCluster].push_back(node.uid);
   if (groups_too) ask_groups(news);
   return news;

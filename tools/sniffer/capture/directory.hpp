@@ -17,6 +17,7 @@
 namespace gavel::sniffer {
 
 struct DirectoryNews {
+  ClusterId cluster;
   std::vector<directory::NodeRecord> nodes;
   /// What groups are called: auctions' ids, and the names of standing services.
   std::map<GroupId, std::string> groups;

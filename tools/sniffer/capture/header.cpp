@@ -53,7 +53,8 @@ class Reader {
 };
 
 bool tells_published(std::uint64_t kind) {
-  return kind == wire::Tapped::kKind || kind == wire::TappedClient::kKind || kind == wire::TapMark::kKind;
+  return kind == wire::Tapped::kKind || kind == wire::TappedClient::kKind || kind == wire::TapMark::kKind ||
+         kind == wire::TappedLabel::kKind || kind == wire::TappedMembers::kKind;
 }
 
 }  // namespace
@@ -70,7 +71,7 @@ std::optional<Header> peek(BytesView frame) {
   if (!kind) return std::nullopt;  // after the first that fails, all fail or mean nothing
   if (!group || !from || !incarnation) return std::nullopt;
   Header header{*cluster, GroupId{*group}, Uid{*from}, Incarnation{*incarnation}, *kind, {}};
-  if (tells_published(*kind) && reader.array()) header.published = reader.number();  // the first field of all three
+  if (tells_published(*kind) && reader.array()) header.published = reader.number();  // the first field of each
   return header;
 }
 

@@ -1,6 +1,7 @@
 #include "tools/sniffer/capture/live.hpp"
 
 #include <algorithm>
+#include <format>
 #include <iostream>
 #include <variant>
 
@@ -63,6 +64,7 @@ Live::Live(const cli::Settings& settings, int queue) : settings_(settings), subs
   // Everything first, so that nothing is missed that the node says between the two. A node copies its unicast traffic
   // only for those who ask for exactly this topic.
   subscriber_.subscribe("");
+  subscriber_.subscribe(wire::kExtendedTapTopic);
   subscriber_.subscribe(wire::kTapTopic);
   for (const std::string& endpoint : given_) static_cast<void>(subscriber_.connect(endpoint));
   directory_ = std::make_unique<Directory>(settings);
@@ -116,11 +118,29 @@ void Live::look_at(BytesView frame) {
     return;
   }
   if (header->kind == wire::Probe::kKind) return;  // a client's
+  if (header->kind == wire::TappedMembers::kKind) learn_members(frame);
   found_ = true;
   const bool known_group =
       !header->group || header->group == kDirectoryGroup || names_.groups().contains(header->group);
   if (!known_group) ask_about(header->group.value);
   if (!names_.nodes().contains(header->from)) ask_about(header->from.value);
+}
+
+/// The members of a library's group can disagree for a while. The leader's list then counts.
+void Live::learn_members(BytesView frame) {
+  const auto opened = wire::open(frame, settings_.cluster);
+  const auto message = opened ? opened->body<wire::TapMessage>() : fail(opened.error().message);
+  const auto* list = message ? std::get_if<wire::TappedMembers>(&*message) : nullptr;
+  if (list == nullptr) return;
+  for (const auto& [uid, name] : list->members)
+    if (list->leads || !names_.nodes().contains(uid)) names_.learn_node(uid, name);
+  names_.learn_group(list->group, settings_.cluster);
+  if (!list->group || !(list->leads || names_.voters(list->group).empty())) return;
+  names_.learn_voters(list->group, list->voters);
+  std::set<Uid> all(list->voters.begin(), list->voters.end());
+  for (const auto& [uid, name] : list->members)
+    if (uid) all.insert(uid);
+  names_.learn_voters(kWholeCluster, {all.begin(), all.end()});
 }
 
 /// There may be no name to be had: once in a while is enough.
@@ -150,17 +170,26 @@ void Live::on_published(BytesView topic, BytesView payload) {
 
 void Live::on_fd(int fd) {
   if (fd == beacon_.fd())
-    beacon_.receive([this](BytesView datagram, const std::string& /*from*/) { on_datagram(datagram); });
+    beacon_.receive([this](BytesView datagram, const std::string& from) { on_datagram(datagram, from); });
   if (fd == directory_->fd())
     if (const auto news = directory_->take()) on_news(*news);
 }
 
-void Live::on_datagram(BytesView datagram) {
+void Live::on_datagram(BytesView datagram, const std::string& from) {
+  const auto header = peek(datagram);
   // Everybody on this port hears everybody, itself included.
-  if (const auto header = peek(datagram); header && header->from.value == directory_->client().value) return;
+  if (header && header->from.value == directory_->client().value) return;
+  const auto report_neighbour = [&] {
+    hand_over({bus::wall_now(), Channel::names, Bytes(kNeighbourTopic),
+               std::format("'{}' at {}", header->cluster, from.substr(0, from.find(':')))});
+  };
+  if (header && header->kind == wire::Beacon::kKind && header->cluster != settings_.cluster) report_neighbour();
   if (const auto opened = wire::open(datagram, settings_.cluster))
     if (const auto said = opened->body<wire::Discovery>())
       if (const auto* beacon = std::get_if<wire::Beacon>(&*said)) {
+        // Two teams that keep the default name differ only in their cluster IDs.
+        const ClusterId theirs = wire::introduction_in(*beacon).cluster;
+        if (header && cluster_ && theirs && theirs != cluster_) return report_neighbour();
         follow(places_.claimed(beacon->uid, beacon->pub));
         if (places_.knows(beacon->uid) && !named_.contains(beacon->uid)) names_.learn_node(beacon->uid, beacon->name);
       }
@@ -169,6 +198,7 @@ void Live::on_datagram(BytesView datagram) {
 }
 
 void Live::on_news(const DirectoryNews& news) {
+  if (news.cluster) cluster_ = news.cluster;
   for (const auto& node : news.nodes) {
     follow(places_.named(node.uid, node.endpoints.pub));
     if (!places_.knows(node.uid)) continue;

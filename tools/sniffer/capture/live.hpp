@@ -38,7 +38,8 @@ class Live final : private bus::SubscriberSink {
  private:
   void on_published(BytesView topic, BytesView payload) override;
   void on_fd(int fd) override;
-  void on_datagram(BytesView datagram);
+  void on_datagram(BytesView datagram, const std::string& from);
+  void learn_members(BytesView frame);
   void on_news(const DirectoryNews& news);
   /// Whose it is, and whether that is news.
   void look_at(BytesView frame);
@@ -50,6 +51,7 @@ class Live final : private bus::SubscriberSink {
   void probe();
 
   const cli::Settings settings_;
+  ClusterId cluster_ = settings_.chosen_id.value_or(ClusterId{});  ///< 0 until a gateway has reported it.
   bus::Subscriber subscriber_;
   cli::BeaconSearch beacon_{settings_};
   std::unique_ptr<Directory> directory_;

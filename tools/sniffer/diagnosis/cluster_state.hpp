@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/print/output.hpp"
+#include "common/base/ids.hpp"
 #include "common/base/time.hpp"
 
 namespace gavel::sniffer {
@@ -28,6 +29,7 @@ struct NodeState {
 
 struct ReplicaState {
   std::string node = {};
+  Uid uid = {};
   bool voter = true;
   bool silent = false;
   std::optional<std::uint64_t> lag = {};  ///< Log entries that it has not acknowledged.
@@ -40,6 +42,7 @@ struct ReplicaState {
 enum class Quorum : std::uint8_t { present, lost, out_of_sight, unknown };
 
 struct GroupState {
+  GroupId id = {};
   std::string name = {};
   std::string leader = {};  ///< Empty if there is none.
   std::string term = {};

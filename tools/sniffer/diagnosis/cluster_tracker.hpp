@@ -20,6 +20,10 @@ class ClusterTracker {
   void fell_behind();
   /// Call this four times a second.
   ClusterState assess();
+  /// Null for an unknown group.
+  const ReplicaLogs* logs_of(GroupId group) const {
+    return groups_.contains(group) ? &groups_.at(group).logs() : nullptr;
+  }
 
  private:
   struct Node {

@@ -28,6 +28,7 @@ class Diagnosis {
   void fell_behind() { tracker_.fell_behind(); }
 
   const ClusterState& state() const { return state_; }
+  const ReplicaLogs* logs_of(GroupId group) const { return tracker_.logs_of(group); }
   std::vector<Incident> current() const;
   /// The last 200, oldest first.
   const std::deque<Incident>& ended() const { return ended_; }

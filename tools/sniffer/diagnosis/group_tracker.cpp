@@ -28,6 +28,7 @@ bool GroupTracker::Replica::beats_steadily(WallTime now) const {
 }
 
 void GroupTracker::take(const Seen& seen, bool timely) {
+  logs_.take(seen);
   if (const auto* ack = seen.as<wire::Ack>()) {
     on_ack(seen, *ack);
   } else if (const auto* beat = seen.as<wire::Beat>()) {
@@ -159,7 +160,10 @@ bool GroupTracker::prune(const std::set<Uid>& silent, WallTime now) {
   }
   while (!elections_.empty() && now - elections_.front() > kElectionWindow) elections_.pop_front();
   std::erase_if(replicas_, [&](const auto& item) {
-    return !item.second.is_fresh(now + -kForgetReplicaAfter) && !(silent.contains(item.first) && is_voter(item.first));
+    if (item.second.is_fresh(now + -kForgetReplicaAfter) || (silent.contains(item.first) && is_voter(item.first)))
+      return false;
+    logs_.forget(item.first);
+    return true;
   });
   const auto runs = [&silent](Uid node) { return !silent.contains(node); };
   const bool hosted = std::ranges::any_of(replicas_, [&runs](const auto& item) { return runs(item.first); });
@@ -252,7 +256,8 @@ void GroupTracker::add_delays(std::map<Uid, ReplicaState>& states, WallTime now)
 }
 
 GroupState GroupTracker::state(const std::set<Uid>& silent, WallTime now, bool timely) const {
-  GroupState group{.name = names_.group(id_),
+  GroupState group{.id = id_,
+                   .name = names_.group(id_),
                    .term = shown_term(term_, names_),
                    .quorum = quorum(silent, now),
                    .elections = elections_.size()};
@@ -266,6 +271,7 @@ GroupState GroupTracker::state(const std::set<Uid>& silent, WallTime now, bool t
   }
   for (auto& [uid, replica] : states) {
     replica.node = names_.node(uid);
+    replica.uid = uid;
     replica.voter = is_voter(uid);
     replica.silent = silent.contains(uid);
   }

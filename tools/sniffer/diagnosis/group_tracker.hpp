@@ -9,6 +9,7 @@
 #include "tools/sniffer/diagnosis/ack_delays.hpp"
 #include "tools/sniffer/diagnosis/cluster_state.hpp"
 #include "tools/sniffer/diagnosis/message_loss.hpp"
+#include "tools/sniffer/diagnosis/replica_logs.hpp"
 #include "tools/sniffer/message/names.hpp"
 #include "tools/sniffer/message/seen.hpp"
 #include "tools/sniffer/watch/pace.hpp"
@@ -34,6 +35,7 @@ class GroupTracker {
   GroupState state(const std::set<Uid>& silent, WallTime now, bool timely) const;
   /// Adds what each voter has received and lacked since the last call.
   void collect_receptions(Receptions& receptions);
+  const ReplicaLogs& logs() const { return logs_; }
   Slot commit() const { return commit_; }
   bool has_backlog() const { return last_ > commit_; }
 
@@ -84,6 +86,7 @@ class GroupTracker {
   WallTime led_at_;
   std::deque<WallTime> elections_;
   AckDelays delays_;
+  ReplicaLogs logs_;
 };
 
 }  // namespace gavel::sniffer

@@ -104,7 +104,7 @@ std::optional<Lane> lane_of(std::string_view name) {
 bool is_routine_kind(std::uint64_t kind) {
   constexpr std::uint64_t kRoutine[]{wire::Beat::kKind,    wire::Beacon::kKind,   wire::Probe::kKind,
                                      wire::AskTime::kKind, wire::TellTime::kKind, wire::Ping::kKind,
-                                     wire::Pong::kKind,    wire::Watch::kKind};
+                                     wire::Pong::kKind,    wire::Watch::kKind,    wire::WatchProgress::kKind};
   return std::ranges::count(kRoutine, kind) != 0;
 }
 
@@ -216,9 +216,14 @@ std::optional<Seen> Decoder::decode(const Capture& capture) {
     if (client->slot) seen.slots = Slots{client->slot, client->slot};
     seen.published = client->published;
     seen.body.emplace<wire::TappedClient>(*client);
-  } else if (const auto* at = std::get_if<wire::TapMark>(&*said)) {
-    seen.published = at->published;
-    seen.body.emplace<wire::TapMark>(*at);
+  } else {
+    std::visit(
+        [&seen]<class Message>(Message& message) {
+          seen.published = message.published;
+          if constexpr (kIsIn<Message, Seen::Body>) seen.body.emplace<Message>(std::move(message));
+          if constexpr (requires { message.client; }) seen.client = message.client;
+        },
+        *said);
   }
   return seen;
 }

@@ -19,9 +19,9 @@
 namespace gavel::sniffer {
 namespace {
 
-constexpr std::array<std::string_view, 15> kKeys{"node", "from", "to",   "group",  "auction",
-                                                 "lane", "type", "slot", "client", "number",
-                                                 "time", "sale", "lot",  "bidder", "text"};
+constexpr std::array<std::string_view, 16> kKeys{"node", "from",   "to",     "group",  "auction", "lane",
+                                                 "type", "slot",   "client", "number", "time",    "sale",
+                                                 "lot",  "bidder", "text",   "label"};
 /// Hexadecimal digits that a client's id has, and that are enough to name it.
 constexpr std::size_t kIdDigits = 16;
 constexpr std::size_t kFewestDigits = 4;
@@ -127,7 +127,9 @@ Result<Filter> Filter::parse(const std::vector<std::string>& terms) {
     auto term = parse_term(text);
     if (!term) return tl::unexpected<Error>(term.error());
     if (term->key == Key::lane && !term->negated && term->lanes.contains(Lane::tap)) filter.shows_tap_ = true;
-    if (term->key == Key::type && !term->negated && term->kinds.contains(wire::TapMark::kKind))
+    if (term->key == Key::type && !term->negated && std::ranges::any_of(term->kinds, [](std::uint64_t kind) {
+          return kind == wire::TapMark::kKind || kind == wire::TappedLabel::kKind || kind == wire::TappedMembers::kKind;
+        }))
       filter.shows_tap_ = true;
     filter.looks_inside_ = filter.looks_inside_ || term->looks_inside;
     filter.terms_.push_back(*std::move(term));
@@ -269,14 +271,17 @@ bool Filter::matches(const Term& term, const Seen& seen, const Names& names) {
     case Key::time:
       return std::any_of(term.times.begin(), term.times.end(),
                          [&seen](const Moments& moments) { return moments.contains(seen.at); });
-    case Key::client: {
-      if (!seen.client) return false;
-      const std::string id = padded_hex(seen.client.value);
-      return std::any_of(term.texts.begin(), term.texts.end(),
-                         [&id](const std::string& text) { return id.starts_with(text); });
-    }
+    case Key::client:
+    case Key::label:
+      return matches(term, seen.client, names);
   }
   return false;
+}
+
+bool Filter::matches(const Term& term, ClientId client, const Names& names) {
+  if (!client) return false;
+  const std::string name = term.key == Key::label ? names.label(client) : padded_hex(client.value);
+  return std::ranges::any_of(term.texts, [&name](const std::string& text) { return name.starts_with(text); });
 }
 
 bool Filter::passes(const Seen& seen, const Names& names) {
@@ -313,9 +318,9 @@ bool Filter::matches(const Term& term, const RequestRow& row, const Names& names
     case Key::time:
       return any_of(term.times, [&row](const Moments& moments) { return moments.contains(row.at); });
     case Key::client:
-      return row.client && any_of(term.texts, [&row](const std::string& text) {
-               return padded_hex(row.client.value).starts_with(text);
-             });
+    case Key::label:
+      return matches(term, row.client, names) ||
+             (!term.negated && any_of(row.affected, [&](ClientId client) { return matches(term, client, names); }));
     case Key::from:
     case Key::to:
     case Key::lane:
@@ -332,7 +337,7 @@ bool Filter::names_type_of(const RequestRow& row) const {
 
 bool Filter::lists(const RequestRow& row, const Names& names, bool with_routine) {
   if (!with_routine && is_routine(row) && !names_type_of(row)) return false;
-  if (terms_.empty()) return true;
+  if (terms_.empty() || row.kind == RequestRow::Kind::gap) return true;
   resolve(names);
   return expression_.evaluate(
       [&](std::size_t term) { return matches(terms_[term], row, names) != terms_[term].negated; });

@@ -54,7 +54,8 @@ class Filter final : public Selection {
     sale,
     lot,
     bidder,
-    text
+    text,
+    label
   };
   /// Of slots or of messages' numbers, both ends included.
   struct Range {
@@ -80,6 +81,7 @@ class Filter final : public Selection {
   static Result<Range> parse_range(const std::string& value, const std::string& what);
   static bool matches(const Term& term, const Seen& seen, const Names& names);
   static bool matches(const Term& term, const RequestRow& row, const Names& names);
+  static bool matches(const Term& term, ClientId client, const Names& names);
   void resolve(const Names& names);
 
   std::vector<Term> terms_;

@@ -6,6 +6,7 @@
 #include "client/print/output.hpp"
 #include "common/base/numbers.hpp"
 #include "common/base/print.hpp"
+#include "common/wire/client_messages.hpp"
 #include "common/wire/codec.hpp"
 
 namespace gavel::sniffer {
@@ -73,6 +74,17 @@ bool Names::learn_sniffer(ClientId client) {
   const bool news = client && sniffers_.insert(client).second;
   version_ += news ? 1 : 0;
   return news;
+}
+
+void Names::learn_label(ClientId client, const std::string& label) {
+  constexpr std::size_t kMostLabels = 32768;
+  if (!labels_.insert_or_assign(client, cli::harmless(label.substr(0, wire::Label::kLongest))).second) return;
+  labelled_.push_back(client);
+  for (; labelled_.size() > kMostLabels; labelled_.pop_front()) labels_.erase(labelled_.front());
+}
+std::string Names::label(ClientId client) const {
+  const auto found = labels_.find(client);
+  return found == labels_.end() ? std::string() : found->second;
 }
 
 bool Names::learn_voters(GroupId group, std::vector<Uid> voters, WallTime since) {

@@ -3,6 +3,7 @@
 // see.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -25,6 +26,10 @@ class Names {
   bool learn_group(GroupId group, const std::string& auction);
 
   bool learn_sniffer(ClientId client);
+  /// Labels are not encoded with the names, because the nodes repeat them.
+  void learn_label(ClientId client, const std::string& label);
+  /// Empty if the client has none.
+  std::string label(ClientId client) const;
   /// Whose acks count in a group, by word of the cluster's directory or of a node.
   bool learn_voters(GroupId group, std::vector<Uid> voters, WallTime since = {});
   /// None if nobody told them.
@@ -61,6 +66,8 @@ class Names {
   std::map<Uid, std::string> nodes_;
   std::map<GroupId, std::string> groups_;
   std::set<ClientId> sniffers_;
+  std::map<ClientId, std::string> labels_;
+  std::deque<ClientId> labelled_;  ///< The oldest is first.
   /// Each group's latest sets of voters, with the time at which the sniffer learned of them.
   std::map<GroupId, std::vector<std::pair<WallTime, std::vector<Uid>>>> voters_;
   std::uint64_t version_ = 1;

@@ -17,6 +17,8 @@ constexpr Listing kListings[]{
     {"wire::Beacon", "name pub peer client"},
     {"wire::Returning", "peer"},
     {"wire::TappedClient", "refusal"},
+    {"wire::TappedLabel", "label"},
+    {"wire::ListedMember", "name"},
     {"auction::Outcome", "winner price bids slot closed_at"},
     {"chat::Speaker", "name"},
     {"chat::RoomRules", "keep bytes burst pace lease"},

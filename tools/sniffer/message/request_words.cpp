@@ -98,6 +98,8 @@ std::string words_for(const wire::Request& request, const Names& names) {
       return "mark";
     case wire::RequestKind::raise:
       return "raise the feature level to " + std::to_string(request.number.value);
+    case wire::RequestKind::upgrade:
+      return "raise the service version to " + std::to_string(request.number.value);
   }
   return "?";
 }

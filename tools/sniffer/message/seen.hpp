@@ -55,7 +55,8 @@ struct Seen {
   /// By word of the tap: frames that this node's PUB had sent in its life before this one.
   std::optional<std::uint64_t> published;
 
-  using Body = std::variant<std::monostate, wire::OrderMessage, wire::Discovery, wire::TappedClient, wire::TapMark>;
+  using Body = std::variant<std::monostate, wire::OrderMessage, wire::Discovery, wire::TappedClient, wire::TapMark,
+                            wire::TappedLabel, wire::TappedMembers>;
   Body body;          ///< monostate: unknown, damaged, or left out by the tap for its size
   std::string fault;  ///< why the body could not be understood; empty if it could
   Bytes frame;        ///< as it was sent; empty where the tap left it out

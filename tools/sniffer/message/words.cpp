@@ -159,12 +159,21 @@ std::string told(const wire::TappedClient& m, const Names& /*names*/) {
   const auto add = [&said](const std::string& more) { said += (said.empty() ? "" : ", ") + more; };
   if (m.status) add(shown_outcome(m) + (m.slot ? " at index " + shown_slot(m.slot) : std::string()));
   if (!m.status && !m.refusal.empty()) add(m.refusal);
-  if (const auto name = requests::row_of(m.request).name; !name.empty()) add(std::string(name));
+  if (m.request == wire::kHealthCheck)
+    add("health check");
+  else if (const auto name = requests::row_of(m.request).name; !name.empty())
+    add(std::string(name));
+  else if (const Schema* event = schema_of_kind(m.request); event && m.kind == wire::Pushed::kKind)
+    add(std::string(event->name()));
   if (m.id != 0) add("request " + std::to_string(m.id));
   if (m.session || m.number) add("session " + std::to_string(m.session.value) + " #" + std::to_string(m.number.value));
   return said;
 }
 std::string told(const wire::TapMark& m, const Names& /*names*/) { return std::to_string(m.published) + " published"; }
+std::string told(const wire::TappedLabel& m, const Names& /*names*/) { return m.label; }
+std::string told(const wire::TappedMembers& m, const Names& /*names*/) {
+  return each_of(m.members, " ", [](const wire::ListedMember& member) { return member.name; });
+}
 
 template <class... T>
 std::string told_any(const std::variant<T...>& any, const Names& names) {

@@ -14,6 +14,7 @@ constexpr std::size_t kMostTrackedEntries = 4096;
 /// A commit index, and the term of the leader whose log is committed up to there.
 std::optional<std::pair<wire::Term, Slot>> commit_reported_by(const Seen& seen) {
   if (const auto* order = seen.as<wire::Order>()) return std::pair(order->term, order->commit);
+  if (const auto* sent = seen.as<wire::Entries>(); sent && !sent->recovery) return std::pair(sent->term, sent->commit);
   if (const auto* ack = seen.as<wire::Ack>()) return std::pair(ack->term, ack->applied);
   if (const auto* beat = seen.as<wire::Beat>()) return std::pair(beat->following, beat->commit);
   return {};
@@ -27,6 +28,11 @@ void CommitTracker::take(const Seen& seen) {
   if (groups_.size() == kMostLibraryGroups && !groups_.contains(seen.group)) groups_.erase(groups_.begin());
   Group& group = groups_[seen.group];
   if (const auto* order = seen.as<wire::Order>()) on_order(group, *order);
+  if (const auto* sent = seen.as<wire::Entries>()) {
+    wire::Order order{sent->term, sent->previous, sent->previous_term, {}, sent->commit};
+    for (const wire::FullEntry& full : sent->entries) order.entries.push_back(full.entry);
+    on_order(group, order);
+  }
   group.commit = std::max(group.commit, *commit);
   if (group.commit.first != group.term) return;
   auto& entries = group.uncommitted;

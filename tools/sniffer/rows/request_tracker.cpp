@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <ranges>
 
 #include "common/requests/row.hpp"
 #include "common/wire/services/auction.hpp"
@@ -51,7 +52,7 @@ bool has_begun(const RequestRow& row) { return row.place.second != 0; }
 }  // namespace
 
 void RequestTracker::take(const Seen& seen) {
-  has_tap_ = has_tap_ || seen.published || seen.as<wire::TappedClient>() != nullptr;
+  has_tap_ = has_tap_ || seen.as<wire::TapMark>() != nullptr || seen.as<wire::TappedClient>() != nullptr;
   if (!has_tap_) commits_.take(seen);
   if (const auto* frame = seen.as<wire::TappedClient>()) {
     if (frame->incoming && !frame->refusal.empty()) return on_malformed_frame(seen, *frame);
@@ -62,7 +63,7 @@ void RequestTracker::take(const Seen& seen) {
   }
   for (const wire::Batch& batch : batches_in(seen))
     for (wire::Request& request : requests_of(batch)) {
-      if (request.kind == wire::RequestKind::command) on_command(seen, request);
+      if (request.kind == wire::RequestKind::command) on_command(seen, request, is_new(seen, batch.ref));
       if (request.kind == wire::RequestKind::command && !has_tap_) follow_log(seen, batch.ref, request);
       if (request.kind == wire::RequestKind::proposal) on_proposal(seen, request.body);
       if (request.kind == wire::RequestKind::mark) on_mark(seen.group);
@@ -154,7 +155,18 @@ void RequestTracker::on_refused_frame(const Seen& seen, const wire::TappedClient
   row->refusal = refusal.refusal.substr(0, kLongestKeptRefusal);
 }
 
-void RequestTracker::on_command(const Seen& seen, wire::Request& command) {
+/// Entries and repairs also carry old commands to a replica that is catching up. But under the raft policy, a leader's
+/// own batch appears only in its uncommitted entry, and in a library's group no call reveals it.
+bool RequestTracker::is_new(const Seen& seen, const wire::BatchRef& batch) const {
+  const auto* sent = has_tap_ ? nullptr : seen.as<wire::Entries>();
+  if (sent == nullptr || sent->recovery) return seen.kind == wire::Batch::kKind;
+  const auto committed = static_cast<std::ptrdiff_t>(sent->commit.since(sent->previous));
+  return std::ranges::any_of(std::views::drop(sent->entries, committed), [&batch](const wire::FullEntry& full) {
+    return std::ranges::contains(full.entry.batches, batch);
+  });
+}
+
+void RequestTracker::on_command(const Seen& seen, wire::Request& command, bool may_begin) {
   const SharedRow row = command_row({seen.group, command.session, command.number}, seen.at);
   if (row->summary || !row->command.empty()) return;
   const std::uint64_t type = wire::claimed_kind(command.body).value_or(0);
@@ -166,8 +178,7 @@ void RequestTracker::on_command(const Seen& seen, wire::Request& command) {
   else
     row->summary = std::make_unique<CommandSummary>(summarize_command(command.body, names_));
   if (!has_begun(*row)) {
-    // Entries and repairs also carry old commands to a replica that is catching up, so only a call can begin these.
-    if (seen.kind != wire::Batch::kKind) return remember(row);
+    if (!may_begin) return remember(row);
     start_waiting(row, seen);
   }
   consumer_(row);

@@ -1,6 +1,6 @@
 // Joins the calls, the batch and the response of each client request into one row. A call has no body, so names and
 // amounts come from the batch. A forwarded request's batch can arrive before its call or after its response. A
-// library's group has no tap, so its rows have only a batch and its commit.
+// library's group reports no calls, so its rows have only a batch and its commit.
 #pragma once
 
 #include <deque>
@@ -47,7 +47,8 @@ class RequestTracker {
   void on_response(const Seen& seen, const wire::TappedClient& response);
   void on_malformed_frame(const Seen& seen, const wire::TappedClient& frame);
   void on_refused_frame(const Seen& seen, const wire::TappedClient& refusal);
-  void on_command(const Seen& seen, wire::Request& command);
+  bool is_new(const Seen& seen, const wire::BatchRef& batch) const;
+  void on_command(const Seen& seen, wire::Request& command, bool may_begin);
   void on_proposal(const Seen& seen, const Bytes& proposal);
   void follow_log(const Seen& seen, const wire::BatchRef& batch, const wire::Request& command);
   void on_commit(const SharedRow& row, Slot index, WallTime at);

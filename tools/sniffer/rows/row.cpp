@@ -7,7 +7,7 @@
 namespace gavel::sniffer {
 
 bool is_routine(const RequestRow& row) {
-  if (row.is_slow || row.is_group_event() || row.is_malformed()) return false;
+  if (row.is_slow || row.is_group_event() || row.is_malformed() || row.kind == RequestRow::Kind::gap) return false;
   switch (row.type) {
     case auction::Join::kKind:
     case auction::Leave::kKind:

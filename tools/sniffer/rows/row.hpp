@@ -30,7 +30,19 @@ struct MemberChange {
 };
 
 struct RequestRow {
-  enum class Kind : std::uint8_t { command, read, session, election, members, close, frame };
+  enum class Kind : std::uint8_t {
+    command,
+    read,
+    session,
+    election,
+    members,
+    close,
+    frame,
+    connection,
+    watch,
+    event,
+    gap
+  };
   enum class State : std::uint8_t { waiting, settled, timed_out };
   /// The number of the row's first message, and a number that separates the rows of one message.
   using Place = std::pair<std::uint64_t, std::uint64_t>;
@@ -65,7 +77,10 @@ struct RequestRow {
   Bytes command = {};
   mutable std::unique_ptr<const CommandSummary> summary = {};
 
+  std::string_view outcome = {};  ///< The result of a connection, a watch, an event or a gap.
+
   // An election or a change of members.
+  std::vector<ClientId> affected = {};  ///< The clients that were using the group at an election.
   wire::Term term = {};
   Uid previous_leader = {};
   std::vector<MemberChange> changes = {};
@@ -78,7 +93,8 @@ using SharedRow = std::shared_ptr<RequestRow>;
 /// Receives a row when it begins, and after each change.
 using RowConsumer = std::function<void(const SharedRow&)>;
 
-/// Whether the row appears only on request: a read, a new session or room presence that has not waited for a second.
+/// Whether the row appears only on request: a connection, a watch or an event, or else a read, a new session or room
+/// presence that has not waited for a second.
 bool is_routine(const RequestRow& row);
 /// Below feature level 4 the tap names no request, so a command counts until its batch shows otherwise.
 bool is_bid(const RequestRow& row);

@@ -62,14 +62,16 @@ class RowPrinter final : public View {
 
   /// No cell is cut. A long one takes the padding of the next cells, so that the line returns to the columns.
   void print_cells(const RowCells& cells, const RequestRow* row) {
-    constexpr RowWidths kIn80Columns{8, 7, 14, 6, 3, 5, 17, 6};
-    constexpr RowWidths kIn100Columns{8, 10, 22, 14, 3, 6, 17, 6};
+    constexpr RowWidths kIn80Columns{8, 7, 14, 6, 3, 5, 17, 6, 0};
+    constexpr RowWidths kIn100Columns{8, 10, 22, 14, 3, 6, 17, 6, 0};
     const RowWidths& widths = options_.columns < 100 ? kIn80Columns : kIn100Columns;
     constexpr std::size_t kGap = 2;
+    constexpr std::size_t kColumnsForLabels = 112;
+    const bool has_room_for_labels = options_.columns >= kColumnsForLabels;
     std::size_t used = 0;
     for (std::size_t column = 0, start = 0; column < cells.size(); start += widths[column++] + kGap) {
       const std::size_t width = screen::width_of(cells[column]);
-      if (width == 0) continue;
+      if (width == 0 || (column == row_column::client && !has_room_for_labels)) continue;
       const std::size_t indent = row_column::is_numeric(column) ? widths[column] - std::min(width, widths[column]) : 0;
       const std::size_t at = std::max(start + indent, column == 0 ? 0 : used + kGap);
       const cli::Ink ink = row ? ink_of_cell(*row, column) : cli::Ink::strong;

@@ -46,6 +46,8 @@ std::string row_phrase(std::uint64_t type, const cli::Row& fields) {
     return text.empty() ? text : before + text + after;
   };
   switch (type) {
+    case wire::kHealthCheck:
+      return "health check";
     case auction::AskShow::kKind:
       return "read the auction";
     case desk::Enrol::kKind:
@@ -149,6 +151,7 @@ std::string request_cell(const RequestRow& row, const Names& names) {
 }
 
 std::string result_cell(const RequestRow& row) {
+  if (!row.outcome.empty()) return std::string(row.outcome);
   if (row.state == RequestRow::State::waiting) return "waiting";
   if (row.kind == RequestRow::Kind::election) return "elected";
   if (row.kind == RequestRow::Kind::close) return "closed";
@@ -194,7 +197,8 @@ RowCells cells_without_times(const RequestRow& row, const Names& names) {
           row.via ? names.node(row.via) : "",
           row.index ? std::to_string(row.index.value) : "",
           result_cell(row),
-          std::string()};
+          std::string(),
+          names.label(row.client)};
 }
 
 }  // namespace
@@ -228,7 +232,7 @@ const CommandSummary& summary_of(const RequestRow& row, const Names& names) {
   return row.summary ? *row.summary : kUnknown;
 }
 
-RowCells row_headings() { return {"TIME", "WHO", "REQUEST", "GROUP", "VIA", "INDEX", "RESULT", "TOOK"}; }
+RowCells row_headings() { return {"TIME", "WHO", "REQUEST", "GROUP", "VIA", "INDEX", "RESULT", "TOOK", "CLIENT"}; }
 
 RowCells cells_of(const RequestRow& row, const Names& names) {
   RowCells cells = cells_without_times(row, names);
@@ -238,7 +242,8 @@ RowCells cells_of(const RequestRow& row, const Names& names) {
 }
 
 cli::Ink ink_of_cell(const RequestRow& row, std::size_t column) {
-  if (column == row_column::time || is_routine(row)) return cli::Ink::faint;
+  if (column == row_column::time || (is_routine(row) && row.changes.empty())) return cli::Ink::faint;
+  if (row.kind == RequestRow::Kind::connection) return cli::Ink::warning;
   if (row.kind == RequestRow::Kind::election || row.kind == RequestRow::Kind::close) return cli::Ink::strong;
   if (column != row_column::result) return cli::Ink::plain;
   if (row.state != RequestRow::State::settled) return cli::Ink::warning;
@@ -255,7 +260,8 @@ std::string searchable_text(const RequestRow& row, const Names& names) {
 }
 
 cli::Row row_as_json(const RequestRow& row, const Names& names) {
-  constexpr std::array kKindNames{"command", "read", "session", "election", "members", "close", "frame"};
+  constexpr std::array kKindNames{"command", "read",       "session", "election", "members", "close",
+                                  "frame",   "connection", "watch",   "event",    "gap"};
   const auto text = [](const std::string& value) { return value.empty() ? cli::Row() : cli::Row(value); };
   const auto number = [](std::uint64_t value) { return value == 0 ? cli::Row() : cli::Row(value); };
   const RowCells cells = cells_of(row, names);
@@ -273,6 +279,7 @@ cli::Row row_as_json(const RequestRow& row, const Names& names) {
   json["type"] =
       text(schema ? std::string(wire::service_of_kind(row.type)) + "." + std::string(schema->short_name()) : "");
   json["client"] = text(row.client ? hex(row.client.value) : "");
+  json["label"] = text(cells[row_column::client]);
   json["session"] = number(row.session.value);
   json["number"] = number(row.number.value);
   json["attempts"] = number(row.attempts);

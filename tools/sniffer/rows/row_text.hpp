@@ -11,7 +11,7 @@
 namespace gavel::sniffer {
 
 namespace row_column {
-enum Index : std::uint8_t { time, who, request, group, via, index, result, took, count };
+enum Index : std::uint8_t { time, who, request, group, via, index, result, took, client, count };
 constexpr bool is_numeric(std::size_t column) { return column == index || column == took; }
 }  // namespace row_column
 
@@ -21,7 +21,7 @@ using RowWidths = std::array<std::size_t, row_column::count>;
 RowCells row_headings();
 RowCells cells_of(const RequestRow& row, const Names& names);
 cli::Ink ink_of_cell(const RequestRow& row, std::size_t column);
-/// The cells from WHO to RESULT, separated by single spaces.
+/// The cells from WHO to RESULT and the label, separated by single spaces.
 std::string searchable_text(const RequestRow& row, const Names& names);
 cli::Row row_as_json(const RequestRow& row, const Names& names);
 

@@ -1,9 +1,11 @@
 #include "tools/sniffer/screen/drawing.hpp"
 
 #include <algorithm>
+#include <format>
 #include <sstream>
 
 #include "tools/sniffer/rows/row_text.hpp"
+#include "tools/sniffer/screen/logs_page.hpp"
 #include "tools/sniffer/screen/tables.hpp"
 #include "tools/sniffer/stories/ladder_draw.hpp"
 
@@ -22,16 +24,21 @@ constexpr const char* kKeyHelp = R"(KEYS
 Up Down, k j   Select a row, or scroll. PgUp, PgDn and Home move further.
 Enter          Open the row's trace or election, or the message's fields
 Esc            Go back, resume, or clear the filter
+c              Show only the selected row's client, with its reads and watches
+l              Draw the logs of a group's voters. Left and Right: other groups.
+e              Draw the last failover. Left and Right show all elections.
+s              Step through that election, one message at a time
+w              Save the latest messages as a recording
 m              Switch between the requests and the messages
 /              Filter by words or keys, as in: refused or (type=Bid node=n2)
-h              Show or hide reads, sessions, room presence and heartbeats
+h              Show or hide reads, connections, events and heartbeats
 Space, p, End  Pause or resume the list. End returns to the newest row.
 f              Follow the selected request, or else the latest listed bid
-e              Draw the last failover. Left and Right show all elections.
 d              List the current and earlier faults
 r, n, g        Show only the requests, the nodes or the groups
 ?, q           Show this help, quit
 
+CLIENT         The public label of the program that sent the request
 VIA, INDEX     The node that the client called last, and the log index
 RESULT         "answered" means that the bus does not show the verdict
 RECEIVES FROM  The peers that a node lists in its heartbeats
@@ -40,11 +47,6 @@ LAG            The log entries that a replica has not acknowledged
 ACK DELAY      The median time from a log entry to the replica's ack)";
 
 void append_lines(ScreenLines& lines, const ScreenLines& more) { lines.insert(lines.end(), more.begin(), more.end()); }
-
-void append_wrapped(ScreenLines& lines, const std::string& text, std::size_t columns, Ink ink = Ink::plain) {
-  if (text.size() <= columns) return lines.push_back(screen::line(text, ink));
-  for (std::string& part : screen::wrap(text, columns)) lines.push_back(screen::line(std::move(part), ink));
-}
 
 ScreenLines titled_text(const std::string& text) {
   ScreenLines lines;
@@ -81,6 +83,16 @@ ScreenLines diagnosis_lines(const ScreenState& state, screen::Size room) {
   return lines;
 }
 
+/// What affects the sniffer's view, but is no fault of the cluster.
+std::vector<std::string> reception_notes(const ScreenState& state) {
+  std::vector<std::string> notes;
+  if (const RequestRow* gap = state.last_gap())
+    notes.push_back("The sniffer last missed messages at " + shown_second(gap->last_at) + ", so rows may be missing.");
+  if (const std::string neighbour = state.neighbour(); !neighbour.empty())
+    notes.push_back("Notice: ignoring another cluster on this network, " + neighbour + ".");
+  return notes;
+}
+
 ScreenLines screen_header(const ScreenState& state, const std::string& source, screen::Size size) {
   const std::size_t ended = state.diagnosis().ended().size();
   const std::string earlier = ended == 0 ? "" : cli::plural(ended, "earlier fault") + " (press d)";
@@ -88,6 +100,8 @@ ScreenLines screen_header(const ScreenState& state, const std::string& source, s
     ScreenLines lines = diagnosis_lines(state, {size.columns, size.rows / 3});
     if (screen::width_of(lines.back().text()) + 2 + earlier.size() <= size.columns)
       lines.back().add("  " + earlier, Ink::faint);
+    for (const std::string& note : reception_notes(state))
+      if (lines.size() < size.rows / 4) lines.push_back(screen::line(note, Ink::warning));
     return lines;
   }
   const std::string mode = state.is_paused() ? "PAUSED  " : state.has_ended() ? "ended at " : "";
@@ -95,7 +109,9 @@ ScreenLines screen_header(const ScreenState& state, const std::string& source, s
   ScreenLines lines{status_bar("gavel-sniff  " + source + (filter.empty() ? "" : "  filter: " + filter),
                                mode + shown_second(state.diagnosis().state().at) + " UTC", size.columns)};
   append_lines(lines, diagnosis_lines(state, {size.columns, size.rows / 4}));
-  if (lines.size() == 2) lines.push_back(screen::line(earlier, Ink::faint));
+  if (lines.size() == 2 && !earlier.empty()) lines.push_back(screen::line(earlier, Ink::faint));
+  for (const std::string& note : reception_notes(state)) lines.push_back(screen::line(note, Ink::warning));
+  if (lines.size() == 2) lines.emplace_back();
   return lines;
 }
 
@@ -147,9 +163,24 @@ std::string list_keys(const ScreenState& state, screen::Size size) {
   if (!has_title && !choices.filter.empty()) keys += "filter: " + choices.filter + "  ";
   keys += state.is_paused() ? "Esc resume" : choices.filter.empty() ? "Up select" : "Esc clear";
   const bool lists_messages = choices.page == Page::messages;
-  keys += lists_messages ? "  Enter fields  f follow  / filter  m requests" : "  Enter trace  / filter  m messages";
-  const std::string with_election = keys + "  e election";
-  return screen::width_of(with_election) + kLastKeys.size() + 3 <= size.columns ? with_election : keys;
+  keys += lists_messages ? "  Enter fields  f follow  / filter  m requests" : "  Enter open  / filter";
+  const auto add_if_it_fits = [&](const std::string& more) {
+    if (screen::width_of(keys + more) + kLastKeys.size() + 3 <= size.columns) keys += more;
+  };
+  if (state.is_paused()) add_if_it_fits("  c client");
+  for (const char* more : {"  e election", "  l logs"}) add_if_it_fits(more);
+  if (!lists_messages) add_if_it_fits("  m messages");
+  add_if_it_fits("  w save");
+  return keys;
+}
+
+std::string page_keys(const ScreenState& state) {
+  const Choices& choices = state.choices();
+  if (choices.page == Page::logs) return "Esc back  Left, Right other groups  w save";
+  if (choices.page != Page::election || state.elections().empty()) return "Esc back";
+  if (choices.steps == 0) return "Esc back  Left earlier  Right later  s step";
+  return std::format("Esc back  s step {} of {}  w save", choices.steps,
+                     state.elections().at(choices.election).steps.size());
 }
 
 ScreenLines faults_page(const Diagnosis& diagnosis, std::size_t columns) {
@@ -187,7 +218,9 @@ ScreenLines election_page(const ScreenState& state, std::size_t columns) {
   const auto& elections = state.elections();
   if (elections.empty()) return titled_text("ELECTION\nThe sniffer has seen no complete election.");
   const std::size_t age = state.choices().election;
-  ScreenLines lines = titled_text(draw_text(elections.at(age), state.names(), columns, false));
+  const std::size_t steps = state.choices().steps;
+  ScreenLines lines =
+      titled_text(draw_text(elections.at(age), state.names(), columns, false, steps == 0 ? SIZE_MAX : steps));
   lines.front().add(" (election " + std::to_string(elections.size() - age) + " of " + std::to_string(elections.size()) +
                     ")");
   lines.erase(lines.begin() + 1);  // The nodes' names follow the title directly, as a second heading.
@@ -195,7 +228,9 @@ ScreenLines election_page(const ScreenState& state, std::size_t columns) {
 }
 
 /// The first lines of a page, which do not scroll.
-std::size_t heading_lines(const ScreenState& state) { return state.choices().page == Page::election ? 2 : 1; }
+std::size_t heading_lines(const ScreenState& state) {
+  return state.choices().page == Page::election || state.choices().page == Page::logs ? 2 : 1;
+}
 
 ScreenLines text_page(const ScreenState& state, std::size_t columns) {
   switch (state.choices().page) {
@@ -209,6 +244,8 @@ ScreenLines text_page(const ScreenState& state, std::size_t columns) {
       return trace_page(state, columns);
     case Page::election:
       return election_page(state, columns);
+    case Page::logs:
+      return logs_page(state, columns);
     case Page::fields: {
       ScreenLines lines = titled_text("FIELDS");
       for (const std::string& field : state.choices().fields) append_wrapped(lines, field, columns);
@@ -250,9 +287,9 @@ Drawing draw_screen(const ScreenState& state, const std::string& source, screen:
     drawing.viewport = {rows, page.size() - headings - rows};
     const std::size_t offset = std::min(choices.offset, drawing.viewport.last_offset);
     for (std::size_t row = 0; row < rows; ++row) lines.push_back(page[headings + offset + row]);
-    keys = choices.page == Page::election ? "Esc back  Left earlier  Right later" : "Esc back";
+    keys = page_keys(state);
     if (offset < drawing.viewport.last_offset)
-      keys += "  Down " + cli::plural(drawing.viewport.last_offset - offset, "more line");
+      keys += std::format("  Down {} more", drawing.viewport.last_offset - offset);
   }
   lines.resize(bottom);
   append_lines(lines, notice);

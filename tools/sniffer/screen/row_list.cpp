@@ -26,7 +26,9 @@ Iterator find_repeated_read(Iterator next, Iterator end, const RequestRow& row) 
 
 void RowList::update(const SharedRow& row, const Names& names) {
   if (!std::exchange(row->is_consumed, true)) {
-    auto& kept = row->is_group_event() ? group_events_ : is_routine(*row) ? routine_ : commands_;
+    auto& kept = row->is_group_event() || row->kind == RequestRow::Kind::gap ? group_events_
+                 : is_routine(*row)                                          ? routine_
+                                                                             : commands_;
     kept.push_back(row);
     if (kept.size() > kMostRows) kept.pop_front();
   }

@@ -3,6 +3,7 @@
 #include "client/screen/terminal.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/sniffer/screen/drawing.hpp"
+#include "tools/sniffer/screen/recent_captures.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -12,8 +13,11 @@ constexpr Duration kLongestWork = 10ms;
 
 class ScreenView final : public View {
  public:
-  ScreenView(const Names& names, std::string source, const std::string& filter, bool colour)
-      : state_(names, filter), source_(std::move(source)), terminal_(std::make_unique<screen::Terminal>(colour)) {
+  ScreenView(const Names& names, std::string cluster, std::string source, const std::string& filter, bool colour)
+      : state_(names, filter),
+        cluster_(std::move(cluster)),
+        source_(std::move(source)),
+        terminal_(std::make_unique<screen::Terminal>(colour)) {
     state_.set_notice(screen::opening_note());
   }
 
@@ -25,6 +29,12 @@ class ScreenView final : public View {
     state_.tick(now);
     if (bus::steady_now() >= read_keys_at_) interact(0us);
   }
+  void captured(const Capture& capture) override {
+    captures_.add(capture);
+    if (capture.channel == Channel::names && capture.topic == kNeighbourTopic)
+      state_.on_neighbour(capture.payload, capture.at);
+  }
+  void missed(std::uint64_t messages, WallTime at) override { state_.on_gap(messages, at); }
   void fell_behind() override { state_.fell_behind(); }
   bool done() const override { return !terminal_; }
   void end() override {
@@ -39,6 +49,9 @@ class ScreenView final : public View {
       const Page before = state_.choices().page;
       state_.press(*key, viewport_);
       if (state_.choices().quit) return terminal_.reset();
+      if (state_.is_paused() != paused_captures_.has_value())
+        paused_captures_ = state_.is_paused() ? std::optional(captures_) : std::nullopt;
+      if (state_.choices().save) save();
       redraw_at_ = kLongAgo;
       if (state_.choices().page != before) break;  // The next key needs the new page's viewport.
     }
@@ -53,7 +66,15 @@ class ScreenView final : public View {
     read_keys_at_ = bus::steady_now() + kReadKeysEvery / 2;
   }
 
+  void save() {
+    const auto saved = (paused_captures_ ? *paused_captures_ : captures_).save(cluster_, "");
+    state_.set_notice(saved ? *saved : "Nothing was saved: " + saved.error().message);
+  }
+
   ScreenState state_;
+  RecentCaptures captures_;
+  std::optional<RecentCaptures> paused_captures_;
+  const std::string cluster_;
   const std::string source_;
   std::unique_ptr<screen::Terminal> terminal_;
   Viewport viewport_;
@@ -63,8 +84,9 @@ class ScreenView final : public View {
 
 }  // namespace
 
-std::unique_ptr<View> make_screen(const Names& names, std::string source, const std::string& filter, bool colour) {
-  return std::make_unique<ScreenView>(names, std::move(source), filter, colour);
+std::unique_ptr<View> make_screen(const Names& names, std::string cluster, std::string source,
+                                  const std::string& filter, bool colour) {
+  return std::make_unique<ScreenView>(names, std::move(cluster), std::move(source), filter, colour);
 }
 
 }  // namespace gavel::sniffer

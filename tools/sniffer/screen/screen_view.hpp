@@ -14,6 +14,7 @@ namespace gavel::sniffer {
 inline constexpr Duration kReadKeysEvery = 15ms;
 
 /// `names` outlives the view. Its end() returns when the user quits. Throws cli::Failure if there is no terminal.
-std::unique_ptr<View> make_screen(const Names& names, std::string source, const std::string& filter, bool colour);
+std::unique_ptr<View> make_screen(const Names& names, std::string cluster, std::string source,
+                                  const std::string& filter, bool colour);
 
 }  // namespace gavel::sniffer

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/wire/services/kinds.hpp"
+#include "tools/sniffer/message/shown.hpp"
 #include "tools/sniffer/screen/filter_line.hpp"
 #include "tools/sniffer/screen/message_text.hpp"
 
@@ -14,14 +15,15 @@ using KeyCode = screen::Key::Code;
 constexpr std::size_t kKeptElections = 32;
 constexpr const char* kTraceIsGone = "The trace is gone, because newer messages have replaced it.";
 
+bool is_built_in(GroupId group, const Names& names) {
+  return group == kDirectoryGroup || standing_service(names.group(group)).has_value();
+}
+
 /// One failure starts elections in several groups. Those of auctions and sales come before those of built-in groups.
 bool stays_in_front(const Story& kept, const Story& added, const Names& names) {
   constexpr Duration kSameFailure = 3s;
-  const auto is_built_in = [&names](const Story& story) {
-    return story.group == kDirectoryGroup || standing_service(names.group(story.group)).has_value();
-  };
-  return is_built_in(added) && !is_built_in(kept) && !kept.steps.empty() && !added.steps.empty() &&
-         added.steps.front().at - kept.steps.back().at < kSameFailure;
+  return is_built_in(added.group, names) && !is_built_in(kept.group, names) && !kept.steps.empty() &&
+         !added.steps.empty() && added.steps.front().at - kept.steps.back().at < kSameFailure;
 }
 
 }  // namespace
@@ -35,6 +37,7 @@ ScreenState::ScreenState(const Names& names, const std::string& filter)
 }
 
 void ScreenState::take(const Seen& seen) {
+  last_message_ = seen.number;
   diagnosis_.take(seen);
   if (seen.lane != Lane::client) election_finder_->take(seen);
   const auto shared = std::make_shared<const Seen>(seen);
@@ -49,6 +52,36 @@ void ScreenState::tick(WallTime now) {
   if (trace_) trace_->tick(now);
   election_finder_->tick(now);
   while (election_finder_->whole()) keep_election();
+}
+
+/// Each node reports its own count, and an overloaded sniffer misses messages all the time. Both make only one row.
+void ScreenState::on_gap(std::uint64_t messages, WallTime at) {
+  constexpr Duration kSameGap = 3s;
+  if (!gap_ || std::chrono::abs(at - gap_->last_at) > kSameGap) {
+    gap_ = std::make_shared<RequestRow>();
+    gap_->kind = RequestRow::Kind::gap;
+    gap_->state = RequestRow::State::settled;
+    gap_->place = {last_message_, UINT64_MAX};
+    gap_->at = at;
+    gap_->outcome = "gap";
+    missed_in_gap_ = 0;
+  }
+  gap_->last_at = at;
+  missed_in_gap_ += messages;
+  gap_->summary = std::make_unique<CommandSummary>(
+      CommandSummary{.text = "the sniffer missed " + cli::plural(missed_in_gap_, "message")});
+  live_.rows.update(gap_, names_);
+}
+
+/// The notice stays with one sender, however many there are.
+void ScreenState::on_neighbour(const std::string& description, WallTime at) {
+  if (neighbour().empty()) neighbour_ = description;
+  if (neighbour_ == description) neighbour_at_ = at;
+}
+
+std::string ScreenState::neighbour() const {
+  constexpr Duration kNeighbourIsGoneAfter = 10s;
+  return diagnosis_.state().at - neighbour_at_ < kNeighbourIsGoneAfter ? neighbour_ : "";
 }
 
 void ScreenState::end() {
@@ -75,6 +108,7 @@ bool ScreenState::work() {
 }
 
 void ScreenState::press(const screen::Key& key, Viewport viewport) {
+  choices_.save = false;
   if (key.code == KeyCode::resize) return;
   choices_.notice.clear();
   follows_failover_ = false;
@@ -89,11 +123,8 @@ void ScreenState::press(const screen::Key& key, Viewport viewport) {
     case KeyCode::escape:
       return go_back();
     case KeyCode::left:
-      if (choices_.election + 1 < elections_.size()) ++choices_.election;
-      return;
     case KeyCode::right:
-      if (choices_.election > 0) --choices_.election;
-      return;
+      return move_sideways(key.code == KeyCode::right);
     default:
       return scroll(key.code, viewport);
   }
@@ -130,9 +161,80 @@ void ScreenState::command(char letter) {
       return select_last_failover();
     case 'f':
       return follow();
+    case 'c':
+      return follow_client();
+    case 'l':
+      return choices_.page == Page::logs ? open(list_page()) : open_logs();
+    case 's':
+      return reveal_step();
+    case 'w':
+      choices_.save = true;
+      return;
     default:
       choices_.notice = "Unknown key. Press ? to list the keys.";
   }
+}
+
+void ScreenState::move_sideways(bool to_right) {
+  if (const GroupState* shown = choices_.page == Page::logs ? logs_group() : nullptr) {
+    const auto& groups = diagnosis_.state().groups;
+    const auto place = static_cast<std::size_t>(shown - groups.data());
+    choices_.logs = groups[(place + (to_right ? 1 : groups.size() - 1)) % groups.size()].id;
+    return;
+  }
+  if (!to_right && choices_.election + 1 < elections_.size()) ++choices_.election;
+  if (to_right && choices_.election > 0) --choices_.election;
+  choices_.steps = 0;
+}
+
+void ScreenState::reveal_step() {
+  if (choices_.page != Page::election || elections_.empty()) {
+    choices_.notice = "Press e to draw an election, and then s to step through it.";
+    return;
+  }
+  choices_.steps = choices_.steps % elections_.at(choices_.election).steps.size() + 1;
+  choices_.offset = SIZE_MAX;
+}
+
+std::pair<GroupId, ClientId> ScreenState::selection() const {
+  if (traced_row_) return {traced_row_->group, traced_row_->client};
+  if (choices_.page == Page::election && !elections_.empty()) return {elections_.at(choices_.election).group, {}};
+  if (choices_.selected >= list_size()) return {};
+  const std::size_t place = list_size() - 1 - choices_.selected;
+  if (lists_messages()) return {messages()[place]->group, messages()[place]->client};
+  return {rows()[place]->group, rows()[place]->client};
+}
+
+void ScreenState::follow_client() {
+  const ClientId client = selection().second;
+  if (!client) {
+    choices_.notice = "Select a client's row with Up and Down, and then press c.";
+    return;
+  }
+  resume();
+  set_filter("client=" + shown_client(client));
+  choices_.with_routine = !lists_messages();
+  apply_filter();
+  const std::string label = names_.label(client);
+  choices_.notice = "Following " + (label.empty() ? "one client" : label) + ". Press Esc to list all clients again.";
+}
+
+void ScreenState::open_logs() {
+  const auto bid = std::find_if(rows().rbegin(), rows().rend(), [](const SharedRow& row) { return is_bid(*row); });
+  if (paused_ || traced_row_ || choices_.page == Page::election)
+    choices_.logs = selection().first;
+  else if (bid != rows().rend())
+    choices_.logs = (*bid)->group;
+  open(Page::logs);
+}
+
+/// Without a choice, an auction or a sale comes before the built-in groups.
+const GroupState* ScreenState::logs_group() const {
+  const auto& groups = diagnosis_.state().groups;
+  const auto best = std::ranges::max_element(groups, {}, [this](const GroupState& group) {
+    return std::pair(group.id == choices_.logs, !is_built_in(group.id, names_));
+  });
+  return best == groups.end() ? nullptr : &*best;
 }
 
 void ScreenState::choose_list(Page page) {
@@ -203,6 +305,7 @@ void ScreenState::open(Page page) {
   choices_.page = page;
   choices_.offset = 0;
   choices_.election = 0;
+  choices_.steps = 0;
   trace_.reset();
   traced_row_.reset();
 }

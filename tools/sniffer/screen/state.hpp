@@ -16,7 +16,19 @@
 
 namespace gavel::sniffer {
 
-enum class Page : std::uint8_t { overview, requests, messages, nodes, groups, faults, fields, trace, election, help };
+enum class Page : std::uint8_t {
+  overview,
+  requests,
+  messages,
+  nodes,
+  groups,
+  faults,
+  fields,
+  trace,
+  election,
+  logs,
+  help
+};
 
 /// What scrolling needs to know about the page as it was last drawn.
 struct Viewport {
@@ -34,7 +46,10 @@ struct Choices {
   bool with_routine = false;
   std::vector<std::string> fields = {};  ///< Those of the opened row or message.
   std::size_t election = 0;              ///< 0 is the latest.
+  std::size_t steps = 0;                 ///< The revealed steps of the election. 0 shows them all.
+  GroupId logs = {};                     ///< The group whose logs are drawn.
   std::string notice = {};               ///< Shown until the next key.
+  bool save = false;                     ///< Until the next key.
   bool quit = false;
 };
 
@@ -48,6 +63,8 @@ class ScreenState {
   void take(const Seen& seen);
   void tick(WallTime now);
   void fell_behind() { diagnosis_.fell_behind(); }
+  void on_gap(std::uint64_t messages, WallTime at);
+  void on_neighbour(const std::string& description, WallTime at);
   void set_notice(std::string text) { choices_.notice = std::move(text); }
   /// No more messages will come.
   void end();
@@ -69,6 +86,12 @@ class ScreenState {
   const RequestRow* traced_row() const { return traced_row_.get(); }
   /// The latest is first.
   const std::deque<Story>& elections() const { return elections_; }
+  /// Null if no group is known.
+  const GroupState* logs_group() const;
+  /// The latest gap in the sniffer's reception, or null.
+  const RequestRow* last_gap() const { return gap_.get(); }
+  /// Another cluster that has sent a beacon in the last seconds, or an empty text.
+  std::string neighbour() const;
 
  private:
   struct Lists {
@@ -99,6 +122,12 @@ class ScreenState {
   void follow();
   void follow_message();
   void keep_election();
+  void reveal_step();
+  /// The group and the client of the selected row or message.
+  std::pair<GroupId, ClientId> selection() const;
+  void follow_client();
+  void open_logs();
+  void move_sideways(bool to_right);
 
   const Names& names_;
   Choices choices_;
@@ -115,6 +144,11 @@ class ScreenState {
   /// From `e` until the next key, because a user may press it before the election has ended.
   bool follows_failover_ = false;
   bool ended_ = false;
+  std::uint64_t last_message_ = 0;
+  SharedRow gap_;
+  std::uint64_t missed_in_gap_ = 0;
+  std::string neighbour_;
+  WallTime neighbour_at_;
 };
 
 }  // namespace gavel::sniffer

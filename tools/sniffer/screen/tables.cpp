@@ -98,7 +98,7 @@ RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns
   constexpr std::size_t kRoomyRequest = 32;
   constexpr std::size_t kDefaultNodeName = 11;
   RowWidths needed{};
-  RowWidths widths{8, 7, kRoomyRequest, 9, 3, 5, 17, 6};
+  RowWidths widths{8, 7, kRoomyRequest, 9, 3, 5, 17, 6, 0};
   for (const RowCells& cells : table)
     for (std::size_t i = 0; i < cells.size(); ++i) {
       needed[i] = std::max(needed[i], screen::width_of(cells[i]));
@@ -109,6 +109,21 @@ RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns
     for (const std::size_t width : widths) sum += width == 0 ? 0 : width + gap;
     return sum - gap;
   };
+  const auto shrink = [&](std::size_t cut, std::size_t least) {
+    if (total() > columns && widths[cut] > least)
+      widths[cut] = least == 0 ? 0 : widths[cut] - std::min(total() - columns, widths[cut] - least);
+  };
+  // The labels appear if the other columns need to give up little more than their padding.
+  constexpr std::size_t kDefaultLabel = 10;
+  constexpr std::size_t kShortRequest = 11;
+  const RowWidths usual = widths;
+  for (const std::size_t padded : {column::request, column::result, column::group, column::who})
+    shrink(padded, needed[padded]);
+  shrink(column::client, kDefaultLabel);
+  shrink(column::request, std::max(kShortRequest, longest_election));
+  if (needed[column::client] > 0 && total() <= columns) return widths;
+  widths = usual;
+  widths[column::client] = 0;
   // The least useful space goes first.
   const std::pair<std::size_t, std::size_t> cuts[]{{column::request, std::max<std::size_t>(16, longest_election)},
                                                    {column::result, needed[column::result]},
@@ -126,11 +141,7 @@ RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns
                                                    {column::time, 0},
                                                    {column::group, 6},
                                                    {column::result, 8}};
-  for (const auto& [cut, least] : cuts) {
-    if (total() <= columns) break;
-    if (widths[cut] > least)
-      widths[cut] = least == 0 ? 0 : widths[cut] - std::min(total() - columns, widths[cut] - least);
-  }
+  for (const auto& [cut, least] : cuts) shrink(cut, least);
   if (widths[column::request] < kRoomyRequest) widths[column::request] += columns - std::min(columns, total());
   return widths;
 }
@@ -150,12 +161,21 @@ std::vector<std::string> take_long_explanations(std::vector<RowCells>& table, st
   return explanations;
 }
 
+screen::Line gap_line(const RequestRow& gap) {
+  return screen::line(shown_second(gap.at), Ink::faint).add(" --- gap: " + gap.summary->text + " ---", Ink::warning);
+}
+
 void append_explanation(ScreenLines& table, const std::string& explanation, std::size_t columns) {
   for (const std::string& part : screen::wrap("└ " + explanation, columns - kExplanationIndent.size()))
     table.push_back(screen::line(std::string(kExplanationIndent) + part, Ink::bad));
 }
 
 }  // namespace
+
+void append_wrapped(ScreenLines& lines, const std::string& text, std::size_t columns, Ink ink) {
+  if (text.size() <= columns) return lines.push_back(screen::line(text, ink));
+  for (std::string& part : screen::wrap(text, columns)) lines.push_back(screen::line(std::move(part), ink));
+}
 
 ScreenLines node_table(const ClusterState& cluster, screen::Size room) {
   const auto nodes = most_urgent(cluster.nodes, room.rows, [&cluster](const NodeState& node) {
@@ -248,10 +268,12 @@ ScreenLines request_table(const ScreenState& state, screen::Size room) {
   std::vector<RowCells> cells{row_headings()};
   std::size_t longest_election = 0;
   for (std::size_t i = first; i < first + visible; ++i) {
-    cells.push_back(cells_of(*rows[i], state.names()));
-    if (rows[i]->kind == RequestRow::Kind::election)
+    cells.push_back(rows[i]->kind == RequestRow::Kind::gap ? RowCells{} : cells_of(*rows[i], state.names()));
+    if (rows[i]->kind == RequestRow::Kind::election || !rows[i]->outcome.empty())
       longest_election = std::max(longest_election, screen::width_of(cells.back()[row_column::request]));
   }
+  const auto has_label = [](const RowCells& row) { return !row[row_column::client].empty(); };
+  if (std::none_of(cells.begin() + 1, cells.end(), has_label)) cells.front()[row_column::client].clear();
   const std::size_t gap = room.columns < kWideScreen ? 1 : 2;
   RowWidths widths = request_widths(cells, room.columns, gap, longest_election);
   const std::vector<std::string> explanations = take_long_explanations(cells, widths[row_column::result]);
@@ -268,6 +290,7 @@ ScreenLines request_table(const ScreenState& state, screen::Size room) {
       line.add(std::string(line.spans.empty() ? 0 : gap, ' ') + fit(cells[i][column], widths[column]),
                i == 0 ? Ink::strong : ink_of_cell(*rows[first + i - 1], column));
     }
+    if (i > 0 && rows[first + i - 1]->kind == RequestRow::Kind::gap) line = gap_line(*rows[first + i - 1]);
     line.highlighted = state.is_paused() && is_selected;
     if (!explanations[i].empty()) append_explanation(table, explanations[i], room.columns);
   }

@@ -10,6 +10,9 @@ namespace gavel::sniffer {
 
 using ScreenLines = std::vector<screen::Line>;
 
+void append_wrapped(ScreenLines& lines, const std::string& text, std::size_t columns,
+                    screen::Ink ink = screen::Ink::plain);
+
 ScreenLines node_table(const ClusterState& cluster, screen::Size room);
 /// One row for each group, with its voters.
 ScreenLines group_table(const ClusterState& cluster, screen::Size room);

@@ -21,8 +21,9 @@ std::string since_start(const Story& story, const Step& step);
 /// The label, and how often it was seen.
 std::string label_of(const Step& step);
 
-/// At most `width` columns wide, but never so narrow that its columns meet.
-std::string draw_text(const Story& story, const Names& names, std::size_t width, bool coloured);
+/// At most `width` columns wide, but never so narrow that its columns meet. It ends after `most_steps`.
+std::string draw_text(const Story& story, const Names& names, std::size_t width, bool coloured,
+                      std::size_t most_steps = SIZE_MAX);
 std::string draw_mermaid(const Story& story, const Names& names);
 std::string draw_svg(const Story& story, const Names& names);
 

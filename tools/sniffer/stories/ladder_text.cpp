@@ -178,12 +178,13 @@ class Rows {
 
 }  // namespace
 
-std::string draw_text(const Story& story, const Names& names, std::size_t width, bool coloured) {
+std::string draw_text(const Story& story, const Names& names, std::size_t width, bool coloured,
+                      std::size_t most_steps) {
   Rows rows(story, names, width);
   std::string out = cli::painted(story.title, cli::Ink::strong, coloured) + "\n\n";
   out += cli::painted(rows.header(), cli::Ink::strong, coloured) + "\n";
   WallTime before = story.steps.front().at;
-  for (std::size_t i = 0; i < story.steps.size(); ++i) {
+  for (std::size_t i = 0; i < std::min(story.steps.size(), most_steps); ++i) {
     const auto& step = story.steps[i];
     if (step.at - before > std::chrono::milliseconds(20)) out += rows.gap_before(i) + "\n";
     before = step.at;

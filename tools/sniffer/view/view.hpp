@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "tools/sniffer/capture/capture.hpp"
 #include "tools/sniffer/message/seen.hpp"
 
 namespace gavel::sniffer {
@@ -16,6 +17,10 @@ class View {
   View& operator=(const View&) = delete;
 
   virtual void show(const Seen& seen) = 0;
+  /// Receives every capture, before it is decoded and filtered.
+  virtual void captured(const Capture& /*capture*/) {}
+  /// The sniffer has noticed that this many messages did not reach it.
+  virtual void missed(std::uint64_t /*messages*/, WallTime /*at*/) {}
   /// Time passes, though nothing may arrive: several times a second live, and between messages of a recording.
   virtual void tick(WallTime /*now*/) {}
   /// The sniffer has lost messages or is reading them late, so arrival times are unreliable.
