@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "common/base/print.hpp"
+#include "common/group/upgrade.hpp"
 #include "common/hosting/topics.hpp"
+#include "common/order/applier.hpp"
 #include "common/order/doubt.hpp"
 #include "common/wire/envelope.hpp"
 
@@ -31,7 +33,8 @@ void Attendance::use(bus::Bus& bus) {
   if (group_) bus_->subscribe(hosting::topic_prefix(group_));
 }
 
-void Attendance::announce(const order::Options& options) {
+void Attendance::announce(const order::Options& options, order::ServiceVersions implemented) {
+  implemented_ = implemented;
   session_options_ = std::to_string(options.session_ttl.count()) + "-" + std::to_string(options.sessions);
 }
 
@@ -86,11 +89,16 @@ wire::Beacon Attendance::card(const order::Replica* replica, bool parts) const {
   const auto& at = seats_.own().at;
   const bool member = replica && !replica->blank();
   const bool held = replica && replica->held();
-  const Standing standing{
-      kLevel, seats_.list(), held, member ? group_ : GroupId{}, member && !held && could_serve(*replica),
-      forms_, parts};
-  return {self_.uid, self_.incarnation,     session_options_, at.pub, at.peer, at.client, member,
-          0,         wire::encode(standing)};
+  const Standing standing{kLevel,
+                          seats_.list(),
+                          held,
+                          member ? group_ : GroupId{},
+                          member && !held && could_serve(*replica),
+                          forms_,
+                          parts,
+                          member ? replica->service_version() : 1};
+  return {self_.uid, self_.incarnation,   session_options_,      at.pub, at.peer, at.client,
+          member,    implemented_.newest, wire::encode(standing)};
 }
 
 // ---- what the others say ----------------------------------------------------------------------------------------
@@ -115,6 +123,8 @@ Result<void> Attendance::hear(const wire::Beacon& beacon, const order::Replica* 
         "this data directory belongs to a different group than the member at " + beacon.client +
         ". Groups cannot be merged: keep the data of one group, and start the other members with empty directories");
   }
+  if (other.version > implemented_.newest && seats_.has(beacon.peer))
+    return order::check_version(implemented_, other.version);
   const auto heard = seats_.hear(bus::steady_now(), beacon);
   if (heard != Seats::Heard::stranger) parting_ = parting_ || other.parts;
   const bool leaving = heard == Seats::Heard::stranger && is_leaving(beacon.uid, replica);
@@ -136,9 +146,16 @@ Result<void> Attendance::hear(const wire::Beacon& beacon, const order::Replica* 
     Link& link = linked_.at(beacon.uid);
     link.shares_clock = other.level >= kSharesClock;
     link.has_data = beacon.member;
+    link.newest_version = newest_version_in(beacon);
     link.heard = bus::steady_now();
   }
   return {};
+}
+
+bool Attendance::is_too_old(Uid uid, const order::Replica* replica) const {
+  if (!replica || replica->service_version() == 1) return false;
+  const auto link = linked_.find(uid);
+  return link != linked_.end() && link->second.newest_version < replica->service_version();
 }
 
 bool Attendance::could_serve(const order::Replica& replica) const {
@@ -183,6 +200,7 @@ void Attendance::unlink(const order::Replica* replica) {
 
 void Attendance::answer(const wire::Member& from, const wire::Returning& question, const order::Replica* replica) {
   if (from.uid == self_.uid || (!seats_.has(question.peer) && !is_leaving(from.uid, replica))) return;
+  if (knows(from) && is_too_old(from.uid, replica)) return;  // Without responses it never takes part.
   wire::Remembered answer;
   answer.life = from.incarnation;
   answer.lives = lives_;
@@ -329,7 +347,6 @@ HostStatus Attendance::status(const order::Replica* replica) const {
                            .id = seat.member.uid,
                            .alive = &seat == &seats_.own() || seat.responds(now),
                            .lag = newest.value});
-  if (!replica) return out;
   const auto row_of = [&](Uid uid) -> HostStatus::Member& {
     if (const auto row = std::ranges::find(out.members, uid, &HostStatus::Member::id); row != out.members.end())
       return *row;
@@ -348,6 +365,12 @@ HostStatus Attendance::status(const order::Replica* replica) const {
     row_of(known.leader).role = Role::leader;
     out.leader = row_of(known.leader).address;
   }
+  for (auto& row : out.members) {
+    if (const auto link = linked_.find(row.id); link != linked_.end()) row.newest_version = link->second.newest_version;
+    if (row.id == self_.uid) row.newest_version = implemented_.newest;
+  }
+  if (replica && !replica->blank()) out.version = replica->service_version();
+  out.version_held_back_by = holding_back(out);
   return out;
 }
 

@@ -28,8 +28,8 @@ class Attendance {
 
   /// Call this before anything else, and again if the bus is replaced.
   void use(bus::Bus& bus);
-  /// Sends these options for sessions to the other members. Call this before use().
-  void announce(const order::Options& options);
+  /// Sends these options for sessions, and the newest version, to the other members. Call this before use().
+  void announce(const order::Options& options, order::ServiceVersions implemented = {});
   /// Whether all members have responded, and none has announced other options for sessions than this one.
   bool sessions_agree() const;
   /// Whether a member has announced other options for sessions than this one.
@@ -75,6 +75,9 @@ class Attendance {
     const auto link = linked_.find(member.uid);
     return link != linked_.end() && link->second.incarnation == member.incarnation;
   }
+  /// Whether that member's program lacks the group's version. Gavel 2.0.0 would not notice that, and would apply the
+  /// log under the old rules, so the others ignore such a member.
+  bool is_too_old(Uid uid, const order::Replica* replica) const;
   /// The other members that have responded lately.
   hosting::MajorityClock::Peers clock_peers(TimePoint now) const;
   /// Why this member takes no part yet, or who doubts that it should; empty: it does, and nobody objects.
@@ -91,6 +94,7 @@ class Attendance {
     bool sessions_differ = false;
     bool shares_clock = false;
     bool has_data = false;
+    order::ServiceVersion newest_version = 1;
     TimePoint heard = kLongAgo;
   };
 
@@ -121,6 +125,7 @@ class Attendance {
   /// This travels as the beacon's name, which version 1.6.0 leaves empty and ignores. It would refuse a longer
   /// Standing.
   std::string session_options_;
+  order::ServiceVersions implemented_;
   GroupId group_;
   bool forms_ = false;
   bus::Bus* bus_ = nullptr;

@@ -40,7 +40,7 @@ Result<void> check_loads(const wire::SnapshotRecord& snapshot, order::StateMachi
                 "); use the release of Gavel that wrote it");
   if (const auto known = hosting::check_level(state->level, "build this program with a newer release of Gavel"); !known)
     return fail(source + " " + known.error().message);
-  if (const auto loaded = machine.restore(*state->machine.joined()); !loaded)
+  if (const auto loaded = order::restore_machine(machine, *state); !loaded)
     return fail(source + " has a state that the state machine refuses: " + loaded.error().message);
   return {};
 }
@@ -115,6 +115,8 @@ std::string advice_for(const store::Unreadable& unreadable, const std::string& d
 
 Result<Backup> backup_of(order::Replica& replica, std::string name, GroupId group) {
   if (replica.file() != nullptr) return fail(kNoStateFiles);
+  if (auto known = order::check_version(replica.machine().service_versions(), replica.service_version()); !known)
+    return tl::unexpected<Error>(known.error());
   if (replica.retakes_state() || replica.disputed())
     return fail(
         "this member's state differs from another member's, so it may be corrupt; back up another member, or stop "

@@ -15,13 +15,16 @@
 #include "common/group/client_server.hpp"
 #include "common/group/life.hpp"
 #include "common/group/member_clock.hpp"
+#include "common/group/member_tap.hpp"
 #include "common/group/names.hpp"
 #include "common/group/replica_options.hpp"
 #include "common/group/restored_directory.hpp"
+#include "common/group/upgrade.hpp"
 #include "common/hosting/deadlines.hpp"
 #include "common/hosting/note_level.hpp"
 #include "common/hosting/records.hpp"
 #include "common/hosting/topics.hpp"
+#include "common/order/applier.hpp"
 #include "common/order/transfer.hpp"
 #include "common/store/durable_store.hpp"
 #include "common/store/identity.hpp"
@@ -35,6 +38,10 @@ namespace {
 constexpr Duration kHandOver = 1s;
 /// A name can move before the machine has the address.
 constexpr Duration kBindRetry = 2s;
+constexpr Duration kDigestPeriod = 1s;
+constexpr Duration kRestorePause = 1s;
+/// No call has this ID, so the response is dropped.
+constexpr order::SubmitId kUpgradeId{hosting::DeadlineProposer::kId.value + 1};
 constexpr const char* kStopped = "this member has stopped";
 
 Error not_serving(const std::string& why) { return fail("unavailable"_code, why + ": nothing was done").value(); }
@@ -91,6 +98,7 @@ class Host::Impl final : private bus::Sink {
                [this](const std::string& note, LogLevel level) { say(note, level); }),
         machine_(std::move(machine)),
         state_(machine_.get()),
+        implemented_(machine_->service_versions()),
         calls_(Calls::for_host(settings_.options)),
         clients_(settings_, attendance_, self_,
                  {.is_in_group = [this] { return is_in_group(); }, .trouble = [this] { return trouble(); }}) {}
@@ -114,8 +122,10 @@ class Host::Impl final : private bus::Sink {
   const wire::Member self_;
   Attendance attendance_;
   MemberClock clock_;
+  MemberTap tap_{{settings_.name, {}, self_.uid, self_.incarnation}};
   std::unique_ptr<order::StateMachine> machine_;  ///< until there is a replica
   const order::StateMachine* state_;
+  const order::ServiceVersions implemented_;
   Calls calls_;
   ClientServer clients_;
   HostCounters counters_;
@@ -144,6 +154,7 @@ class Host::Impl final : private bus::Sink {
   void on_peer_lost(Uid peer) override { lost_.push_back(peer); }
   void on_client(BytesView routing_id, BytesView frame) override { clients_.on_frame(routing_id, frame); }
   void on_client_left(BytesView routing_id) override { clients_.on_left(routing_id); }
+  void on_subscribed(BytesView prefix, bool wanted) override { tap_.on_subscribed(prefix, wanted); }
   void on_fd(int fd) override;
   void on_frame(BytesView frame);
   void on_storage();
@@ -155,11 +166,13 @@ class Host::Impl final : private bus::Sink {
   bool may_submit() { return is_in_group() && replica_->accepts_requests(); }
   void submit_calls();
   void propose_deadline();
+  void propose_upgrade();
   void submit_client_requests();
   void take_part();
   void carry_out();
   void write();
   void collect();
+  void check_state();
   void check_snapshot_size(std::uint64_t bytes);
   void say(const std::string& note, LogLevel level = LogLevel::warn) {
     if (settings_.on_log) notices_.emplace_back([this, level, note] { settings_.on_log(level, note); });
@@ -178,7 +191,9 @@ class Host::Impl final : private bus::Sink {
   TimePoint resolve_again_at_ = kNever;
   std::string bind_error_;  ///< Why this member could not follow its name, as last logged.
   std::string oversize_;    ///< Set while the last snapshot is too large to transfer.
-  wire::Term announced_;    ///< The leader's term that on_leader last reported.
+  std::string refusal_;     ///< Set while the state machine refuses the group's snapshot.
+  order::ServiceVersion logged_version_ = 1;
+  wire::Term announced_;  ///< The leader's term that on_leader last reported.
 
   // Callbacks never run inside the protocol's code, so their exceptions cannot interrupt it. A turn empties these
   // queues before it receives anything more.
@@ -224,7 +239,7 @@ Result<void> Host::Impl::start() {
   if (!image) return tl::unexpected<Error>(image.error());
   for (const auto& note : store->take_notes()) say(note);
   storage_ = std::make_unique<store::Storage>(std::move(store));
-  attendance_.announce(settings_.options);
+  attendance_.announce(settings_.options, implemented_);
   if (auto opened = open_bus(attendance_.seats().own()); !opened) return opened;
   if (auto kept = remember_names(attendance_.seats(), settings_.data); !kept) return kept;
   restart_resolver();
@@ -238,6 +253,13 @@ Result<void> Host::Impl::start() {
                   ", but this program's is of kind " + std::to_string(machine_->kind()) + "; use a separate directory");
     attendance_.join(group);
     begin(*std::move(recovered), true);
+    if (const auto known = order::check_version(implemented_, replica_->service_version());
+        !known && !replica_->blank())
+      return fail(settings_.data + ": " + known.error().message);
+    // A member fetches a lost order::StateFile from the others.
+    if (const auto& error = replica_->restore_error(); error && replica_->file() == nullptr)
+      return fail(settings_.data + " has a snapshot that this program cannot restore: " + error->message +
+                  "; start the release that wrote it, or use an empty directory");
     attendance_.ask_whether_current(*replica_, settings_.options.suspicion);
   } else {
     attendance_.ask_whether_it_lives();
@@ -252,6 +274,9 @@ void Host::Impl::begin(order::Recovered recovered, bool held) {
   setup.self = self_;
   setup.seed = bus::random_seed();
   setup.held = held;
+  if (setup.options.digest_period == Duration{}) setup.options.digest_period = kDigestPeriod;
+  setup.stopwatch = bus::steady_now;
+  setup.restore_pause = kRestorePause;
   replica_ = std::make_unique<order::Replica>(setup, std::move(recovered), std::move(machine_), clock_.now());
   clock_.begin(*replica_, *bus_);
   clients_.use(*replica_);
@@ -269,8 +294,10 @@ void Host::Impl::begin_again() {
 void Host::Impl::found() {
   attendance_.join({bus::random_seed() | 1U}, true);  // 0 would be none
   order::Recovered recovered;
+  const auto version = std::max(common_version(status()), implemented_.oldest);
+  machine_->on_service_version(version);
   // The genesis has no time, because this member's clock may be wrong, and the log's time never goes back.
-  recovered.snapshot = order::genesis({{self_.uid}, {}}, *machine_, kLevel, WallTime{}, settings_.order);
+  recovered.snapshot = order::genesis({{self_.uid}, {}}, *machine_, kLevel, WallTime{}, settings_.order, version);
   unwritten_.push_back(hosting::operation_for_genesis(attendance_.group(), *recovered.snapshot));
   begin(std::move(recovered), false);
   say("bootstrapping the group", LogLevel::info);
@@ -355,6 +382,7 @@ void Host::Impl::back_up(const BackupThen& then) {
 
 std::string Host::Impl::trouble() const {
   if (failure_) return failure_->message;
+  if (!refusal_.empty()) return refusal_;
   if (!oversize_.empty()) return oversize_;
   if (deadlines_ && !deadlines_->trouble().empty()) return deadlines_->trouble();
   const std::string what = obstacle();
@@ -370,6 +398,10 @@ std::string Host::Impl::obstacle() const {
   if (replica_->disputed())
     return "this member's state differs from another member's, and too few agree to tell which is right; start any "
            "member that is down, and check that the state machine is deterministic";
+  for (const Seat& seat : attendance_.seats().all())
+    if (attendance_.is_too_old(seat.member.uid, replica_.get()))
+      return seat.name + " cannot take part, because its program lacks version " +
+             std::to_string(replica_->service_version()) + " of the service; upgrade it";
   const auto everybody = attendance_.seats().everybody();
   if (!everybody) return "no response yet from " + attendance_.seats().silent();
   if (replica_->config() != *everybody) {
@@ -447,6 +479,7 @@ bool Host::Impl::deliver() {
 
 void Host::Impl::wait(TimePoint until) {
   until = std::min({until, attendance_.next_deadline(), calls_.next_deadline(), clients_.next_deadline()});
+  until = std::min(until, tap_.next_deadline());
   if (replica_) until = std::min({until, replica_->next_deadline(), clock_.next_deadline()});
   if (deadlines_ && may_submit()) until = std::min(until, deadlines_->next_deadline(clock_.now()));
   bus_->poll(until, *this);
@@ -455,6 +488,7 @@ void Host::Impl::wait(TimePoint until) {
   if (resolver_ && readable_.erase(resolver_->fd()) > 0) on_addresses();
   if (resolve_again_at_ <= bus::steady_now()) restart_resolver();
   take_part();
+  tap_.tick(*bus_, attendance_.group(), attendance_.seats(), replica_.get());
   if (replica_) clock_.run(*replica_, *bus_);
   if (replica_ && replica_->next_deadline() <= bus::steady_now()) step(order::Tick{});
 }
@@ -491,6 +525,7 @@ void Host::Impl::on_frame(BytesView frame) {
     return;
   }
   if (opened->envelope.group != attendance_.group() || !attendance_.knows(from)) return;
+  if (attendance_.is_too_old(from.uid, replica_.get())) return;
   auto message = opened->body<wire::OrderMessage>();
   if (!message) return;
   if (const auto* chunk = std::get_if<wire::SnapshotChunk>(&*message)) check_snapshot_size(chunk->size - chunk->file);
@@ -528,6 +563,13 @@ void Host::Impl::propose_deadline() {
   if (!had_trouble && !deadlines_->trouble().empty()) say(deadlines_->trouble());
 }
 
+void Host::Impl::propose_upgrade() {
+  if (!leads() || replica_->service_version() >= implemented_.newest || !may_submit()) return;
+  const HostStatus now = status();
+  if (!now.version_held_back_by.empty()) return;
+  step(order::Submit{{{kUpgradeId, {wire::RequestKind::upgrade, {}, RequestNumber{common_version(now)}, {}}}}});
+}
+
 void Host::Impl::submit_client_requests() {
   if (!is_in_group()) return;
   if (auto requests = clients_.take_requests(); !requests.empty()) step(order::Submit{std::move(requests)});
@@ -538,6 +580,7 @@ void Host::Impl::take_part() {
     attendance_.look_around(replica_.get());
     // A former leader must not keep a goal, because the list can change before it leads again.
     step(order::SetGoal{leads() ? attendance_.seats().goal(replica_->config()) : wire::Config{}});
+    propose_upgrade();
   }
   if (failure_) return;
   const auto verdict = attendance_.verdict();
@@ -561,7 +604,11 @@ void Host::Impl::carry_out() {
     const auto topic = hosting::topic_of(attendance_.group(), cast.lane);
     bus_->publish({topic.data(), topic.size()}, wire::seal(envelope(), cast.message));
   }
-  for (const auto& unicast : effects_.unicasts) bus_->send(unicast.to, wire::seal(envelope(), unicast.message));
+  for (const auto& unicast : effects_.unicasts) {
+    const Bytes frame = wire::seal(envelope(), unicast.message);
+    bus_->send(unicast.to, frame);
+    tap_.sent(*bus_, unicast.to, frame);
+  }
   effects_.multicasts.clear();
   effects_.unicasts.clear();
 }
@@ -589,11 +636,28 @@ void Host::Impl::collect() {
       calls_.record(std::move(answer));
   }
   effects_.answers.clear();
+  if (replica_ && !failure_) check_state();
 
   if (!settings_.on_leader || !replica_) return;
   const auto term = !failure_ && replica_->leader(bus::steady_now()) ? replica_->promised() : wire::Term{};
   if (std::exchange(announced_, term) != term)
     notices_.emplace_back([this, now = status()] { settings_.on_leader(now); });
+}
+
+/// Reports a refused snapshot and a new version, and stops a member that lacks that version.
+void Host::Impl::check_state() {
+  const auto version = replica_->service_version();
+  if (version > implemented_.newest) {
+    failure_ = Error{settings_.data + ": " + order::check_version(implemented_, version).error().message};
+  } else if (const auto& error = replica_->restore_error()) {
+    const std::string text = "this member serves nothing, because it cannot restore a snapshot: " + error->message +
+                             "; it keeps retrying, so check that it runs the same release as the others";
+    if (std::exchange(refusal_, text) != text) say(text, LogLevel::error);
+  } else {
+    refusal_.clear();
+    if (std::exchange(logged_version_, version) != version)
+      say("uses version " + std::to_string(version) + " of the service", LogLevel::info);
+  }
 }
 
 void Host::Impl::check_snapshot_size(std::uint64_t bytes) {
@@ -628,6 +692,8 @@ Result<std::unique_ptr<Host>> Host::open(Settings settings, std::unique_ptr<orde
   GAVEL_CHECK(machine, "a host has a state machine");
   if (settings.members.empty()) settings.members = {settings.self};
   if (auto name = wire::checked_cluster_name(settings.name); !name) return tl::unexpected<Error>(name.error());
+  if (const auto versions = machine->service_versions(); versions.oldest < 1 || versions.newest < versions.oldest)
+    return fail("the state machine's service_versions() is not valid; return 1 <= oldest <= newest");
   if (auto checked = check_keys(settings.keys); !checked) return tl::unexpected<Error>(checked.error());
   if (has_unfinished_restore(settings.data))
     return fail(settings.data + ": a restore into this directory has not finished; wait for it, or run it again");

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/ids.hpp"
+#include "common/order/state_machine.hpp"
 
 namespace gavel::group {
 
@@ -27,6 +28,8 @@ struct HostStatus {
     std::uint64_t lag = 0;
     /// This member's own state is disputed or being replaced, or another's last digest differs from this one's.
     bool diverged = false;
+    /// The newest version of the service that its program implements. 0 until it has responded.
+    order::ServiceVersion newest_version = 0;
   };
 
   std::string leader;  ///< Its address, or empty if this member has no leader.
@@ -34,6 +37,9 @@ struct HostStatus {
   std::uint64_t term = 0;
   Slot applied;  ///< The last log index that this member has applied.
   std::vector<Member> members;
+  order::ServiceVersion version = 0;  ///< The service's version at `applied`. 0 until this member has a state.
+  /// If a member implements a newer version, the addresses of those that do not, or that are down.
+  std::vector<std::string> version_held_back_by = {};
 };
 
 }  // namespace gavel::group

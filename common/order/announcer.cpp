@@ -51,7 +51,7 @@ void Announcer::beat() {
   beat.held = core_.streams.complete_marks();
   beat.load = core_.load;
   beat.rank = core_.rank;
-  beat.rest = core_.rest.announced(core_.now.at);
+  beat.rest = std::max(core_.rest.announced(core_.now.at), core_.applier.digest_timer().pause());
   if (core_.leads() && core_.reign()->wanted > core_.log.last()) beat.wanted = core_.reign()->wanted;
   if (core_.journal.promising()) {  // as before the promise; a later term's commit slot must not go under the old one
     beat.promised = core_.journal.durable_promise();

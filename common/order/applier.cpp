@@ -1,6 +1,7 @@
 #include "common/order/applier.hpp"
 
 #include <algorithm>
+#include <format>
 
 #include "common/base/digest.hpp"
 #include "common/order/mistakes.hpp"
@@ -16,8 +17,31 @@ constexpr std::size_t kMostOfOwner = 32;
 
 }  // namespace
 
-Applier::Applier(const Options& options, std::unique_ptr<StateMachine> machine)
-    : options_(options), sessions_(options), machine_(std::move(machine)) {}
+Result<void> check_version(ServiceVersions implemented, ServiceVersion version) {
+  if (version > implemented.newest)
+    return fail(
+        std::format("this program is too old: the group has version {} of the service, and the program "
+                    "implements at most version {}; use a newer release",
+                    version, implemented.newest));
+  if (version < implemented.oldest)
+    return fail(
+        std::format("this program is too new: the data has version {} of the service, and the program needs at "
+                    "least version {}; first upgrade the group with a release that implements both",
+                    version, implemented.oldest));
+  return {};
+}
+
+Result<void> restore_machine(StateMachine& machine, const AppliedState& state) {
+  if (auto known = check_version(machine.service_versions(), state.version); !known) return known;
+  machine.on_service_version(state.version);
+  return machine.restore(*state.machine.joined());
+}
+
+Applier::Applier(const Options& options, std::unique_ptr<StateMachine> machine, Stopwatch stopwatch)
+    : options_(options),
+      sessions_(options),
+      machine_(std::move(machine)),
+      digest_timer_(options, std::move(stopwatch)) {}
 
 std::vector<Applier::OwnBatch> Applier::apply(Slot slot, const wire::FullEntry& entry, const wire::Member& stream,
                                               const GroupView* view, std::vector<Happened>& events) {
@@ -29,12 +53,12 @@ std::vector<Applier::OwnBatch> Applier::apply(Slot slot, const wire::FullEntry& 
   sessions_.expire(entry.entry.stamp);
   if (entry.entry.outage != Duration{} && entry.entry.kind != wire::EntryKind::view) {
     events_.clear();
-    machine_->on_outage({slot, entry.entry.stamp, {}, {}, level_}, entry.entry.outage, events_);
+    machine_->on_outage({slot, entry.entry.stamp, {}, {}, level_, version_}, entry.entry.outage, events_);
     tell(slot);
   }
   if (view != nullptr) {
     events_.clear();
-    machine_->on_view({slot, entry.entry.stamp, {}, {}, level_}, *view, events_);
+    machine_->on_view({slot, entry.entry.stamp, {}, {}, level_, version_}, *view, events_);
     tell(slot);
   }
   for (std::size_t i = 0; i < entry.entry.batches.size(); ++i) {
@@ -44,9 +68,17 @@ std::vector<Applier::OwnBatch> Applier::apply(Slot slot, const wire::FullEntry& 
     apply_batch(slot, entry.entry.stamp, *entry.payloads[i], mine, index, outcomes);
     if (mine) own.push_back({ref.number, std::move(outcomes)});
   }
-  if (slot.value % options_.digest_interval == 0) keep(marks_, slot);
+  if (requested_version_ > version_) upgrade();
+  if (slot.value % options_.digest_interval == 0 && !digest_timer_.is_slow()) keep(marks_, slot);
   if (mark_asked_) keep(asked_marks_, slot);
   return own;
+}
+
+void Applier::upgrade() {
+  version_ = requested_version_;
+  // Gavel 2.0.0 skips the request. If it applies this entry, its digest must differ from then on.
+  chain_ = digest_of(chain_, "upgrade");
+  if (!is_too_old()) machine_->on_service_version(version_);
 }
 
 /// Hands on what came of the request at hand.
@@ -54,8 +86,11 @@ void Applier::tell(Slot slot) {
   for (auto& event : events_) happened_->push_back({slot, ++event_index_, std::move(event)});
 }
 
-void Applier::keep(std::map<Slot, Digest>& marks, Slot slot) const {
-  marks[slot] = digest();
+void Applier::keep(std::map<Slot, Digest>& marks, Slot slot) {
+  // Without a timer the digest is computed again, which finds corruption in an idle replica's memory.
+  const auto& known = marks_.contains(slot) ? marks_ : asked_marks_;
+  const bool reuses = digest_timer_.enabled() && known.contains(slot);
+  marks[slot] = reuses ? known.at(slot) : digest_timer_.measure([this] { return digest(); });
   if (marks.size() > kMarksKept) marks.erase(marks.begin());
 }
 
@@ -79,7 +114,9 @@ Outcome Applier::apply_request(Slot slot, WallTime time, const wire::RequestView
   Outcome outcome{wire::AnswerStatus::ok, slot, {}, {}};
   const auto execute = [&] {
     events_.clear();
-    outcome.body = machine_->apply({slot, time, request.session, request.number, level_}, request.body, events_);
+    const auto version = broken(Mistake::applies_newest_rules) ? implemented_.newest : version_;
+    outcome.body =
+        machine_->apply({slot, time, request.session, request.number, level_, version}, request.body, events_);
     tell(slot);
     chain_ = digest_of(chain_, outcome.body);
   };
@@ -98,6 +135,11 @@ Outcome Applier::apply_request(Slot slot, WallTime time, const wire::RequestView
       break;
     case wire::RequestKind::raise:
       level_ = std::max(level_, static_cast<Level>(std::min<std::uint64_t>(request.number.value, UINT32_MAX)));
+      break;
+    case wire::RequestKind::upgrade:
+      requested_version_ = std::max(
+          requested_version_, static_cast<ServiceVersion>(std::min<std::uint64_t>(request.number.value, UINT32_MAX)));
+      if (broken(Mistake::upgrades_within_entry) && requested_version_ > version_) upgrade();
       break;
     case wire::RequestKind::proposal:
       execute();
@@ -127,19 +169,21 @@ Digest digest_of_applied(Digest chain, Digest machine) {
 Digest Applier::digest() const { return digest_of_applied(chain_, machine_->digest()); }
 
 Rope Applier::snapshot() const {
-  AppliedState state{chain_, sessions_.snapshot(), machine_->snapshot(), level_};
+  AppliedState state{chain_, sessions_.snapshot(), machine_->snapshot(), level_, version_};
+  if (broken(Mistake::snapshot_without_version)) state.version = 1;
   if (broken(Mistake::snapshot_without_sessions)) state.sessions = {};
   return wire::encode_shared(state);
 }
 
-Rope Applier::genesis(const StateMachine& initial, Level level) {
-  return wire::encode_shared(AppliedState{Digest{1}, {}, initial.snapshot(), level});
+Rope Applier::genesis(const StateMachine& initial, Level level, ServiceVersion version) {
+  return wire::encode_shared(AppliedState{Digest{1}, {}, initial.snapshot(), level, version});
 }
 
 Result<void> Applier::restore(const Rope& snapshot) {
   auto state = wire::decode<AppliedState>(*snapshot.joined());
   if (!state) return tl::unexpected<Error>(state.error());
-  if (auto restored = machine_->restore(*state->machine.joined()); !restored) return restored;
+  version_ = requested_version_ = state->version;  // Also after a failure, so that is_too_old() reports it.
+  if (auto restored = restore_machine(*machine_, *state); !restored) return restored;
   level_ = state->level;
   chain_ = state->chain;
   sessions_.restore(std::move(state->sessions));

@@ -8,6 +8,8 @@
 #include <optional>
 #include <vector>
 
+#include "common/base/features.hpp"
+#include "common/order/digest_timer.hpp"
 #include "common/order/effects.hpp"
 #include "common/order/sessions.hpp"
 #include "common/order/state_machine.hpp"
@@ -29,9 +31,14 @@ struct AppliedState {
   SessionList sessions;
   Rope machine;  ///< the state machine's own snapshot
   Level level = kFirstLevel;
-  GAVEL_FIELDS(chain, sessions, machine, level);
-  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 3 : 4; }
+  ServiceVersion version = 1;  ///< It is left out while it is 1, so that Gavel 2.0.0 can read the snapshot.
+  GAVEL_FIELDS(chain, sessions, machine, level, version);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::service_versions) ? 5 : at < 2 ? 3 : 4; }
 };
+/// Fails, with advice for the operator, unless `version` is one of these.
+Result<void> check_version(ServiceVersions implemented, ServiceVersion version);
+/// Gives the machine the snapshot's version, and then its state.
+Result<void> restore_machine(StateMachine& machine, const AppliedState& state);
 /// A replica's digest, of which `machine` is the state machine's part.
 Digest digest_of_applied(Digest chain, Digest machine);
 
@@ -42,7 +49,7 @@ inline Duration outage_of_view(const wire::Entry& entry) {
 
 class Applier {
  public:
-  Applier(const Options& options, std::unique_ptr<StateMachine> machine);
+  Applier(const Options& options, std::unique_ptr<StateMachine> machine, Stopwatch stopwatch = {});
 
   /// Applies the entry at `slot`. For each of its batches of `stream`, the outcomes of its requests, in order.
   struct OwnBatch {
@@ -55,6 +62,11 @@ class Applier {
 
   /// The group's feature level.
   Level level() const { return level_; }
+  /// The service's version.
+  ServiceVersion version() const { return version_; }
+  /// An entry or a snapshot has brought a version that the state machine lacks. Nothing more may be applied.
+  bool is_too_old() const { return version_ > implemented_.newest; }
+  DigestTimer& digest_timer() { return digest_timer_; }
   const Sessions& sessions() const { return sessions_; }
   const StateMachine& machine() const { return *machine_; }
   /// Of the state machine; null if its snapshots hold everything.
@@ -74,10 +86,11 @@ class Applier {
   Rope snapshot() const;
   Result<void> restore(const Rope& snapshot);
   /// The same for a state machine to which nothing was applied yet.
-  static Rope genesis(const StateMachine& initial, Level level = kFirstLevel);
+  static Rope genesis(const StateMachine& initial, Level level = kFirstLevel, ServiceVersion version = 1);
 
  private:
-  void keep(std::map<Slot, Digest>& marks, Slot slot) const;
+  void keep(std::map<Slot, Digest>& marks, Slot slot);
+  void upgrade();
   void tell(Slot slot);
   void apply_batch(Slot slot, WallTime time, BytesView payload, bool own, std::size_t& index,
                    std::vector<Outcome>& outcomes);
@@ -88,6 +101,10 @@ class Applier {
   std::unique_ptr<StateMachine> machine_;
   Digest chain_{1};
   Level level_ = kFirstLevel;
+  ServiceVersions implemented_ = machine_->service_versions();
+  ServiceVersion version_ = 1;
+  ServiceVersion requested_version_ = 1;  ///< It takes effect after the current entry.
+  DigestTimer digest_timer_;
   std::map<Slot, Digest> marks_;
   std::map<Slot, Digest> asked_marks_;
   bool mark_asked_ = false;  // in the entry at hand

@@ -43,6 +43,7 @@ bool Commitment::advance(Slot hinted) {
   const auto upto = std::min(std::max(counted(), std::min(hinted, core_.match)), core_.log.last());
   if (upto <= core_.commit) return lost_file();  // which may fail between two entries, too
   const Level level = core_.applier.level();
+  const ServiceVersion version = core_.applier.version();
   while (core_.commit < upto && !core_.diverged) apply(core_.commit.next());
   if (!core_.diverged) core_.applier.settle();
   if (core_.diverged || lost_file()) return true;
@@ -54,7 +55,7 @@ bool Commitment::advance(Slot hinted) {
     if (core_.leads()) core_.candidacy.leader_serves();
   }
   // An older program would take what it does not know for nothing. The snapshot is what it refuses.
-  if (core_.applier.level() != level)
+  if (core_.applier.level() != level || core_.applier.version() != version)
     core_.make_snapshot();
   else
     compact();
@@ -89,15 +90,27 @@ void Commitment::apply(Slot slot) {
   if (entry.entry.kind == wire::EntryKind::view || entry.entry.kind == wire::EntryKind::config)
     view = {entry.entry.term.uid, core_.log.derived_at(slot).config.voters, outage_of_view(entry.entry)};
   auto own = core_.applier.apply(slot, entry, core_.setup.self, view ? &*view : nullptr, core_.out->events);
-  if (lost_file()) return;
+  if (lost_file() || is_outdated(slot)) return;
   core_.commit = slot;
-  // Every replica sees the same timestamps, so all of them choose the same entries.
-  const auto period_of = [this](Slot at) {
-    return core_.log.stamp_at(at).micros / core_.options.digest_period.count();
-  };
-  if (compares_by_time() && period_of(slot) != period_of(slot.prev())) core_.applier.mark(slot);
+  if (compares_by_time() && begins_period(slot)) core_.applier.mark(slot);
   if (core_.narrates_slots) core_.say(NoteKind::committed, "commits log index " + print(slot));
   for (auto& batch : own) core_.publisher.applied(std::move(batch), core_.now.at, core_.out->answers);
+}
+
+// Every replica sees the same timestamps, so all of them choose the same entries.
+bool Commitment::begins_period(Slot slot) const {
+  const DigestTimer& timer = core_.applier.digest_timer();
+  const auto period_of = [&](Slot at) { return core_.log.stamp_at(at).micros / timer.period().count(); };
+  if (period_of(slot) == period_of(slot.prev())) return false;
+  // A replay would otherwise compute a digest for each second of the log, which no other replica remembers.
+  return !timer.enabled() || period_of(core_.log.last()) <= period_of(slot) + 1;
+}
+
+bool Commitment::is_outdated(Slot slot) {
+  if (!core_.applier.is_too_old() || broken(Mistake::applies_unknown_version)) return false;
+  core_.diverged = true;
+  core_.say(NoteKind::diverged, "stops at log index " + print(slot) + ", which needs a newer release of the service");
+  return true;
 }
 
 bool Commitment::lost_file() {
@@ -122,7 +135,7 @@ bool Commitment::compares_by_time() const {
 void Commitment::mark_if_idle() {
   if (!compares_by_time() || core_.log.blank() || core_.diverged || broken(Mistake::idle_uncompared)) return;
   if (std::exchange(idle_at_, core_.commit) != core_.commit) idle_since_ = core_.now.at;
-  if (core_.now.at - idle_since_ < core_.options.digest_period) return;
+  if (core_.now.at - idle_since_ < core_.applier.digest_timer().period()) return;
   idle_since_ = core_.now.at;
   if (core_.commit) core_.applier.mark(core_.commit);
 }

@@ -26,9 +26,12 @@ class Commitment {
   Slot counted();
   /// The state machine's file failed: what it holds counts no more.
   bool lost_file();
+  /// The entry at `slot` has raised the service's version beyond the state machine's.
+  bool is_outdated(Slot slot);
   bool snapshot_due() const;
   void apply(Slot slot);
   bool compares_by_time() const;
+  bool begins_period(Slot slot) const;
   bool copy_may_count();
   bool awaits_unreachable_voters(Slot digest_slot);
 

@@ -28,7 +28,7 @@ Core::Core(Setup setup_, Recovered recovered, std::unique_ptr<StateMachine> mach
       random(setup.seed),
       journal(setup.participation == Participation::member, recovered.copied_from),
       streams(setup.options.stream_window, setup.options.batches_retained),
-      applier(setup.options, std::move(machine)),
+      applier(setup.options, std::move(machine), setup.stopwatch),
       publisher(setup.options, setup.self),
       peers(setup.options.suspicion, setup.options.heartbeat),
       candidacy(options, random, alarms, now.at) {
@@ -43,11 +43,15 @@ Core::Core(Setup setup_, Recovered recovered, std::unique_ptr<StateMachine> mach
   if (!recovered.snapshot) return;
   log = Log(*recovered.snapshot);
   const auto restored = applier.restore(recovered.snapshot->state);
-  GAVEL_CHECK(restored || applier.file() != nullptr, "a snapshot that the store vouches for must be readable");
-  if (!restored) {
+  if (!restored) refuse_snapshot(restored.error());
+  GAVEL_CHECK(restored || restore_error || applier.file() != nullptr,
+              "a snapshot that the store vouches for must be readable");
+  if (!restored && applier.file() != nullptr) {
     diverged = true;  // its file is lost: others have the state
     unsaid = "cannot use its database file and will fetch the state from another replica: " + restored.error().message;
   }
+  // The replica learns what a digest costs before it takes part.
+  if (restored && log.base() && applier.digest_timer().enabled()) applier.mark(log.base());
   for (auto& entry : recovered.entries) log.append(std::move(entry));
   streams.settle(last_ordered());
   for (auto slot = log.base().next(); slot <= log.last(); ++slot)
@@ -213,8 +217,27 @@ void Core::set_copied_from(std::optional<Uid> source) {
     journal.set_copied_from(source, promised, out->persists);
 }
 
+void Core::refuse_snapshot(const Error& error) {
+  if (setup.restore_pause == Duration{}) return;
+  restore_error = error;
+  diverged = !log.blank();  // A failed restore() may have changed a part of the state.
+  pause_snapshots();
+}
+
+void Core::pause_snapshots() {
+  if (setup.restore_pause == Duration{}) return;
+  const bool is_repeated = now.at < snapshot_not_before + options.backoff_limit;
+  snapshot_pause = is_repeated ? std::min(2 * snapshot_pause, options.backoff_limit) : setup.restore_pause;
+  snapshot_not_before = now.at + snapshot_pause;
+}
+
 Result<void> Core::install(const wire::SnapshotRecord& snapshot, Rope encoded, std::optional<Uid> source) {
-  if (auto restored = applier.restore(snapshot.state); !restored) return restored;
+  if (auto restored = applier.restore(snapshot.state); !restored) {
+    refuse_snapshot(restored.error());
+    return restored;
+  }
+  restore_error.reset();
+  if (diverged) pause_snapshots();  // A faulty state machine diverges again at once.
   // A crash between these writes must not leave an unconfirmed copy on the disk without its source.
   if (source) set_copied_from(source);
   auto kept = snapshot;

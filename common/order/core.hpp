@@ -102,6 +102,9 @@ struct Core {
   Alarm beat{alarms};     ///< the next one is due
   /// Whose snapshot this replica has installed. Until the copy is confirmed, its digest is no evidence of its own.
   std::optional<Uid> copied_from;
+  std::optional<Error> restore_error;        ///< See Replica::restore_error().
+  TimePoint snapshot_not_before = kLongAgo;  ///< No snapshot is fetched until then.
+  Duration snapshot_pause{};                 ///< The length of the last such pause.
   Rest rest{options};
   TimePoint fetch_not_before = kLongAgo;
   TimePoint forget_at = kNever;                       ///< looks next for members and streams to forget
@@ -183,6 +186,10 @@ struct Core {
   void cut_to(Slot last_kept);
   /// Starts from a foreign snapshot. Error: the snapshot cannot be read. `source` becomes `copied_from`.
   Result<void> install(const wire::SnapshotRecord& snapshot, Rope encoded, std::optional<Uid> source = {});
+  /// Records that the state machine has refused a snapshot, if Setup::restore_pause is set.
+  void refuse_snapshot(const Error& error);
+  /// Delays the next snapshot, and doubles the delay if the last one was recent.
+  void pause_snapshots();
   void set_copied_from(std::optional<Uid> source);
   /// Bytes of entries after the snapshot from which on another one is due.
   std::size_t log_bound() const { return std::max(log_room, 2 * log.snapshot().size()); }

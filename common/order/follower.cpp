@@ -50,6 +50,15 @@ void Follower::doubt_leader(TimePoint since) {
   core_.candidacy.leader_heard(since, core_.election->patience(true));
 }
 
+void Follower::excuse_silence(Duration pause) {
+  const TimePoint until = core_.now.at + 3 * pause;
+  for (const Uid member : core_.peers.heard(core_.now.at))
+    core_.peers.at(member).heard = std::max(core_.peers.at(member).heard, until);
+  if (!core_.follows() || !core_.hears_leader() || core_.leader_heard >= until) return;
+  core_.hear_leader(core_.leader_term, until);
+  core_.candidacy.leader_heard(until, core_.election->patience(true));
+}
+
 void Follower::heard_commit(const wire::Term& term, Slot commit) {
   if (term != core_.promised) return;
   hinted_ = hinted_term_ == term ? std::max(hinted_, commit) : commit;
@@ -157,7 +166,7 @@ void Follower::on_chunk(const wire::Member& from, const wire::SnapshotChunk& chu
   // A copy of a file may be older than what was asked for, and no commit is taken back.
   const Slot least = core_.applier.file() != nullptr ? core_.commit : core_.log.base();
   const bool wanted = core_.log.blank() || chunk.slot > core_.commit || (core_.diverged && chunk.slot >= least);
-  if (!wanted) return;
+  if (!wanted || core_.now.at < core_.snapshot_not_before) return;
   auto whole = transfer_.on_chunk(from.uid, chunk);
   if (!whole) return;
   const auto before = core_.match;
@@ -249,6 +258,7 @@ void Follower::matched(Slot slot) {
 // index.
 void Follower::fetch_from(Uid member) {
   if (core_.now.at < core_.fetch_not_before || transfer_.receiving()) return;
+  if (core_.restore_error && core_.now.at < core_.snapshot_not_before) return;
   core_.fetch_not_before = fetches_.sent(core_.now.at);
   auto from = tail_refuted_ == core_.promised ? core_.match.next() : core_.log.last().next();
   if (core_.log.blank()) from = {};
@@ -292,6 +302,7 @@ void Follower::catch_up() {
   const auto due =
       std::max(waits ? lagging_since_ + core_.options.fetch_interval : core_.now.at, core_.fetch_not_before);
   if (core_.now.at < due) return lag_.set(due);
+  if (core_.diverged && core_.now.at < core_.snapshot_not_before) return lag_.set(core_.snapshot_not_before);
   lag_.set(core_.now.at + core_.options.fetch_interval);
   const auto chosen = ahead_[static_cast<std::size_t>(
       core_.random.between(std::int64_t{0}, static_cast<std::int64_t>(ahead_.size()) - 1))];
@@ -314,6 +325,7 @@ void Follower::watch_for_stall() {
   }
   // In a rotation it may be another's turn: that is for the leader to see first (Leadership::mend_rotation).
   auto patience = core_.timeouts.stall() * (core_.log.derived().view.rotation.size() > 1 ? 3 : 1);
+  patience += 3 * core_.applier.digest_timer().pause();
   // A leader is not eligible while it waits for a successor, which may have a slow disk.
   if (const auto* leader = core_.peers.find(core_.promised.uid); leader != nullptr && !leader->beat.eligible)
     patience += core_.timeouts.longest() / 2;

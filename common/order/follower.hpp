@@ -20,6 +20,8 @@ class Follower {
   void on_beat(const wire::Member& from, const wire::Beat& beat);
   /// A member that rests counts as heard until `since`, and no longer.
   void doubt(Uid member, TimePoint since);
+  /// This replica has spent `pause` on digests, and the others probably compute the same ones.
+  void excuse_silence(Duration pause);
   void on_order(const wire::Member& from, wire::Order order);
   void on_entries(const wire::Member& from, wire::Entries entries);
   void on_chunk(const wire::Member& from, const wire::SnapshotChunk& chunk);

@@ -74,9 +74,16 @@ namespace gavel::order {
   X(deadline_floods, "the leader proposes a deadline's command again while one is in flight") \
   X(deadline_always_pauses, "the leader pauses after each deadline, so dense timers run late")
 
+// tests/unit/common/order/order_versions_test.cpp looks for these.
+#define GAVEL_VERSION_MISTAKES(X)                                                       \
+  X(applies_newest_rules, "a command is applied under the program's newest version")    \
+  X(snapshot_without_version, "a snapshot forgets the service's version")               \
+  X(upgrades_within_entry, "the version rises before the rest of its entry is applied") \
+  X(applies_unknown_version, "a replica continues after a version that its program lacks")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_MISTAKES(X) GAVEL_TIMER_MISTAKES(X)
+  GAVEL_MISTAKES(X) GAVEL_TIMER_MISTAKES(X) GAVEL_VERSION_MISTAKES(X)
 #undef X
       none
 };

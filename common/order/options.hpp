@@ -74,7 +74,8 @@ struct Options {
   std::size_t bytes_worth_a_round = 24U << 10U;  ///< so many gather no longer, if only one more entry is under way then
 
   // -- digests of slow and idle groups (§8)
-  Duration digest_period{};  ///< From level 3 on, replicas also compare digests this often. 0 turns that off.
+  /// From level 3 on, replicas also compare digests this often. 0 means 1 s in a group::Host, and never elsewhere.
+  Duration digest_period{};
 
   // -- steady latency (§8)
   bool stagger_snapshots = false;  ///< Each voter compacts at a different log size, so a quorum keeps acknowledging.

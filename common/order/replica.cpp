@@ -18,13 +18,13 @@
 namespace gavel::order {
 
 wire::SnapshotRecord genesis(const wire::Config& config, const StateMachine& initial, Level level, WallTime stamp,
-                             wire::Policy policy) {
+                             wire::Policy policy, ServiceVersion version) {
   wire::SnapshotRecord record;
   record.policy = policy;
   record.stamp = stamp;
   record.config = config;
   record.service = initial.kind();
-  record.state = Applier::genesis(initial, level);
+  record.state = Applier::genesis(initial, level, version);
   return record;
 }
 
@@ -146,6 +146,8 @@ struct Replica::Parts {
   void on_message(const wire::Member& from, wire::Ack& ack) { on_ack(from.uid, ack); }
   void on_message(const wire::Member& from, wire::Beat& beat) {
     const auto ack = beat.ack;
+    // The sender may not have measured its digest yet.
+    beat.rest = std::max(beat.rest, core.applier.digest_timer().pause());
     announcer.pool().on_beat(from.uid, beat);
     follower.on_beat(from, beat);
     if (ack) on_ack(from.uid, *ack);
@@ -282,6 +284,7 @@ struct Replica::Parts {
   Commitment commitment{core};
   Announcer announcer{core};
   bool was_quiet = false;
+  Duration digest_pause{};        ///< How long digests took in the last step.
   Alarm publishing{core.alarms};  ///< requests have gathered for long enough, or a batch is to be offered again
 };
 
@@ -319,7 +322,7 @@ void Replica::step(Now now, Event event, Effects& effects) {
   parts.core.out = &effects;
   if (!parts.core.unsaid.empty()) parts.core.say(NoteKind::diverged, std::exchange(parts.core.unsaid, {}));
   parts.core.outages.begin_step(since);
-  parts.leadership.wake(since);
+  parts.leadership.wake(since - parts.digest_pause);
   parts.stir(event);
   std::visit([&](auto& happened) { parts.on(happened); }, event);
   if (!parts.core.held) {
@@ -327,6 +330,8 @@ void Replica::step(Now now, Event event, Effects& effects) {
     if (urgent || now.at >= parts.core.alarms.next()) parts.on_time();
     parts.settle();
   }
+  parts.digest_pause = parts.core.applier.digest_timer().take_pause();
+  if (parts.digest_pause > Duration{}) parts.follower.excuse_silence(parts.digest_pause);
   parts.core.outages.end_step();
   parts.core.out = nullptr;
   if (has_injected_bug()) return;
@@ -398,6 +403,8 @@ Slot Replica::heard_of() const {
 }
 wire::Policy Replica::policy() const { return parts_->core.policy(); }
 Level Replica::level() const { return parts_->core.applier.level(); }
+ServiceVersion Replica::service_version() const { return parts_->core.applier.version(); }
+const std::optional<Error>& Replica::restore_error() const { return parts_->core.restore_error; }
 std::optional<BytesView> Replica::owner_of(SessionId session) const {
   return parts_->core.applier.sessions().owner_of(session);
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "common/order/acquaintance.hpp"
+#include "common/order/digest_timer.hpp"
 #include "common/order/effects.hpp"
 #include "common/order/events.hpp"
 #include "common/order/state_machine.hpp"
@@ -29,9 +30,10 @@ struct Recovered {
 /// The genesis of a group with these voters: what every founding member persists (as snapshot at slot 0) before it
 /// starts. `level`: the feature level that the group begins with, which all who will ever be members must have.
 /// `stamp`: when it begins, before which none of its entries will be. `policy`: how the group orders, for ever; but for
-/// the sequencer, it takes members of level 2.
+/// the sequencer, it takes members of level 2. `version`: the service's, which `initial` must already follow.
 wire::SnapshotRecord genesis(const wire::Config& config, const StateMachine& initial, Level level = kFirstLevel,
-                             WallTime stamp = {}, wire::Policy policy = wire::Policy::sequencer);
+                             WallTime stamp = {}, wire::Policy policy = wire::Policy::sequencer,
+                             ServiceVersion version = 1);
 
 /// How a replica takes part.
 enum class Participation : std::uint8_t {
@@ -47,6 +49,12 @@ struct Setup {
   std::uint64_t seed = 0;  ///< for jitter
   bool held = false;       ///< it says and keeps nothing before LetIn (admission.hpp)
   WallTime served{};       ///< up to when it took part in an earlier life, if the host knows
+  /// Set this if the state machine's digest may be slow. The replica then computes it at most once for each log index,
+  /// and less often the longer it takes.
+  Stopwatch stopwatch = {};
+  /// Set this if restore() may refuse a snapshot. The replica then reports that in restore_error() instead of ending
+  /// the process, and waits this long before it fetches another. The wait doubles up to Options::backoff_limit.
+  Duration restore_pause = {};
 };
 
 class Replica {
@@ -100,6 +108,10 @@ class Replica {
   wire::Policy policy() const;
   /// The group's feature level at commit().
   Level level() const;
+  /// The service's version at commit(). If the state machine lacks it, the replica has stopped applying.
+  ServiceVersion service_version() const;
+  /// Why the last snapshot could not be restored, until one is (Setup::restore_pause).
+  const std::optional<Error>& restore_error() const;
   /// With which word a session was opened: empty if with none; nothing if there is no such session at commit().
   std::optional<BytesView> owner_of(SessionId session) const;
   /// Of the applied state at commit(), sessions and history included.

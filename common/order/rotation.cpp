@@ -77,7 +77,8 @@ bool Rotation::stalls(Reign& reign) {
     reign.awaited_since = core_.now.at;
     return false;
   }
-  if (core_.now.at - reign.awaited_since <= core_.timeouts.stall()) return false;
+  const Duration patience = core_.timeouts.stall() + 3 * core_.applier.digest_timer().pause();
+  if (core_.now.at - reign.awaited_since <= patience) return false;
   core_.say(NoteKind::stalled, "finds that " + print(owner->uid) + " does not order entries in its turn");
   core_.peers.at(owner->uid).turn_not_before = core_.now.at + next_backoff(owner->uid);
   return true;

@@ -15,6 +15,14 @@
 
 namespace gavel::order {
 
+/// The version of a service's own rules and snapshot format. It is independent of Gavel's feature level.
+using ServiceVersion = std::uint32_t;
+/// The versions that one release of a service implements, both included.
+struct ServiceVersions {
+  ServiceVersion oldest = 1;
+  ServiceVersion newest = 1;
+};
+
 /// Where and when a command is applied. The entry's time is the only time that a state machine knows.
 struct CommandContext {
   Slot slot;
@@ -23,6 +31,8 @@ struct CommandContext {
   RequestNumber number;  ///< 0 for a proposal
   /// Of the group at this place: what a command may say and bring about (common/base/level.hpp).
   Level level = kLevel;
+  /// The service's version that is in force for this entry. A replay sees the same value.
+  ServiceVersion version = 1;
 };
 
 class StateMachine {
@@ -42,7 +52,7 @@ class StateMachine {
   /// Made while everybody waits: pieces that are large and change no more are to be shared, not copied or made anew.
   virtual Rope snapshot() const = 0;
   virtual Result<void> restore(BytesView snapshot) = 0;
-  /// Equal for equal states. Cheap: it is taken at every digest interval.
+  /// Equal for equal states. Members compare it every second, and a slow one less often.
   virtual Digest digest() const = 0;
   /// Everything that can be applied for now was: whoever writes can write it in one go.
   virtual void settle() {}
@@ -55,6 +65,11 @@ class StateMachine {
   /// The group has served no one for `length`, until the context's time. An outage that continues is reported again
   /// with its whole length. A negative length corrects the time: it had been set forward by that much in error.
   virtual void on_outage(const CommandContext& /*context*/, Duration /*length*/, Events& /*events*/) {}
+  /// The versions that this release implements. The group rises to the newest one that every member has.
+  virtual ServiceVersions service_versions() const { return {}; }
+  /// The group's version from now on, which query(), snapshot() and digest() must follow. It is called before each
+  /// restore() with the snapshot's version, and between two entries when the version rises, possibly by several.
+  virtual void on_service_version(ServiceVersion /*version*/) {}
 };
 
 }  // namespace gavel::order

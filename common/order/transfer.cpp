@@ -142,7 +142,12 @@ bool Transfer::take(const wire::SnapshotChunk& chunk) {
   arriving.bytes += *chunk.bytes;
   if (upto < arriving.record()) return true;
   auto snapshot = wire::decode<wire::SnapshotRecord>(arriving.bytes);
-  if (!snapshot || snapshot->slot != arriving.slot || !core_.applier.become(snapshot->service)) return false;
+  if (!snapshot || snapshot->slot != arriving.slot) return false;
+  if (!core_.applier.become(snapshot->service)) {
+    core_.refuse_snapshot({"it is from a state machine of kind " + std::to_string(snapshot->service) +
+                           ", but this program's is of kind " + std::to_string(core_.applier.machine().kind())});
+    return false;
+  }
   arriving.snapshot = std::move(*snapshot);
   return (core_.applier.file() != nullptr) == (arriving.file > 0);
 }

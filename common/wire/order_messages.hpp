@@ -248,9 +248,10 @@ enum class RequestKind : std::uint8_t {
   query = 3,     ///< reads at its place in the order; only the gateway that published it evaluates it
   proposal = 4,  ///< from a node, not a client: a deadline, an observation; idempotent by what it says
   mark = 5,      ///< changes nothing; every replica keeps the digest of its state at this slot for a while
-  raise = 6      ///< from a node: the group's feature level is at least `number` from now on (level.hpp)
+  raise = 6,     ///< from a node: the group's feature level is at least `number` from now on (level.hpp)
+  upgrade = 7    ///< From a library group's leader: the service's version is at least `number` after this entry.
 };
-constexpr bool is_known(RequestKind kind) { return kind >= RequestKind::open && kind <= RequestKind::raise; }
+constexpr bool is_known(RequestKind kind) { return kind >= RequestKind::open && kind <= RequestKind::upgrade; }
 
 struct Request {
   RequestKind kind = RequestKind::query;

@@ -51,10 +51,11 @@ void Pipe::found(const std::vector<std::uint64_t>& uids, wire::Policy policy, Le
 void Pipe::start(std::uint64_t uid, Participation participation) {
   auto& seat = seats_[uid];
   seat.self = {Uid{uid}, Incarnation{++incarnations_}};
+  Setup setup{options_, GroupId{7}, seat.self, participation, uid};
+  adjust(setup);
   auto machine = make_machine_();
   seat.machine = dynamic_cast<ListMachine*>(machine.get());
-  seat.replica = std::make_unique<Replica>(Setup{options_, GroupId{7}, seat.self, participation, uid}, seat.disk,
-                                           std::move(machine), now_);
+  seat.replica = std::make_unique<Replica>(std::move(setup), seat.disk, std::move(machine), now_);
 }
 
 void Pipe::crash(std::uint64_t uid) {
@@ -105,13 +106,17 @@ void Pipe::run(Duration time) {
     wires_.clear();
     for (auto& flying : arriving)
       if (seats_.contains(flying.to) && seats_[flying.to].replica) {
+        if (now_.at < std::max(seats_[flying.to].busy_until, seats_[flying.from].busy_until)) {
+          wires_.push_back(std::move(flying));
+          continue;
+        }
         if (seen_) seen_(flying.to, flying.message);
         step(flying.to, Received{seats_[flying.from].self, std::move(flying.message)});
       }
     for (auto& [uid, seat] : seats_) {
-      if (!seat.replica) continue;
+      if (!seat.replica || now_.at < seat.busy_until) continue;
       if (!seat.syncing.empty() && disks_work_) sync(uid, seat);
-      if (seat.replica && seat.replica->next_deadline() <= now_.at) step(uid, Tick{});
+      if (seat.replica && std::max(seat.replica->next_deadline(), seat.busy_until) <= now_.at) step(uid, Tick{});
     }
   }
 }

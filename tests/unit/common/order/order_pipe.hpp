@@ -64,6 +64,7 @@ class Pipe {
     std::vector<Happened> events;
     std::vector<std::string> notes;
     std::uint64_t steps = 0;
+    TimePoint busy_until = kLongAgo;  // Until then, it takes no step, and its messages wait.
 
     bool noted(const std::string& what) const {
       return std::any_of(notes.begin(), notes.end(),
@@ -118,6 +119,9 @@ class Pipe {
   void disks_work(bool work) { disks_work_ = work; }
   /// Each sync takes that long from now on; what comes meanwhile waits for the next.
   void slow_disk(std::uint64_t uid, Duration sync_time) { seats_.at(uid).sync_time = sync_time; }
+
+  /// Is called before a replica starts.
+  std::function<void(Setup&)> adjust = [](Setup& /*setup*/) {};
 
  private:
   struct Flying {
