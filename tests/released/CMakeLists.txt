@@ -6,6 +6,9 @@ if(TARGET gavel-sniff)
   set_tests_properties("released: backups, archives, recordings and configurations mean what they meant"
                        PROPERTIES LABELS unit TIMEOUT 120)
 endif()
+set(name "released: the saved cluster and logins still work")
+add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/saved_state_test.py $<TARGET_FILE:gavel>)
+set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 120)
 add_test(NAME "released: nodes go on with the data of released ones"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster_test.py)
 set_tests_properties("released: nodes go on with the data of released ones" PROPERTIES LABELS cluster TIMEOUT 120

@@ -121,6 +121,7 @@ class BaseClient(Shortcuts, Generic[R]):
         if runner := self._runners.get(pid := os.getpid()):
             return runner
         runner = self._RUNNER(self._settings)
+        self._runners.pop(next((other for other in tuple(self._runners) if other != pid), 0), None)  # Process IDs are reused.
         weakref.finalize(self, runner.close).atexit = False
         return self._runners.setdefault(pid, runner)  # Another thread may have been faster.
 
@@ -159,9 +160,7 @@ class BaseWatch(Generic[R]):
         """Ends the watch, also for a thread or a task that is waiting for it."""
         self._source.close()
 
-    def __del__(self) -> None:
-        if self._runner.engine.pid == os.getpid():
-            self.close()
+    __del__ = close
 
     @staticmethod
     def _item(result: Any) -> Any:

@@ -44,7 +44,7 @@ class Call(Source[Reply[T]]):
         """The reply has the fields of `level`. The gateway must have the level `needs`."""
         check_group(group)
         if len(body) > _LONGEST_BODY:
-            raise Refused(f"the request has {len(body)} bytes, but the limit is {_LONGEST_BODY}")
+            raise Refused(f"the request has {len(body)} bytes, but the limit is {_LONGEST_BODY}", "too_large")
         self.listeners = []
         self.kind, self.group, self.body, self.level, self.needs, self.decode = kind, group, body, level, needs, decode
         self.timeout, self.deadline = timeout, time.monotonic() + timeout

@@ -61,7 +61,7 @@ class Dialer:
     def add_gateways(self, gateways: list[bytes]) -> None:
         """Known gateways keep their order, so that two faulty ones cannot pass the client back and forth. The connected one is first."""
         known = self._cluster.addresses
-        others = [checked_address(printable(gateway)) for gateway in gateways]
+        others = [checked_address(printable(gateway)) for gateway in gateways[1:] + gateways[:1]]  # The first one is this node.
         self._cluster.prefer([known[0], *(other for other in others if other not in known)])
 
     def leave(self, link: Link, problem: str, quietly: bool = False) -> None:

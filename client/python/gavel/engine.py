@@ -24,7 +24,7 @@ _PING_FOR_CALLS, _PING_FOR_WATCHES = 0.25, 1.0  # The seconds of silence after w
 _PONG_SECONDS = 0.75  # This grows with each gateway that was silent, because the network may be slow.
 _KEEP_ALIVE_SECONDS, _IDLE_SECONDS = 10.0, 30.0  # A gateway forgets a client after a minute of silence.
 # Every gateway reports a group without a quorum. So the client stays a while, longer if other groups work, and lets requests finish.
-_LEAST_STAY, _LEAST_USEFUL_STAY, _LONGEST_GOODBYE = 0.2, 1.0, 0.3
+_LEAST_STAY, _LEAST_USEFUL_STAY, _DRAIN_SECONDS = 0.2, 1.0, 0.3
 _FRAMES_PER_STEP = 256
 
 
@@ -46,11 +46,11 @@ class Engine:
         self._settings, self._on_descriptors = settings, on_descriptors
         self._dialer = Dialer(settings, self._has_work, self.wake)
         self._secret = secrets.token_bytes(16)
-        self._bell, self._rope = socket.socketpair()
-        self._bell.setblocking(False)
-        self._rope.setblocking(False)
-        self.bell = self._bell.fileno()  # If this descriptor is readable, call quiet_bell() before step().
-        self._is_rung = False
+        self._wakeup_reader, self._wakeup_writer = socket.socketpair()
+        self._wakeup_reader.setblocking(False)
+        self._wakeup_writer.setblocking(False)
+        self.wakeup = self._wakeup_reader.fileno()  # If this descriptor is readable, call clear_wakeup() before step().
+        self._is_woken = False
         self._last_ping = self._silent_gateways = 0
         self._linked_at = self._heard_at = self._looked_at = 0.0
         self._pinged_at = self._leave_at = math.inf
@@ -58,17 +58,17 @@ class Engine:
         self._complaint = ""
 
     def wake(self) -> None:
-        if not self._is_rung and self.pid == os.getpid():
-            self._is_rung = True
+        if not self._is_woken and self.pid == os.getpid():
+            self._is_woken = True
             with contextlib.suppress(OSError):  # It is full or closed.
-                self._rope.send(b"!")
+                self._wakeup_writer.send(b"!")
 
-    def quiet_bell(self) -> None:
+    def clear_wakeup(self) -> None:
         with contextlib.suppress(OSError):
-            self._bell.recv(4096)
+            self._wakeup_reader.recv(4096)
 
     def step(self) -> None:
-        self._is_rung = False
+        self._is_woken = False
         try:
             self._step(time.monotonic())
         except BaseException:  # After Ctrl-C, a frame may be half handled. A new connection repeats everything.
@@ -170,7 +170,7 @@ class Engine:
     def _check_link(self, link: Link, now: float) -> float:
         """Leaves a gateway that is silent or cannot serve. Returns when to check again."""
         if self._complaint:
-            leave_at = self._leave_at + (_LONGEST_GOODBYE if self.calls.in_flight else 0)
+            leave_at = self._leave_at + (_DRAIN_SECONDS if self.calls.in_flight else 0)
             if now >= leave_at:
                 self._leave(self._complaint)
             return leave_at
@@ -209,7 +209,7 @@ class Engine:
             self._fail_all(outcome)
         elif outcome:
             self.link, self._linked_at, self._heard_at, self._looked_at = outcome, now, now, 0
-            self._on_descriptors([self.bell, *outcome.descriptors])
+            self._on_descriptors([self.wakeup, *outcome.descriptors])
             if outcome.gateway_level >= codec.LEVEL:
                 # Now each frame's own level decides which fields a reply's body has, and the rest follows this level.
                 self._dialer.hello(outcome, max(codec.LEVEL, outcome.level))
@@ -224,7 +224,7 @@ class Engine:
             self._pinged_at = self._leave_at = math.inf
             self.calls.on_disconnect()
             self.watches.on_disconnect()
-            self._on_descriptors([self.bell])
+            self._on_descriptors([self.wakeup])
             self._dialer.leave(link, problem, quietly)
 
     def _fail_all(self, error: Exception) -> None:
@@ -236,6 +236,6 @@ class Engine:
         self._leave("the client is closed", quietly=True)
         self._on_descriptors([])
         self._dialer.close()
-        self._bell.close()
-        self._rope.close()
+        self._wakeup_reader.close()
+        self._wakeup_writer.close()
         self.due = math.inf

@@ -15,16 +15,16 @@ from .source import Source
 T = TypeVar("T")
 
 
-def _ring(bell: asyncio.Future[None]) -> None:
-    if not bell.done():
-        bell.set_result(None)
+def _wake(sleeper: asyncio.Future[None]) -> None:
+    if not sleeper.done():
+        sleeper.set_result(None)
 
 
 class LoopRunner(Runner):
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings)
         self._loop: asyncio.AbstractEventLoop | None = None
-        self._descriptors = [self.engine.bell]
+        self._descriptors = [self.engine.wakeup]
         self._timer: asyncio.TimerHandle | None = None
         self._timer_due = math.inf
         self._is_scheduled = False
@@ -41,16 +41,16 @@ class LoopRunner(Runner):
             if self.engine.inbox and not self._is_scheduled:  # The requests of all tasks that run until then share a frame.
                 self._is_scheduled = True
                 loop.call_soon(self._step)
-            bell: asyncio.Future[None] = loop.create_future()
-            ring, until = functools.partial(_ring, bell), min(deadline, source.due)
-            timer = loop.call_later(until - time.monotonic(), ring) if until < math.inf else None
-            source.listeners.append(ring)
-            self._sleepers.add(bell)
+            sleeper: asyncio.Future[None] = loop.create_future()
+            wake, until = functools.partial(_wake, sleeper), min(deadline, source.due)
+            timer = loop.call_later(until - time.monotonic(), wake) if until < math.inf else None
+            source.listeners.append(wake)
+            self._sleepers.add(sleeper)
             try:
-                await bell
+                await sleeper
             finally:
-                self._sleepers.remove(bell)
-                source.listeners.remove(ring)
+                self._sleepers.remove(sleeper)
+                source.listeners.remove(wake)
                 if timer:
                     timer.cancel()
             is_late = time.monotonic() >= deadline
@@ -67,8 +67,8 @@ class LoopRunner(Runner):
 
     def finish_closing(self) -> None:
         self._step()
-        for bell in self._sleepers:
-            _ring(bell)
+        for sleeper in self._sleepers:
+            _wake(sleeper)
 
     def _move_to(self, loop: asyncio.AbstractEventLoop) -> None:
         if self._loop and self._loop.is_running():
@@ -84,11 +84,11 @@ class LoopRunner(Runner):
             for descriptor in self._descriptors:
                 self._loop.remove_reader(descriptor)
             for descriptor in descriptors:
-                self._loop.add_reader(descriptor, self._on_bell if descriptor == self.engine.bell else self._step)
+                self._loop.add_reader(descriptor, self._on_wakeup if descriptor == self.engine.wakeup else self._step)
         self._descriptors = descriptors
 
-    def _on_bell(self) -> None:
-        self.engine.quiet_bell()
+    def _on_wakeup(self) -> None:
+        self.engine.clear_wakeup()
         self._step()
 
     def _on_timer(self) -> None:

@@ -53,15 +53,15 @@ class _Future(concurrent.futures.Future[Reply[T]]):
 class ThreadRunner(Runner):
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings)
-        self._watch_descriptors([self.engine.bell])
+        self._watch_descriptors([self.engine.wakeup])
         self._turn = threading.RLock()  # Its owner steps the engine. A callback or a signal handler may enter again.
         self._driver: int | None = None
         self._is_stepping = False
         self._sleepers: dict[queue.SimpleQueue[None], None] = {}
         self._futures: set[_Future[Any]] = set()
         self._all_done = _Until(lambda: not self._futures)
-        self._attendant = concurrent.futures.ThreadPoolExecutor(1, "gavel")  # Its thread starts with the first future.
-        self._is_attended = False
+        self._background = concurrent.futures.ThreadPoolExecutor(1, "gavel")  # Its thread starts with the first future.
+        self._has_background_task = False
 
     def wait(self, source: Source[T], deadline: float = math.inf) -> T | None:
         """Returns the source's next result, or None at the deadline."""
@@ -77,8 +77,8 @@ class ThreadRunner(Runner):
             return result
         finally:
             if self._sleepers and self._driver is None:  # One of them must take over.
-                for bell in tuple(self._sleepers)[:1]:
-                    bell.put(None)
+                for sleeper in tuple(self._sleepers)[:1]:
+                    sleeper.put(None)
 
     def submit(self, call: Call[T], client: object) -> concurrent.futures.Future[Reply[T]]:
         future: _Future[T] = _Future(self, client)
@@ -86,9 +86,9 @@ class ThreadRunner(Runner):
         self._futures.add(future)
         self.start(call)
         self.engine.wake()
-        if not self._is_attended:
-            self._is_attended = True
-            self._attendant.submit(self._attend)
+        if not self._has_background_task:
+            self._has_background_task = True
+            self._background.submit(self._finish_futures)
         return future
 
     def wait_for_futures(self) -> None:
@@ -143,8 +143,8 @@ class ThreadRunner(Runner):
                     raise Error("the client is closed")
                 if not engine.inbox and not engine.is_closed and (left := min(deadline, source.due, engine.due) - now) > 0:
                     for descriptor, _ in self._poller.poll(math.ceil(min(left, _LONGEST_WAIT) * 1000)):
-                        if descriptor == engine.bell:
-                            engine.quiet_bell()
+                        if descriptor == engine.wakeup:
+                            engine.clear_wakeup()
         finally:
             self._driver = outer
             if outer:  # The interrupted wait may be for a result or a descriptor that has changed.
@@ -152,10 +152,10 @@ class ThreadRunner(Runner):
 
     def _sleep(self, source: Source[T], deadline: float) -> T | None:
         """Waits while another thread steps the engine."""
-        bell: queue.SimpleQueue[None] = queue.SimpleQueue()
-        ring = functools.partial(bell.put, None)
-        self._sleepers[bell] = None
-        source.listeners.append(ring)
+        sleeper: queue.SimpleQueue[None] = queue.SimpleQueue()
+        wake = functools.partial(sleeper.put, None)
+        self._sleepers[sleeper] = None
+        source.listeners.append(wake)
         try:
             if (result := source.poll()) is None:
                 if self.engine.inbox:
@@ -163,11 +163,11 @@ class ThreadRunner(Runner):
                 # Without a driver, the turn is just changing hands, and its last owner may not have seen this thread.
                 left = min(deadline, source.due) - time.monotonic()
                 with contextlib.suppress(queue.Empty):
-                    bell.get(timeout=max(0, min(left, _LONGEST_WAIT if self._driver else 0.001)))
+                    sleeper.get(timeout=max(0, min(left, _LONGEST_WAIT if self._driver else 0.001)))
             return result
         finally:
-            source.listeners.remove(ring)
-            del self._sleepers[bell]
+            source.listeners.remove(wake)
+            del self._sleepers[sleeper]
 
     def _resolve(self, future: _Future[T], call: Call[T]) -> None:
         call.listeners.clear()
@@ -179,11 +179,11 @@ class ThreadRunner(Runner):
         if not self._futures:
             self._all_done.signal()
 
-    def _attend(self) -> None:
+    def _finish_futures(self) -> None:
         """Futures must make progress while the program does something else."""
         try:
             self.wait_for_futures()
         finally:
-            self._is_attended = False
+            self._has_background_task = False
         while self._futures:  # These came before the flag was cleared.
             self.wait_for_futures()
