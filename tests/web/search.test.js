@@ -48,6 +48,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#count', '62 lots');
     await press(page, 'Show more lots');
     await until(async () => await page.locator('#found li').count() === 62);
+    await page.fill('#q', 'anter');
+    await press(page, 'Search');
+    await shows(page, '#count', /^2 lots/);
     await page.fill('#q', 'lanterns');
     await press(page, 'Search');
     await shows(page, '#count', /^2 lots/);

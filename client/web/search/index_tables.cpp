@@ -11,19 +11,21 @@
 #include "client/web/http/exchange.hpp"
 #include "client/web/storefront/pictures.hpp"
 #include "client/web/storefront/search_index.hpp"
+#include "common/base/utf8.hpp"
 
 namespace gavel::web {
 namespace {
 
 // FTS5 returns matches in the order of their row IDs. Each sort order therefore has a table whose row IDs begin with
 // the sort key and end with the lot's ID. A query stops after a page, however many lots contain its words.
+// The tables hold every ending of each word, so a prefix query finds a part. FTS5's trigrams are larger and slower.
 constexpr const char* kIndexTables = R"(
   CREATE TABLE sales (id INTEGER PRIMARY KEY, sale TEXT NOT NULL UNIQUE, version TEXT NOT NULL);
   CREATE TABLE lots (id INTEGER PRIMARY KEY, shown BLOB, checksum INTEGER, date_key INTEGER, price_key INTEGER,
                      tags TEXT, words TEXT);
-  CREATE VIRTUAL TABLE by_date USING fts5(words, content='', detail=none, columnsize=0,
+  CREATE VIRTUAL TABLE by_date USING fts5(words, content='', detail=none, columnsize=0, prefix=3,
                                           tokenize="ascii tokenchars '_'");
-  CREATE VIRTUAL TABLE by_price USING fts5(words, content='', detail=none, columnsize=0,
+  CREATE VIRTUAL TABLE by_price USING fts5(words, content='', detail=none, columnsize=0, prefix=3,
                                            tokenize="ascii tokenchars '_'");
 )";
 constexpr std::int64_t kIdsPerSale = 8'192;
@@ -99,6 +101,18 @@ IndexRows stored_rows(SQLite::Database& database, std::int64_t sale) {
   return rows;
 }
 
+/// Bounds the size of a very long word's endings.
+std::string_view index_term(std::string_view word) { return utf8_prefix(word, 48); }
+
+std::string indexed_text(const IndexRow& row) {
+  std::string text = row.tags;
+  for (const std::string_view word : split(row.words, ' ')) {
+    for (std::size_t at = 0; at == 0 || (at < word.size() && is_word_part(index_term(word.substr(at)))); ++at)
+      if (at == 0 || !is_continuation_byte(word[at])) text.append(" ").append(index_term(word.substr(at)));
+  }
+  return text;
+}
+
 /// Runs the statement for each row whose entry in a full-text table differs from that in `others`.
 void write_entries(SQLite::Statement statement, std::int64_t IndexRow::*key, const IndexRows& rows,
                    const IndexRows& others) {
@@ -112,7 +126,7 @@ void write_entries(SQLite::Statement statement, std::int64_t IndexRow::*key, con
   }
   for (const auto& [row_id, row] : ascending) {
     statement.bind(1, row_id);
-    statement.bind(2, row->tags + row->words);
+    statement.bind(2, indexed_text(*row));
     statement.exec();
     statement.reset();
   }
@@ -167,9 +181,11 @@ std::string match_expression(const LotQuery& query) {
   const auto typed = split(words, ' ');
   std::string expression = typed.empty() || query.status != LotQuery::Status::all ? status_tag(query.status) : "";
   for (const std::string_view word : std::set(typed.begin(), typed.end())) {
-    expression.append(expression.empty() ? "(\"" : " AND (\"").append(word);
-    for (const std::string& form : singulars_and_plurals(word)) expression.append("\" OR \"").append(form);
-    expression += "\")";
+    expression.append(expression.empty() ? "(\"" : " AND (\"").append(index_term(word));
+    expression += is_word_part(word) ? "\"*" : "\"";
+    for (const std::string& form : singulars_and_plurals(word))
+      expression.append(" OR \"").append(index_term(form)).append("\"");
+    expression += ')';
   }
   return expression;
 }

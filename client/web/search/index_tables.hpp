@@ -6,7 +6,7 @@
 namespace gavel::web {
 
 /// Raise this when the tables, FoundLot or findable_words() change. An index of another format is built again.
-inline constexpr int kIndexFormat = 3;
+inline constexpr int kIndexFormat = 4;
 
 void create_index_tables(SQLite::Database& database);
 std::map<std::string, std::string> indexed_versions(SQLite::Database& database);

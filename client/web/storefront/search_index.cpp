@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "client/web/http/exchange.hpp"
+#include "common/base/utf8.hpp"
 
 namespace gavel::web {
 namespace {
@@ -14,13 +15,15 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kPlurals{
     {{"s", ""}, {"es", ""}, {"ies", "y"}, {"ves", "fe"}, {"n", ""}, {"en", ""}}};
 constexpr std::size_t kShortestStem = 3;
 
-/// The word as a prefix, and as a whole word each singular of which it could be the English or German plural.
-std::vector<std::string> patterns_for(std::string_view word) {
-  std::vector<std::string> patterns{' ' + std::string(word)};
-  for (const auto& [plural, singular] : kPlurals)
-    if (word.ends_with(plural) && word.size() >= kShortestStem + plural.size())
-      patterns.push_back(patterns.front().substr(0, 1 + word.size() - plural.size()).append(singular) + ' ');
-  return patterns;
+struct Wanted {
+  std::string number;                 ///< The word as a lot's number.
+  std::vector<std::string> patterns;  ///< A text must contain one of them.
+};
+
+Wanted wanted_for(std::string_view word) {
+  Wanted wanted{' ' + std::string(word) + ' ', {(is_word_part(word) ? "" : " ") + std::string(word)}};
+  for (const std::string& form : singulars_and_plurals(word)) wanted.patterns.push_back(form + ' ');
+  return wanted;
 }
 
 bool contains_any(const std::string& words, const std::vector<std::string>& patterns) {
@@ -37,6 +40,11 @@ std::string_view without_lot_label(std::string_view words) {
 
 }  // namespace
 
+bool is_word_part(std::string_view word) {
+  const auto is_letter = [](char byte) { return !is_continuation_byte(byte) && (byte < '0' || byte > '9'); };
+  return std::ranges::count_if(word, is_letter) >= 3;
+}
+
 std::vector<std::string> singulars_and_plurals(std::string_view word) {
   std::vector<std::string> forms;
   const auto replace = [&](std::string_view ending, std::string_view other) {
@@ -45,7 +53,8 @@ std::vector<std::string> singulars_and_plurals(std::string_view word) {
   };
   for (const auto& [plural, singular] : kPlurals) {
     replace(plural, singular);
-    replace(singular, plural);
+    // A part of a word already finds a plural that only adds an ending.
+    if (!singular.empty() || !is_word_part(word)) replace(singular, plural);
   }
   return forms;
 }
@@ -64,15 +73,15 @@ std::vector<std::string> SearchIndex::find(std::string_view query) const {
     if (entry.number_words == number) found.push_back(entry.number);
   if (!found.empty() && number != words) return found;
 
-  std::vector<std::vector<std::string>> wanted;
-  for (const auto word : split(words, ' ')) wanted.push_back(patterns_for(word));
+  std::vector<Wanted> wanted;
+  for (const auto word : split(words, ' ')) wanted.push_back(wanted_for(word));
   std::vector<std::string> by_description;
   for (const Entry& entry : entries_) {
     bool in_heading = true;
-    const auto matches = [&](const std::vector<std::string>& patterns) {
-      if (contains_any(entry.heading, patterns) || entry.number_words == patterns.front() + ' ') return true;
+    const auto matches = [&](const Wanted& word) {
+      if (contains_any(entry.heading, word.patterns) || entry.number_words == word.number) return true;
       in_heading = false;
-      return contains_any(entry.description, patterns);
+      return contains_any(entry.description, word.patterns);
     };
     if (entry.number_words != number && std::ranges::all_of(wanted, matches))
       (in_heading ? found : by_description).push_back(entry.number);

@@ -35,7 +35,7 @@ std::string lots_found(LotIndex& index, LotQuery query) {
 
 }  // namespace
 
-TEST_CASE("the lot index matches whole words in any case, accent or number, and has no query syntax") {
+TEST_CASE("the lot index matches words in any case, accent or number, and has no query syntax") {
   LotIndex index("");
   REQUIRE(index.put(sold_sale("a", 1, {{"Two chairs from Łódź", 1}, {"Chair, Straße", 1}, {"青花瓷 or knife", 1}})));
   for (const auto& [text, expected] : std::map<std::string, std::string>{{"CHAIR", "a/1 a/2"},
@@ -43,12 +43,32 @@ TEST_CASE("the lot index matches whole words in any case, accent or number, and 
                                                                          {"lodz", "a/1"},
                                                                          {"花", "a/3"},
                                                                          {"knives", "a/3"},
-                                                                         {"hair", ""},
+                                                                         {"hair", "a/1 a/2"},
                                                                          {"OR", "a/3"},
                                                                          {"chair\" OR \"knife", ""},
                                                                          {"_sold", ""},
                                                                          {"(lodz*\xff", "a/1"},
                                                                          {"", "a/1 a/2 a/3"}}) {
+    CAPTURE(text);
+    CHECK(lots_found(index, {text}) == expected);
+  }
+}
+
+TEST_CASE("the lot index finds a part of three letters, and a singular at the end of a compound") {
+  LotIndex index("");
+  const std::string long_word = std::string(5'000, 'x') + "schrank";
+  REQUIRE(
+      index.put(sold_sale("a", 1, {{"Standuhr aus Eiche", 1}, {"Violin, 1920s", 1}, {"Самовар", 1}, {long_word, 1}})));
+  for (const auto& [text, expected] : std::map<std::string, std::string>{{"uhr", "a/1"},
+                                                                         {"Uhren", "a/1"},
+                                                                         {"andu eich", "a/1"},
+                                                                         {"viol", "a/2"},
+                                                                         {"iol 1920", "a/2"},
+                                                                         {"uh", ""},
+                                                                         {"920", ""},
+                                                                         {"мов", "a/3"},
+                                                                         {"ар", ""},
+                                                                         {"schrank", "a/4"}}) {
     CAPTURE(text);
     CHECK(lots_found(index, {text}) == expected);
   }

@@ -48,7 +48,8 @@ TEST_CASE("search ignores case, accents and plurals, and ranks the number and th
   CHECK(index.find("Lot 7") == Lots{"7"});
   CHECK(index.find("lot no. 7.1") == Lots{"7.1"});
   CHECK(index.find("lot of glass") == Lots{"7.1"});
-  CHECK(index.find("iolin").empty());
+  CHECK(index.find("iolin") == Lots{"1", "7", "2"});
+  CHECK(index.find("io").empty());
   CHECK(index.find("\xFF bow") == Lots{"2"});
   CHECK(index.find("").size() == 4);
   index.add("8", "O’Brien's harp", "Ex d'Öttingen and Mu\xCC\x88ller.");
