@@ -241,8 +241,10 @@ struct Desk {
   std::string step = {};                      ///< If set, Call::undo fails unless it would reverse this ClerkStep.
   /// If set, an admin's Call::hammer lowers an unmet reserve to the price, for this public reason.
   std::string below_reserve = {};
-  GAVEL_FIELDS(call, lot, amount, paddle, bids, by_clerk, leading, step, below_reserve);
+  std::optional<std::uint32_t> calls = {};  ///< If set, Call::going fails unless the lot has had this many calls.
+  GAVEL_FIELDS(call, lot, amount, paddle, bids, by_clerk, leading, step, below_reserve, calls);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::seen_results)) return 10;
     if (has(level, Feature::named_steps)) return 9;
     return has(level, Feature::party_ids) ? 6 : 5;
   }

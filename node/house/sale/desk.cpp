@@ -254,6 +254,8 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
       return {};
     }
     case Call::going:
+      if (desk.calls && *desk.calls != lot.record().calls)
+        return fail("edit_conflict"_code, "the lot's calls have just changed; check the lot and try again");
       if (lot.record().calls >= 2)
         return fail("called_twice"_code,
                     worded(released::kCalledTwice, "the lot has already been called twice; sell or pass it"));
