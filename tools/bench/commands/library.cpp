@@ -25,6 +25,7 @@ struct LibraryTyped {
   std::size_t runs = 3;
   std::size_t in_flight = 1024;
   std::size_t size = 128;
+  std::size_t megabytes = 0;
   Duration length = 1s;
   wire::Policy policy = wire::Policy::sequencer;
   std::string place;
@@ -50,6 +51,7 @@ LibraryFigures measure_group(const LibraryTyped& typed, const std::string& progr
                                    std::string(wire::words_for(typed.policy)), folder.path() + "/" + std::to_string(i),
                                    addresses[i]};
     words.insert(words.end(), addresses.begin(), addresses.end());
+    words.push_back(std::to_string(typed.megabytes));
     if (i == sender)
       words.insert(words.end(),
                    {std::to_string(in_flight), std::to_string(typed.size), std::to_string(typed.length.count()),
@@ -97,6 +99,7 @@ void add_library_command(args::Command& app, Context& context) {
   add_repetition_options(command, typed.runs, typed.length);
   add_number(command, "--in-flight", typed.in_flight, 1, 65'536, "Keep N commands in flight");
   add_number(command, "--size", typed.size, 1, 65'536, "Send commands of N bytes");
+  add_number(command, "--state", typed.megabytes, 0, 1000, "Write to the example store, with N MB in it");
   add_policy_option(command, typed.policy);
   add_dir_option(command, typed.place);
   command

@@ -3,9 +3,11 @@
 #include <sched.h>
 #include <unistd.h>
 
+#include <format>
 #include <iostream>
 
 #include "common/bus/clock.hpp"
+#include "common/examples/bucket_store.hpp"
 #include "common/group/host.hpp"
 #include "tools/bench/cluster/usage.hpp"
 #include "tools/bench/figures/latencies.hpp"
@@ -30,6 +32,43 @@ class CommandCounter final : public order::StateMachine {
  private:
   std::uint64_t count_ = 0;
 };
+
+/// A full BucketStore, in which each command replaces the next key's value. Its replies count the commands too.
+class LargeStore final : public order::StateMachine {
+ public:
+  explicit LargeStore(std::size_t bytes) : keys_(bytes / kLineBytes) {
+    Bytes lines;
+    for (std::size_t key = 0; key < keys_; ++key) lines += std::format("{:07} {:x<128}\n", key, "");
+    (void)store_.restore(lines);
+  }
+  std::uint16_t kind() const override { return store_.kind(); }
+  Bytes apply(const order::CommandContext& context, BytesView command, Events& events) override {
+    store_.apply(context, std::format("set {:07} {}", count_ % keys_, command), events);
+    return std::to_string(++count_);
+  }
+  Bytes query(BytesView key) const override { return store_.query(key); }
+  Rope snapshot() const override {
+    Rope rope(std::to_string(count_) + "\n");
+    rope.append(store_.snapshot());
+    return rope;
+  }
+  Result<void> restore(BytesView snapshot) override {
+    count_ = std::stoull(Bytes(example::take_until(snapshot, '\n')));
+    return store_.restore(snapshot);
+  }
+  Digest digest() const override { return store_.digest(); }
+
+ private:
+  static constexpr std::size_t kLineBytes = 137;
+  std::size_t keys_;
+  std::uint64_t count_ = 0;
+  example::BucketStore store_;
+};
+
+std::unique_ptr<order::StateMachine> machine_with(std::size_t megabytes) {
+  if (megabytes == 0) return std::make_unique<CommandCounter>();
+  return std::make_unique<LargeStore>(megabytes * 1'000'000);
+}
 
 /// Sends a command whenever one is answered.
 class CommandLoop {
@@ -78,7 +117,7 @@ class CommandLoop {
 };
 
 Result<void> serve_as_member(const std::vector<std::string>& words) {
-  if (words.size() != 6 && words.size() != 11) return fail("wrong number of arguments; run gavel-bench library");
+  if (words.size() != 7 && words.size() != 12) return fail("wrong number of arguments; run gavel-bench library");
   const auto policy = wire::policy_named(words[0]);
   if (!policy) return fail("unknown ordering policy '" + words[0] + "'; run gavel-bench library");
   const sched_param usual{};
@@ -86,11 +125,11 @@ Result<void> serve_as_member(const std::vector<std::string>& words) {
   group::Settings settings{
       .data = words[1], .members = {words[3], words[4], words[5]}, .self = words[2], .order = *policy};
   settings.options.hold_down = 24h;  // The first member remains the leader.
-  const auto host = group::Host::open(settings, std::make_unique<CommandCounter>());
+  const auto host = group::Host::open(settings, machine_with(std::stoul(words[6])));
   if (!host) return fail(host.error().message);  // This must also compile with earlier releases.
-  if (words.size() == 6) return (*host)->run();
-  return CommandLoop(**host, std::stoul(words[6]), std::stoul(words[7]))
-      .measure(Duration(std::stoll(words[8])), {::getpid(), std::stoi(words[9]), std::stoi(words[10])});
+  if (words.size() == 7) return (*host)->run();
+  return CommandLoop(**host, std::stoul(words[7]), std::stoul(words[8]))
+      .measure(Duration(std::stoll(words[9])), {::getpid(), std::stoi(words[10]), std::stoi(words[11])});
 }
 
 }  // namespace

@@ -10,9 +10,9 @@ namespace gavel::bench {
 /// As the first argument, this makes gavel-bench run a member.
 inline constexpr const char* kLibraryMember = "library-member";
 
-/// The arguments after that one are POLICY DIRECTORY SELF ADDRESS ADDRESS ADDRESS. The member that makes the load also
-/// gets IN-FLIGHT BYTES MICROSECONDS PID PID. It prints its rate, the CPU time of all three for a command, the median
-/// and the p99, and returns. The others run until they are killed.
+/// The arguments after that one are POLICY DIRECTORY SELF ADDRESS ADDRESS ADDRESS MEGABYTES. The member that makes the
+/// load also gets IN-FLIGHT BYTES MICROSECONDS PID PID. It prints its rate, the CPU time of all three for a command,
+/// the median and the p99, and returns. The others run until they are killed.
 int run_library_member(const std::vector<std::string>& arguments);
 
 }  // namespace gavel::bench
