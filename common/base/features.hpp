@@ -99,6 +99,8 @@ enum class Feature : Level {
   seen_results = 11,          ///< A correction or a call names the result or the calls that its clerk saw.
   web_outages = 11,           ///< A sale whose bidders use the web site counts an outage while no web server is up.
   released_lots = 11,         ///< After a restore or a lossy recovery, lots pause instead of closing.
+  sign_up_logins = 11,        ///< A sign-up with an account's address and password logs in to that account.
+  own_takings = 11,           ///< A cashier reads the payments that they have recorded.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

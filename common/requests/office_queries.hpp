@@ -8,7 +8,7 @@
 
 namespace gavel::requests {
 
-GAVEL_REQUEST(ledger::AskDatedPayments, ledger::DatedPayments, Group::ledger, needs(Role::house, "keeping the books"),
+GAVEL_REQUEST(ledger::AskDatedPayments, ledger::DatedPayments, Group::ledger, needs(Role::cashier, "keeping the books"),
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(people::AskChangedPeople, people::ChangedPeople, Group::people, needs(Role::staff, "managing people"),
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);

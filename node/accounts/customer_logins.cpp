@@ -118,6 +118,8 @@ customers::Reply CustomersService::on(const Context& context, const customers::O
         "already_set_up"_code,
         customers::Refused{shop::Refusal::conflict,
                            "this cluster is already set up, so its setup token is no longer valid. Log in instead"});
+  if (open.existing && sessions_.check_sign_up(context, *open.existing))
+    return on(context, customers::BeginLogin{*open.existing, open.login});
   const auto role = open.first_admin ? shop::AccountRole::house : shop::AccountRole::usual;
   auto created = on(context, customers::CreateAccount{open.name, open.password, open.likeness, role});
   if (std::holds_alternative<customers::Refused>(created)) return created;

@@ -26,6 +26,9 @@ Reason address_not_matched() {
               std::to_string(customers::kMaxWrong) + " wrong passwords"};
 }
 
+/// The key under which an account's failed sign-ups count. No account's name has a line break.
+std::string sign_ups_of(const std::string& account) { return '\n' + account; }
+
 std::string counted_as(const std::string& place) { return broken(Mistake::locks_everybody) ? std::string() : place; }
 
 }  // namespace
@@ -102,6 +105,16 @@ Sessions::Checked Sessions::check_password(const Context& context, const custome
   return {std::move(account), {}};
 }
 
+std::optional<AccountRow> Sessions::check_sign_up(const Context& context, const customers::Proof& proof) {
+  const auto account = accounts_.find(folded(proof.account));
+  if (!account || !is_plain_text(proof.place, 0, customers::kMaxPlace)) return {};
+  const std::string place = counted_as(proof.place);
+  if (wait(sign_ups_of(account->name), place) > context.time) return {};
+  if (proof.matched) return check_password(context, proof).account;
+  count_failure(context, sign_ups_of(account->name), place);
+  return {};
+}
+
 WallTime Sessions::wait(const std::string& account, const std::string& place) const {
   const auto wrong = wrong_.find(account, place);
   return std::max(wrong ? wrong->wait : WallTime{}, cap_.wait(account, place));
@@ -174,6 +187,7 @@ WallTime Sessions::password_changed(const std::string& account) const {
 void Sessions::remove(const AccountRow& account) {
   if (const auto row = changes_.find(account.name)) changes_.remove(*row);
   cap_.forget(account.name);
+  cap_.forget(sign_ups_of(account.name));
   accounts_.remove(account);
   removed_.insert({account.folded_name, account.made});
 }

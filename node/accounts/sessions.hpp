@@ -106,6 +106,8 @@ class Sessions {
   };
   /// Applies the limits on wrong passwords to a gateway's verdict, and counts a failure.
   Checked check_password(const Context& context, const customers::Proof& proof);
+  /// The same for a sign-up with the account's address. Its failures block only sign-ups, and never the owner's logins.
+  std::optional<AccountRow> check_sign_up(const Context& context, const customers::Proof& proof);
   /// The owner has proved to be at this place, so earlier failures no longer block it.
   void trust(const Context& context, const std::string& account, const std::string& place);
 

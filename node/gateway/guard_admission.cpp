@@ -131,7 +131,8 @@ class Guard::Admission final : public access::NodeFacts {
                                   .node = *this,
                                   .names = guard_.names_};
     if (is_clerk())
-      if (auto response = guard_.forbid(call_, "admin_required"_code, access::limit_clerk(row_, call_.body)))
+      if (auto response = guard_.forbid(call_, "admin_required"_code,
+                                        access::limit_clerk(row_, call_.body, sender_.log_in->account)))
         return response;
     guard_.actor_ = actor_of(row_, sender_, client_.log_in);
     client_.uploads = kind_ == files::PutPiece::kKind;

@@ -7,6 +7,7 @@
 #include "common/base/digest.hpp"
 #include "common/hosting/calls.hpp"
 #include "common/text/house/link_keys.hpp"
+#include "common/text/house/person_details.hpp"
 #include "common/totp/codes.hpp"
 #include "common/totp/totp.hpp"
 #include "common/unicode/unicode.hpp"
@@ -173,6 +174,17 @@ PasswordRequests::Outcome PasswordRequests::start(const Turn& turn) {
                       "that is not this cluster's setup token. Copy it from the output of gavel-node --bootstrap, or "
                       "run on a node's machine: gavel account add NAME --role house"});
   }
+  if (const auto* up = std::get_if<desk::SignUp>(&pending.request); up && !up->email.empty()) {
+    if (const auto refused = people::check(people::Details{.email = up->email}))
+      return refusal(with_code("email_invalid"_code, customers::Refused{shop::Refusal::bad_field, refused->message}));
+    const auto* accounts = replicas_.find(pending.call.group);
+    if (accounts == nullptr) accounts = replicas_.find(kDirectoryGroup);
+    if (!up->setup_token && accounts != nullptr && has(accounts->replica->level(), Feature::sign_up_logins)) {
+      pending.proof.by_email = true;
+      const people::LinkQuestion question = people::AskAddressOwner{{people::address_hash(up->email)}, true};
+      return ask_people(turn, Step::address, wire::encode_any(question));
+    }
+  }
   if (const Bytes* token = reset_token_in(pending.request)) {
     const people::LinkQuestion question = people::AskResetLink{{people::token_hash(*token)}};
     return ask_people(turn, Step::link, wire::encode_any(question));
@@ -297,12 +309,15 @@ PasswordRequests::Outcome PasswordRequests::on_credentials(const Turn& turn) {
   const Pending& pending = turn.pending;
   const auto& policy = pending.known.policy;
   const Bytes* next = new_password_in(pending.request);
+  // Such a sign-up always compares and then hashes, so its time shows neither an account nor a lockout.
+  const bool tries_login = is_one_of<desk::SignUp>(pending.request) && pending.proof.by_email;
   const bool from_back_office = pending.sender.is_visitor && is_one_of<desk::AddAccount>(pending.request);
   if (next && (policy.strong_passwords || from_back_office || !is_released(pending.request)))
-    if (auto weakness = access::weakness_of(*next, pending.name, policy.minimum_length))
+    if (auto weakness =
+            access::weakness_of(*next, tries_login ? name_in(pending.request) : pending.name, policy.minimum_length))
       return refusal(*std::move(weakness));
   if (is_one_of<desk::CheckPassword>(pending.request)) return account_reply(customers::Done{});
-  if (!proves_password(pending.request)) {
+  if (!proves_password(pending.request) && !tries_login) {
     hash_new_password(turn);
     return {};
   }
@@ -396,13 +411,16 @@ customers::Command PasswordRequests::command_for(const Pending& pending, shop::P
         .login = {.session = digest_of_session(in->session), .remember = true, .device = in->device},
         .place = proof.place,
         .retry_key = {people::token_hash(in->retry_key.bytes.empty() ? in->session.bytes : in->retry_key.bytes)}};
-  if (const auto* up = std::get_if<desk::SignUp>(&request))
-    return customers::OpenAccount{name,
+  if (const auto* up = std::get_if<desk::SignUp>(&request)) {
+    proof.code = code_for_log(up->code);
+    return customers::OpenAccount{name_in(request),
                                   hash,
-                                  access::likeness_of(name),
+                                  access::likeness_of(name_in(request)),
                                   proof.place,
                                   {digest_of_session(up->session), up->remember, up->device},
-                                  up->setup_token.has_value()};
+                                  up->setup_token.has_value(),
+                                  proof.by_email ? std::optional(proof) : std::nullopt};
+  }
   const auto begin_login = [&proof](const auto& in) {
     proof.code = code_for_log(in.code);
     return customers::BeginLogin{proof, {digest_of_session(in.session), in.remember, in.device}};

@@ -26,7 +26,7 @@ await inHouse({}, async (house, claim) => {
     await page.fill('dialog [name=password]', password);
     await look(page, 'sign-up');
     await page.press('dialog [name=password]', 'Enter');
-    await shows(page, 'dialog', `Verify your e-mail address with the link in our e-mail to ${email}`);
+    await shows(page, 'dialog', `We have sent an e-mail to ${email}`);
     await look(page, 'requirements');
   });
 

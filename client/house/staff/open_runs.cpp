@@ -12,7 +12,7 @@ namespace gavel::staff {
 namespace {
 
 struct ReservedSettlements {
-  OpenRuns runs = {};
+  std::map<std::string, std::uint64_t> runs = {};
   std::multimap<people::PersonId, std::string> numbers = {};
 };
 
@@ -49,8 +49,8 @@ cli::ClusterResult<OpenRuns> open_runs_of(cli::Cluster& cluster, const std::vect
   std::set<std::string> numbers;
   for (const ledger::Statement& one : statements) {
     const ledger::Document& document = one.document;
-    if (const auto own = reserved->runs.find(document.number); own != reserved->runs.end()) runs.insert(*own);
-    if (runs.contains(document.number) || !is_issued_settlement(one) || ledger::balance_of(one) <= 0) continue;
+    if (const auto own = reserved->runs.find(document.number); own != reserved->runs.end()) runs.paying.insert(*own);
+    if (runs.paying.contains(document.number) || !is_issued_settlement(one) || ledger::balance_of(one) <= 0) continue;
     const ledger::Party& party = document.party;
     const auto [first, last] = reserved->numbers.equal_range(party.key.is_set() ? party.key.person : party.person);
     for (auto entry = first; entry != last; ++entry) {
@@ -61,7 +61,7 @@ cli::ClusterResult<OpenRuns> open_runs_of(cli::Cluster& cluster, const std::vect
   const auto others = cli::find_statements(cluster, numbers);
   if (!others) return cli::fail(others.error());
   for (const auto& [document, other] : related)
-    if (others->at(other).document.sale == document->sale) runs[document->number] = reserved->runs.at(other);
+    if (others->at(other).document.sale == document->sale) runs.blocking[document->number] = reserved->runs.at(other);
   return runs;
 }
 

@@ -10,11 +10,14 @@
 
 namespace gavel::staff {
 
-/// The number of a run for each settlement's number.
-using OpenRuns = std::map<std::string, std::uint64_t>;
+/// The number of an open run for each settlement's number.
+struct OpenRuns {
+  std::map<std::string, std::uint64_t> paying = {};
+  /// As in the ledger, a run blocks the consignor's other open settlements in that sale, because a correction moves
+  /// the same proceeds to a new one. It does not pay them.
+  std::map<std::string, std::uint64_t> blocking = {};
+};
 
-/// Omits the documents that are in no open run. As in the ledger, a run also covers the consignor's other open
-/// settlements in that sale, because a correction moves the same proceeds to a new one.
 cli::ClusterResult<OpenRuns> open_runs_of(cli::Cluster& cluster, const std::vector<ledger::Statement>& statements);
 
 }  // namespace gavel::staff

@@ -66,10 +66,10 @@ cli::ClusterResult<office::Book> read_open_items(cli::Cluster& cluster, const of
   auto runs = open_runs_of(cluster, open);
   if (!runs) return cli::fail(runs.error());
   office::Book book = office::open_items_report(balances, open);
-  if (runs->empty()) return book;
+  if (runs->paying.empty()) return book;
   book.columns += " payout_run";
   for (cli::Row& row : book.rows)
-    row.update(office::SaleRow().number("payout_run", (*runs)[cli::cell(row["document"])]).row);
+    row.update(office::SaleRow().number("payout_run", runs->paying[cli::cell(row["document"])]).row);
   return book;
 }
 
@@ -135,7 +135,7 @@ cli::ClusterResult<office::Book> read_held_money(cli::Cluster& cluster, const of
 }
 
 cli::ClusterResult<office::Book> make_report(cli::Cluster& cluster, const ReportRequest& request) {
-  if (request.name == "takings") return read_takings(cluster, request.period);
+  if (request.name == "takings") return read_takings(cluster, request.period, request.cashier);
   if (request.name == "tax") return read_tax_report(cluster, request);
   if (request.name == "open-items") return read_open_items(cluster, request.period);
   return read_held_money(cluster, request.period);

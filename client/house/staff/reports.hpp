@@ -12,6 +12,7 @@ struct ReportRequest {
   bool printed = false;
   bool with_totals = false;   ///< A printed report always has them.
   bool by_treatment = false;  ///< The tax report has separate rows for each treatment.
+  std::string cashier = {};   ///< The takings are only those of this account.
 };
 cli::ClusterResult<Export> export_report(cli::Cluster& cluster, cli::FileClient& files, ReportRequest request);
 

@@ -60,11 +60,13 @@ ledger::AskDatedPayments payments_around(const office::Period& period) {
 
 }  // namespace
 
-cli::ClusterResult<office::Book> read_takings(cli::Cluster& cluster, const office::Period& period) {
+cli::ClusterResult<office::Book> read_takings(cli::Cluster& cluster, const office::Period& period,
+                                              const std::string& cashier) {
   office::Journal journal;
   CashiersByPayment cashiers;
   ReversedPayments reversed;
   ledger::AskDatedPayments ask = payments_around(period);
+  ask.cashier = cashier;
   for (bool more = true; more;) {
     const auto page = cluster.call(ask);
     if (!page) return cli::fail(page.error());
@@ -77,7 +79,9 @@ cli::ClusterResult<office::Book> read_takings(cli::Cluster& cluster, const offic
       for (ledger::JournalRow& row : office::journal_in({statement}, period))
         if (ledger::is_money(row.account)) journal.push_back(std::move(row));
       cashiers[one.payment.id] = one.recorded_by;
-      if (const auto undone = ledger::classify(one.payment).reverses) reversed[one.payment.id] = *undone;
+      // The ledger has already attributed one cashier's reversals.
+      if (const auto undone = ledger::classify(one.payment).reverses; undone && cashier.empty())
+        reversed[one.payment.id] = *undone;
     }
     more = cli::turn_page(ask.after, page->next);
   }

@@ -8,7 +8,8 @@
 
 namespace gavel::staff {
 
-cli::ClusterResult<office::Book> read_takings(cli::Cluster& cluster, const office::Period& period);
+cli::ClusterResult<office::Book> read_takings(cli::Cluster& cluster, const office::Period& period,
+                                              const std::string& cashier);
 
 /// Who recorded each payment of these documents, by its ID.
 cli::ClusterResult<std::map<std::uint64_t, std::string>> read_cashiers(cli::Cluster& cluster,

@@ -385,6 +385,14 @@ void carry_out(Link& link, const Route& route, const Fields& named, const Visit&
   if (!link.has_level(route.row->since)) return visit->answer(needs_upgrade("this request"));
   auto message = message_for(route, named, request, *log_in);
   if (!message) return visit->answer(refusal(400, "malformed", message.error().message));
+  // Visitors must be able to sign up during an upgrade, and the page saves the address with its next request.
+  if (route.row->kind == desk::SignUp::kKind && !link.has_level(level_of(Feature::sign_up_logins))) {
+    const wire::Decoded<desk::Request> decoded(*message);
+    if (auto* up = decoded.get_if<desk::SignUp>()) {
+      up->email = up->code.bytes = {};
+      *message = wire::encode_as<desk::Request>(*up);
+    }
+  }
   wire::Call made{0,  {}, route.method == "GET" ? wire::CallKind::query : wire::CallKind::command,
                   {}, {}, *std::move(message)};
   if (route.row->route.manner == Manner::command && !take_request_name(request, made))

@@ -103,11 +103,7 @@ struct ReportTable {
                                       {"totals", "One row for each currency"}};
 };
 
-ReportTable report_table(TaskCall& call, const ReportPeriod& request) {
-  const office::Period period{request.from, request.until};
-  must(office::check_period(period));
-  const staff::ReportRequest report{
-      .name = call.named.at("report"), .period = period, .by_treatment = request.by_treatment};
+ReportTable table_of(TaskCall& call, const staff::ReportRequest& report) {
   office::Book book = must(staff::export_report(call.cluster, call.files, report)).book.make(0);
   const std::size_t rows = book.rows.size();
   office::add_totals(book);
@@ -126,6 +122,17 @@ ReportTable report_table(TaskCall& call, const ReportPeriod& request) {
         shown.texts.push_back(cli::cell(row.value(column, cli::Row())));
   }
   return table;
+}
+
+ReportTable report_table(TaskCall& call, const ReportPeriod& request) {
+  const office::Period period{request.from, request.until};
+  must(office::check_period(period));
+  return table_of(call, {.name = call.named.at("report"), .period = period, .by_treatment = request.by_treatment});
+}
+
+ReportTable own_takings(TaskCall& call, const NoFields& /*none*/) {
+  must(call.cluster.require_level(level_of(Feature::own_takings)));
+  return table_of(call, {.name = "takings", .cashier = call.caller.account});
 }
 
 /// See staff::ExportRequest.
@@ -184,6 +191,8 @@ void add_export_tasks(Routes& routes) {
   routes.push_back(
       task<report_table>("GET", "/api/ledger/reports/{report}", Access::admin,
                          "Report takings or tax for a period, or open-items or consignors at the day `until`"));
+  routes.push_back(task<own_takings>("GET", "/api/ledger/own-takings", Access::clerk,
+                                     "Report the payments that you have recorded today"));
   routes.push_back(file_task<report_file>("/api/ledger/reports/{report}/file", kExportTypes, Access::admin,
                                           "Export such a report as csv, xlsx or pdf"));
   routes.push_back(file_task<export_file>(

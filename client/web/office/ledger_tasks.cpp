@@ -101,6 +101,8 @@ struct ClassifiedPayment {
   bool reversible = false;
   GAVEL_FIELDS(kind, counterpart, reversible);
 };
+constexpr const char* kWaitsForRun = "An open payout run that must end before this settlement can be paid, or 0";
+
 /// A document without its lines.
 struct DocumentSummary {
   std::string number = {};
@@ -120,12 +122,14 @@ struct DocumentSummary {
   std::string sale_day = {};
   std::vector<ClassifiedPayment> payment_kinds = {};
   std::uint64_t payout_run = 0;
+  std::uint64_t waits_for_run = 0;
   GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments, lots, donations, zone,
-               overdue, sale_day, payment_kinds, payout_run);
+               overdue, sale_day, payment_kinds, payout_run, waits_for_run);
   static constexpr FieldNote kNotes[]{{"donations", "The pledges and donations of an invoice that are not credited"},
                                       {"sale_day", "A payment before this day probably has a wrong date"},
                                       {"payment_kinds", "One entry for each of `payments`"},
-                                      {"payout_run", "The open payout run that is paying this settlement, or 0"}};
+                                      {"payout_run", "The open payout run that is paying this settlement, or 0"},
+                                      {"waits_for_run", kWaitsForRun}};
 };
 struct DocumentSummaries {
   std::vector<DocumentSummary> documents = {};
@@ -152,7 +156,8 @@ DocumentSummaries without_lines(TaskCall& call, const std::vector<ledger::Statem
                              Money{ledger::total_of(document), document.currency},
                              Money{ledger::balance_of(one), document.currency}, one.payments});
     all.documents.back().zone = document.zone;
-    all.documents.back().payout_run = runs[document.number];
+    all.documents.back().payout_run = runs.paying[document.number];
+    all.documents.back().waits_for_run = runs.blocking[document.number];
     all.documents.back().overdue = office::is_overdue(one, bus::wall_now());
     all.documents.back().sale_day = office::sale_day_of(document);
     for (const ledger::Payment& payment : one.payments)
@@ -192,16 +197,20 @@ DocumentSummaries documents_of_person(TaskCall& call, const NoFields& /*none*/) 
 
 struct DocumentStatus {
   std::uint64_t payout_run = 0;
+  std::uint64_t waits_for_run = 0;
   std::vector<std::string> lots_to_invoice_again = {};
-  GAVEL_FIELDS(payout_run, lots_to_invoice_again);
+  GAVEL_FIELDS(payout_run, waits_for_run, lots_to_invoice_again);
   static constexpr FieldNote kNotes[]{
       {"payout_run", "The open payout run that is paying this settlement, or 0"},
+      {"waits_for_run", kWaitsForRun},
       {"lots_to_invoice_again", "If there are any, this invoice's payments wait for its replacement"}};
 };
 
 DocumentStatus status_of_document(TaskCall& call, const NoFields& /*none*/) {
   const ledger::Statement one = must(cli::find_statement(call.cluster, call.named.at("number")));
-  return {.payout_run = must(staff::open_runs_of(call.cluster, {one}))[one.document.number],
+  staff::OpenRuns runs = must(staff::open_runs_of(call.cluster, {one}));
+  return {.payout_run = runs.paying[one.document.number],
+          .waits_for_run = runs.blocking[one.document.number],
           .lots_to_invoice_again = staff::lots_to_invoice_again(call.cluster, one)};
 }
 

@@ -19,13 +19,16 @@ struct PaymentPosition {
   GAVEL_FIELDS(time, id);
 };
 
-/// For admins. Lists a page of the completed payments.
+/// Lists a page of the completed payments.
 struct AskDatedPayments {
   static constexpr std::uint64_t kKind = 7135;
   static constexpr Level kSince = level_of(Feature::office_queries);
   PaymentPosition after = {};  ///< With the ID 0, the payments at this time are included.
   WallTime before = {};
-  GAVEL_FIELDS(after, before);
+  /// If set, only this account's payments and their reversals. The gateway sets it for a cashier.
+  std::string cashier = {};
+  GAVEL_FIELDS(after, before, cashier);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::own_takings) ? 3 : 2; }
 };
 using DatedPaymentsQuestion = std::variant<AskDatedPayments>;
 

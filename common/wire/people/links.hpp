@@ -114,7 +114,9 @@ struct AskAddressOwner {
   static constexpr std::uint64_t kKind = 6660;
   static constexpr Level kSince = 3;
   SignInAddress email = {};
-  GAVEL_FIELDS(email);
+  bool or_latest = false;  ///< If none has, the response names the latest sign-up with that address.
+  GAVEL_FIELDS(email, or_latest);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sign_up_logins) ? 2 : 1; }
 };
 /// For gateways: whose password does this link reset?
 struct AskResetLink {

@@ -73,7 +73,11 @@ struct SignUp {
   std::string device = {};  ///< Shown in the list of logins, such as "Firefox on Android".
   /// The token that the cluster printed at bootstrap. With it, the account becomes the first admin.
   std::optional<Password> setup_token = {};
-  GAVEL_FIELDS(name, password, session, remember, device, setup_token);
+  /// If the password is that of the address's account, this logs in to it instead. The address is not stored.
+  std::string email = {};
+  Password code = {};  ///< As in SignIn.
+  GAVEL_FIELDS(name, password, session, remember, device, setup_token, email, code);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sign_up_logins) ? 8 : 6; }
 };
 /// Logs in. The reply is SessionNow.
 struct SignIn {

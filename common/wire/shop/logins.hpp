@@ -121,6 +121,7 @@ struct Proof {
   /// An account whose name is that address. The password was wrong for it, which counts as a failure too.
   std::string namesake = {};
   GAVEL_FIELDS(account, matched, compared, place, code, by_email, namesake);
+  bool operator==(const Proof&) const = default;
 };
 struct NewLogin {
   shop::SessionKey session = {};
@@ -145,7 +146,9 @@ struct OpenAccount {
   std::string place = {};
   NewLogin login = {};
   bool first_admin = false;  ///< The gateway has checked the setup token.
-  GAVEL_FIELDS(name, password, likeness, place, login, first_admin);
+  std::optional<Proof> existing = {};  ///< If it is accepted, the login is to that account, and none is created.
+  GAVEL_FIELDS(name, password, likeness, place, login, first_admin, existing);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sign_up_logins) ? 7 : 6; }
 };
 /// Sets the password and ends the account's logins, except for `session`.
 struct SetPassword {

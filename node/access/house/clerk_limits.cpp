@@ -5,6 +5,7 @@
 
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/bank.hpp"
+#include "common/wire/ledger/dated_payments.hpp"
 #include "common/wire/ledger/files.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
@@ -85,6 +86,15 @@ std::string protect_email_addresses(Bytes& body) {
   return {};
 }
 
+std::string limit_to_own_payments(Bytes& body, const std::string& account) {
+  const wire::Decoded<ledger::DatedPaymentsQuestion> question(body);
+  auto* ask = question.get_if<ledger::AskDatedPayments>();
+  if (ask == nullptr || account.empty()) return "malformed message";
+  ask->cashier = account;
+  body = wire::encode_as<ledger::DatedPaymentsQuestion>(*ask);
+  return {};
+}
+
 struct ClerkLimit {
   std::uint64_t kind = 0;
   std::string (*check)(Bytes& body) = nullptr;  ///< Null if the role alone decides.
@@ -123,6 +133,7 @@ constexpr std::array kClerkLimits{
     kNoLimit<ledger::AskBuyerAccount>,
     kNoLimit<ledger::AskBuyerSales>,
     kNoLimit<ledger::AskDebitedLots>,
+    kNoLimit<ledger::AskDatedPayments>,  // See limit_clerk().
     // Role::staff
     ClerkLimit{people::PutPeople::kKind, protect_email_addresses},
     kNoLimit<people::ApprovePerson>,
@@ -142,7 +153,8 @@ bool lacks_clerk_limit(const requests::Row& row) {
          std::ranges::count(kClerkLimits, row.kind, &ClerkLimit::kind) == 0;
 }
 
-std::string limit_clerk(const requests::Row& row, Bytes& body) {
+std::string limit_clerk(const requests::Row& row, Bytes& body, const std::string& account) {
+  if (row.kind == ledger::AskDatedPayments::kKind) return limit_to_own_payments(body, account);
   for (const ClerkLimit& limit : kClerkLimits)
     if (limit.kind == row.kind) return limit.check != nullptr ? limit.check(body) : std::string();
   return lacks_clerk_limit(row) ? std::string(row.permission.deed) + " needs an admin account" : std::string();

@@ -12,6 +12,6 @@ namespace gavel::access {
 bool lacks_clerk_limit(const requests::Row& row);
 
 /// Returns why a clerk's or a cashier's request needs an admin, or an empty string. It may mark `body` as a clerk's.
-std::string limit_clerk(const requests::Row& row, Bytes& body);
+std::string limit_clerk(const requests::Row& row, Bytes& body, const std::string& account);
 
 }  // namespace gavel::access

@@ -19,6 +19,7 @@ class PaymentsByTime {
 
   shop::Statement page_;
   shop::Statement content_;
+  shop::Statement cashier_;
 };
 
 }  // namespace gavel::ledger

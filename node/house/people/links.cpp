@@ -32,6 +32,9 @@ Links::Links(SQLite::Database& database, shop::RowSum& sum, Records& records, ma
       changes_(database, sum),
       verified_(database, "WHERE address = ? AND verified ORDER BY account"),
       unverified_(database, "WHERE address = ? AND NOT verified ORDER BY account LIMIT ?"),
+      latest_(database,
+              "WHERE address = ? ORDER BY (SELECT id FROM people WHERE people.account = login_addresses.account) DESC "
+              "LIMIT 1"),
       links_of_(database, "WHERE account = ? ORDER BY hash"),
       first_links_(database, "ORDER BY until, hash LIMIT ?"),
       first_requests_(database, "ORDER BY until, subject LIMIT ?") {}
@@ -174,7 +177,8 @@ LinkOutcome Links::on(const Context& context, const IssueLink& issue) {
 }
 
 LinkOwner Links::on(const AskAddressOwner& ask) const {
-  const auto owner = verified_owner(ask.email);
+  auto owner = verified_owner(ask.email);
+  if (const auto row = !owner && ask.or_latest ? latest_.first(ask.email) : std::nullopt) owner = person_at(*row);
   return {owner ? owner->account : std::string()};
 }
 

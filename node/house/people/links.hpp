@@ -131,6 +131,7 @@ class Links final : public Part {
   shop::Table<ChangeRow> changes_;
   shop::Selection<AddressRow> verified_;
   shop::Selection<AddressRow> unverified_;
+  shop::Selection<AddressRow> latest_;
   shop::Selection<LinkRow> links_of_;
   shop::Selection<LinkRow> first_links_;
   shop::Selection<RequestsRow> first_requests_;

@@ -72,7 +72,7 @@ void show_customer_balance(Context& context, const TypedWords& typed) {
   Section section = sale_section("documents", "document type sale owes");
   std::map<Currency, sale::Amount> totals;
   const OpenDocuments open = need(read_customer_balance(context.cluster(), ask));
-  auto runs = need(runs_of_open_documents(context.cluster(), open));
+  auto runs = need(runs_of_open_documents(context.cluster(), open)).paying;
   if (!runs.empty()) section.columns.push_back({.key = "payout_run", .heading = "PAYOUT RUN"});
   for (const ledger::OpenDocument& one : open) {
     totals[one.currency] += one.owed;
@@ -173,7 +173,9 @@ void mention_other_balances(Context& context, const ledger::Document& document) 
   const OpenDocuments open = read_customer_balance(context.cluster(), {document.number}).value_or(OpenDocuments());
   const auto runs = runs_of_open_documents(context.cluster(), open).value_or(staff::OpenRuns());
   const auto in_run = [&runs](const std::string& number) {
-    return runs.contains(number) ? " (in payout run " + std::to_string(runs.at(number)) + ")" : "";
+    if (runs.blocking.contains(number))
+      return " (waits for payout run " + std::to_string(runs.blocking.at(number)) + ")";
+    return runs.paying.contains(number) ? " (in payout run " + std::to_string(runs.paying.at(number)) + ")" : "";
   };
   std::vector<std::string> words;
   bool can_offset = false;

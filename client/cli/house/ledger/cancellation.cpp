@@ -31,7 +31,7 @@ void cancel_lot_sale(Context& context, const TypedWords& typed) {
     text += "\n" + std::string(words_for(document.kind)) + " " + document.number + " takes " +
             opened.money(-ledger::total_of(document)) + " off " + document.corrects_number;
     const ledger::Statement original = need(find_statement(context.cluster(), document.corrects_number));
-    for (const auto& [number, run] : need(staff::open_runs_of(context.cluster(), {original})))
+    for (const auto& [number, run] : need(staff::open_runs_of(context.cluster(), {original})).paying)
       text += "; the open payout run " + std::to_string(run) + " still pays it";
     if (const sale::Amount balance = ledger::balance_of(original); balance < 0)
       text +=

@@ -92,10 +92,14 @@ WallTime typed_date(const TypedWords& typed, const ledger::Document& document) {
 void add_document_rows(Context& context, Section& section, const std::vector<ledger::Statement>& statements,
                        Row (*row_of)(const ledger::Statement&)) {
   auto runs = need(staff::open_runs_of(context.cluster(), statements));
-  if (!runs.empty()) section.columns.push_back({.key = "payout_run", .heading = "PAYOUT RUN"});
+  if (!runs.paying.empty()) section.columns.push_back({.key = "payout_run", .heading = "PAYOUT RUN"});
+  if (!runs.blocking.empty()) section.columns.push_back({.key = "waits_for_run", .heading = "WAITS FOR RUN"});
   for (const ledger::Statement& one : statements) {
     section.rows.push_back(row_of(one));
-    section.rows.back().update(office::SaleRow().number("payout_run", runs[one.document.number]).row);
+    section.rows.back().update(office::SaleRow()
+                                   .number("payout_run", runs.paying[one.document.number])
+                                   .number("waits_for_run", runs.blocking[one.document.number])
+                                   .row);
   }
 }
 

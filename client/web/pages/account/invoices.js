@@ -99,7 +99,10 @@ async function pay(shown) {
     return;
   // No event announces a refund or a credit note, so the balance is read again.
   await readInvoices();
-  if (!documents.some(one => one.number === shown.number && one.balance === shown.balance))
+  const latest = documents.find(one => one.number === shown.number);
+  if (latest && latest.balance <= 0)
+    return notice('lead', t('Nothing due'), t('This invoice is already settled, so nothing more was charged.'));
+  if (latest?.balance !== shown.balance)
     return notice('out', t('Not paid'), t('The amount due has changed. Check the invoice and try again.'));
   await gavel
     .command(`/api/sales/${shown.sale}/invoices/${shown.position}/pay`)

@@ -2,6 +2,7 @@
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { config } from './config.js';
 import { button, checkbox, el, field, fill, link, set } from './dom.js';
+import { readPerson } from './person.js';
 import {
   account,
   ask,
@@ -10,6 +11,7 @@ import {
   gavel,
   hasLogin,
   isStaff,
+  notice,
   tellLinkSent,
   tellNotLoaded,
   verdictOf,
@@ -282,6 +284,7 @@ function askForAccount(goTo) {
     required: false,
   });
   const progress = set(el('p.small'), { role: 'status', hidden: '' });
+  const secondFactor = set(el('div'), { hidden: '' });
   /** When many guests sign up at once, they wait their turn. @template T @param {Promise<T>} request */
   const withProgress = request => {
     const timer = setTimeout(
@@ -303,6 +306,7 @@ function askForAccount(goTo) {
       emailField(false),
       nameField,
       newPasswordField(t('Password'), 'password'),
+      secondFactor,
       rememberBox(),
       el('p', goTo(t('I already have an account'), 'login')),
       progress,
@@ -311,15 +315,28 @@ function askForAccount(goTo) {
     async values => {
       const [name, email, { password }] = [values.name.trim(), values.email.trim(), values];
       if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.'));
-      // If the address is refused, the next attempt must not create a second account.
+      const fields = {
+        name,
+        email,
+        password,
+        code: values.code?.trim(),
+        remember: Boolean(values.remember),
+        device: device(),
+      };
+      // If the address cannot be saved, the next attempt must not create a second account.
       if (!saved)
         await become(
-          await withProgress(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() })),
+          await withProgress(gavel.signUp(fields)).catch(error => {
+            showCodeIfNeeded(secondFactor, error);
+            throw error;
+          }),
         );
       else if (password !== saved) await gavel.command('/api/account/password', { password: saved, next: password });
       saved = password;
       nameField.querySelector('input')?.toggleAttribute('readonly', true);
       if (!email) return;
+      if ((await readPerson())?.details.email)
+        return notice('lead', t('You already have an account'), t('You are logged in to it.'));
       await gavel.command('/api/person', { details: { email, language } });
       tellLinkSent(email);
       await account.onchange();

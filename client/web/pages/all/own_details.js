@@ -56,8 +56,8 @@ async function replaceDetails(values) {
   const text = (/** @type {string} */ name) => values[name].replaceAll('\r', '').trim();
   const stored = (await readPerson())?.details ?? {};
   const details = {
-    language,
     ...stored,
+    language: ('language' in stored && stored.language) || language,
     ...('email' in values && { email: text('email') }),
     ...('full_name' in values && { name: text('full_name'), billing: addressIn('billing', text) }),
   };

@@ -263,7 +263,9 @@ export function wordsFor(error) {
     already_verified: t('Your address is already verified.'),
     address_taken: t('Another account already uses this address. Log in to that account, or reset its password.'),
     needs_upgrade: t('This feature is not available yet. Contact the auction house.'),
-    ...(error.body?.field === 'email' && { bad_field: t('Enter a valid e-mail address, such as name@example.org.') }),
+    ...((error.body?.field === 'email' || error.code === 'email_invalid') && {
+      bad_field: t('Enter a valid e-mail address, such as name@example.org.'),
+    }),
     ...(error.body?.field?.endsWith('_country') && {
       bad_field: t('Enter a two-letter country code, such as DE or US.'),
     }),

@@ -735,6 +735,15 @@ export default {
   'Import as': 'Importieren als',
   'and {0} more': 'und {0} weitere',
   'Photographs added: {0} of {1}': 'Fotos hinzugefügt: {0} von {1}',
+  'Replaced: {0}': 'Ersetzt: {0}',
+  'Already there: {0}': 'Schon vorhanden: {0}',
+  'Replace photographs of the same name?': 'Gleichnamige Fotos ersetzen?',
+  'Tick each photograph that the new file replaces. Otherwise, the lot keeps both.':
+    'Markieren Sie jedes Foto, das die neue Datei ersetzt. Sonst behält das Los beide.',
+  'Earlier photograph': 'Bisheriges Foto',
+  'New photograph': 'Neues Foto',
+  'This bidder has already bid with paddle {0}, and keeps it.':
+    'Dieser Bieter hat schon mit der Nummer {0} geboten und behält sie.',
   'The server did not respond. Check your connection.': 'Der Server hat nicht geantwortet. Prüfen Sie Ihre Verbindung.',
   'Incomplete': 'Unvollständig',
   'No files were added': 'Es wurden keine Dateien hinzugefügt',
@@ -1351,6 +1360,19 @@ export default {
   'Lots are on hold after a restore': 'Lose warten nach einer Wiederherstellung auf Freigabe',
   'Bids may be lost, so lots pause instead of closing. Check them under Sale day, then resume the sale.':
     'Gebote können fehlen, daher werden Lose angehalten statt beendet. Prüfen Sie sie unter Auktionstag, und setzen Sie die Auktion dann fort.',
+  'Unpaid. Waits for payout run {0}': 'Offen. Wartet auf Zahllauf {0}',
+  '{0} waits for payout run {1}. Confirm or cancel the run first.':
+    '{0} wartet auf Zahllauf {1}. Bestätigen oder stornieren Sie zuerst den Lauf.',
+  'Only {0} can go back to the card. Refund the other {1} in another way.':
+    'Nur {0} können auf die Karte zurückgehen. Erstatten Sie die übrigen {1} auf anderem Weg.',
+  Refunded: 'Erstattet',
+  'Your takings today': 'Ihre heutigen Einnahmen',
+  'You have recorded no payment today.': 'Sie haben heute noch keine Zahlung erfasst.',
+  'This invoice is already settled, so nothing more was charged.':
+    'Diese Rechnung ist bereits ausgeglichen, daher wurde nichts weiter abgebucht.',
+  'The auction house’s language': 'Sprache des Auktionshauses',
+  'You already have an account': 'Sie haben bereits ein Konto',
+  'You are logged in to it.': 'Sie sind damit angemeldet.',
   'Schedule late lots': 'Nachgereichte Lose planen',
   'Reschedule': 'Termin ändern',
   'The records have different bank accounts. The merge keeps {0} and deletes {1}.':
@@ -1959,8 +1981,8 @@ export default {
   'VAT number (optional)': 'USt-IdNr. (optional)',
   'Verified': 'Bestätigt',
   'Verify my address': 'Adresse bestätigen',
-  'Verify your e-mail address with the link in our e-mail to {0}.':
-    'Bestätigen Sie Ihre E-Mail-Adresse mit dem Link in unserer E-Mail an {0}.',
+  'We have sent an e-mail to {0}. Open its link to verify your address or to log in.':
+    'Wir haben eine E-Mail an {0} gesendet. Öffnen Sie den Link darin, um Ihre Adresse zu bestätigen oder sich anzumelden.',
   'Verify your e-mail address': 'E-Mail-Adresse bestätigen',
   'Video': 'Video',
   'View and pay': 'Ansehen und bezahlen',

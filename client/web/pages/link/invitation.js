@@ -3,7 +3,7 @@ import { Refusal } from '../../../../client/js/src/gavel.js';
 import { el } from '../all/dom.js';
 import { askForLogin, device, logInByLink } from '../all/login.js';
 import { hasLoginLinks, hasReturnedByLink, ownsAddress } from '../all/login_link.js';
-import { askForRequiredDetails, readRequirements } from '../all/own_details.js';
+import { askForRequiredDetails, readRequirements, saveDetails } from '../all/own_details.js';
 import { become, confirmed, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 import { randomSecret } from './secret.js';
@@ -46,6 +46,8 @@ async function finishRegistration(api, revision) {
     error => error.code === 'sender_not_allowed' || Promise.reject(error),
   );
   const [rules, person] = await readRequirements();
+  // If this fails, her mail stays in the house's language, which her details then show.
+  if (person && !person.details.language) await saveDetails({}).catch(() => {});
   const note = el('p', t('The auction house needs these details for your invoice.'));
   await askForRequiredDetails(rules, person?.details, note);
   if (isRefused) await acceptTerms(api, revision);

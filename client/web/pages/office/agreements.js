@@ -19,7 +19,12 @@ export const readAgreements = async sale =>
 /** A charge without a description is named after its kind. @param {{kind: string, description: string}} line */
 export function titleOf({ kind, description }) {
   /** @type {Record<string, string>} */
-  const kinds = { donation: t('Donation'), shipping: t('Shipping'), discount: t('Discount') };
+  const kinds = {
+    donation: t('Donation'),
+    shipping: t('Shipping'),
+    discount: t('Discount'),
+    royalty: t('Resale royalty'),
+  };
   return description || (kinds[kind] ?? t('Fee'));
 }
 

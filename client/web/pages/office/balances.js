@@ -10,7 +10,7 @@ import { figures } from './view.js';
 
 /** @import { Query } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
-/** @typedef {Api['DocumentSummary']} Issued @typedef {Api['OpenDocument'] & {run?: number}} Open */
+/** @typedef {Api['DocumentSummary']} Issued @typedef {Api['OpenDocument'] & {run?: number, waits?: number}} Open */
 
 /** @param {Pick<Query<'/api/ledger/balance'>, 'document' | 'person'>} customer @returns {Promise<Open[]>} */
 export const readBalance = customer =>
@@ -24,7 +24,10 @@ export const readStatus = number => gavel.get(`/api/ledger/documents/${encodeURI
 
 /** Fails before a form opens, because staff may transfer the money before they submit it. @param {Issued} one */
 export async function requireNoPayoutRun({ number, kind }) {
-  const run = kind === 'settlement' && (await readStatus(number)).payout_run;
+  if (kind !== 'settlement') return;
+  const { payout_run: run, waits_for_run } = await readStatus(number);
+  if (waits_for_run)
+    throw new Error(t('{0} waits for payout run {1}. Confirm or cancel the run first.', number, waits_for_run));
   if (run)
     throw new Error(t('Payout run {0} is paying {1}. Do not pay it by hand. Confirm or cancel the run.', run, number));
 }
@@ -37,7 +40,10 @@ export const stillSold = lots =>
 export async function readBalanceOf({ number }) {
   const open = await readBalance({ document: number });
   return Promise.all(
-    open.map(async one => ({ ...one, run: one.kind === 'settlement' ? (await readStatus(one.number)).payout_run : 0 })),
+    open.map(async one => {
+      const status = one.kind === 'settlement' ? await readStatus(one.number) : undefined;
+      return { ...one, run: status?.payout_run, waits: status?.waits_for_run };
+    }),
   );
 }
 
@@ -60,7 +66,9 @@ export const balanceFigures = open => open.length > 0 && figures(totalsOf(open))
 /** The documents that are open in the other direction. @param {Issued} one @param {Open[]} open */
 export function opposites({ number }, open) {
   const own = open.find(other => other.number === number);
-  return open.filter(other => own?.currency === other.currency && own.owed * other.owed < 0 && !other.run);
+  return open.filter(
+    other => own?.currency === other.currency && own.owed * other.owed < 0 && !other.run && !other.waits,
+  );
 }
 
 /** Spreads the document's balance over `others`, oldest first. @param {Issued} one @param {Open[]} others */

@@ -5,7 +5,7 @@ import { el } from '../all/dom.js';
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { showBooked } from './booking.js';
-import { refundToCard } from './card_refunds.js';
+import { leftOnCard, refundToCard } from './card_refunds.js';
 import { closingSection, readClosedPeriod } from './closing.js';
 import { amount, choice, edit, editMoney, required, text } from './forms.js';
 import { documentTable } from './money.js';
@@ -69,7 +69,8 @@ const uninvoicedSection = sales =>
   );
 
 /** @param {Api['CardPayment']} card */
-function cardState({ flag, state }) {
+function cardState(card) {
+  const { flag, state } = card;
   if (flag !== 'none')
     return status(
       'out',
@@ -81,6 +82,7 @@ function cardState({ flag, state }) {
       }[flag],
     );
   if (state === 'pending' || state === 'cancelling') return status('move', t('Processing'));
+  if (state === 'paid' && !leftOnCard(card)) return status('done', t('Refunded'));
   return state === 'paid' ? status('lead', t('Paid')) : status('done', t('Not completed'));
 }
 
@@ -122,7 +124,7 @@ function cardActions(card) {
     'div.line',
     null,
     card.flag === 'unmatched' && rowAction(t('Assign to an invoice'), name, assign),
-    card.state === 'paid' && rowAction(t('Refund to the card'), name, refund),
+    leftOnCard(card) > 0 && rowAction(t('Refund to the card'), name, refund),
     card.flag !== 'none' && rowAction(t('Mark as resolved'), name, resolve),
   );
 }

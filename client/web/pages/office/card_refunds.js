@@ -17,6 +17,16 @@ const readCardPayments = payment =>
     error => (error.code === 'unknown_payment' ? [] : Promise.reject(error)),
   );
 
+/** As an invoice's balance does, this ignores a refund that is only requested. @param {Api['CardPayment']} card */
+export const leftOnCard = ({ state, amount, refunds }) =>
+  state === 'paid'
+    ? amount.minor - sum(refunds, one => (['requested', 'failed'].includes(one.state) ? 0 : one.amount))
+    : 0;
+
+/** The most that one refund can send back. @param {Api['DocumentSummary']} one */
+export const refundableByCard = async one =>
+  Math.max(0, ...(mayHaveCardPayment(one) ? await readCardPayments(one.number) : []).map(leftOnCard));
+
 /**
  * @param {string} payment a key or an invoice number @param {number} amount @param {string} shown the amount as text
  * @param {import('./booking.js').Book} book

@@ -1,7 +1,7 @@
 // The cashier's desk: one buyer at a time, by keyboard, also while the sale runs.
 import { url } from '../all/config.js';
 import { $, el, fill } from '../all/dom.js';
-import { ask, explain, gavel, isStaff, notice } from '../all/site.js';
+import { ask, explain, gavel, inform, isStaff, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { methodName } from './adjustments.js';
 import { titleOf } from './agreements.js';
@@ -11,6 +11,7 @@ import { sum } from './data.js';
 import { describeHolder, duplicatesOfBuyer, mergeHolders } from './duplicate_bidders.js';
 import { amount, choice, edit, editMoney, text, tick } from './forms.js';
 import { debitWarning, lostCorrections } from './payout_warnings.js';
+import { cellWords } from './reports.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -33,6 +34,18 @@ function noteOn({ title, uninvoiced, balance, problem }) {
   const sum = money({ ...balance, minor: Math.abs(owed) }, true);
   const note = owed > 0 ? t('Also to pay in {0}: {1}', title, sum) : t('Refund due in {0}: {1}', title, sum);
   return owed !== 0 && h('p', null, status('watch', note));
+}
+
+async function showOwnTakings() {
+  const { columns, rows } = await gavel.get('/api/ledger/own-takings');
+  const lines = rows.map(({ texts, amounts }) =>
+    el(
+      'p.spread',
+      el('span', cellWords().method[texts[0]] ?? texts[0]),
+      el('span.fig', money(amounts[columns.indexOf('net') - texts.length], true)),
+    ),
+  );
+  await inform(t('Your takings today'), lines.length ? lines : [el('p', t('You have recorded no payment today.'))]);
 }
 
 class CashiersDesk {
@@ -455,6 +468,7 @@ class CashiersDesk {
           ),
         ),
         this.search.drawField(),
+        h('button', { type: 'button', onClick: () => showOwnTakings().catch(report) }, t('Your takings today')),
       ),
       buyer
         ? this.drawBuyer(buyer)

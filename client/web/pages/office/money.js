@@ -25,7 +25,7 @@ import {
   stillSold,
 } from './balances.js';
 import { showBooked } from './booking.js';
-import { refundCheck, refundToCard } from './card_refunds.js';
+import { refundableByCard, refundCheck, refundToCard } from './card_refunds.js';
 import { Sale, balanceCheck, nameOf, personFinder, readDocuments, readPeople } from './data.js';
 import { amount, calendarDay, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
 import { payoutNotes, refundNotes } from './payout_warnings.js';
@@ -47,21 +47,13 @@ const isOverdue = (/** @type {Issued} */ one) => one.overdue;
 function stateOf(one) {
   if (isCorrection(one)) return status('done', isSettlement(one) ? t('Correction') : t('Credit note'));
   if (one.payout_run) return status('move', t('In payout run {0}', one.payout_run));
+  if (one.waits_for_run) return status('watch', t('Unpaid. Waits for payout run {0}', one.waits_for_run));
   if (one.awaitsReissue) return status('watch', t('To be reissued'));
   if (one.payments.some(payment => payment.state === 'pending')) return status('move', t('Processing'));
   if (one.balance.minor < 0) return status('out', isSettlement(one) ? t('Repayment due') : t('Refund due'));
   const paid = one.payments.reduce((all, payment) => all + (payment.state === 'made' ? payment.amount : 0), 0);
   if (one.balance.minor === 0) return status('lead', paid > 0 ? t('Paid') : t('Nothing due'));
   return isOverdue(one) ? status('out', t('Overdue')) : status('watch', t('Unpaid'));
-}
-
-/** A reissued invoice has its card payment through an offset, which the ledger follows. @param {Issued} one */
-async function isPaidByCard({ number, payments }) {
-  if (payments.some(one => one.method === 'service' && one.state === 'made')) return true;
-  if (!payments.some(one => one.method === 'offset')) return false;
-  /** @type {Api['CardPayments'] | undefined} */
-  const found = await gavel.get('/api/ledger/cards', { payment: number }).catch(() => undefined);
-  return Boolean(found?.payments.some(one => one.state === 'paid'));
 }
 
 /**
@@ -114,7 +106,8 @@ async function recordPayout(one, title) {
 
 /** @param {Issued} one @param {string} title @param {boolean} refund @param {string[]} [answers] */
 async function recordPayment(one, title, refund, chosenDay = 0, answers) {
-  const byCard = refund && (await isPaidByCard(one));
+  const onCard = refund ? await refundableByCard(one) : 0;
+  const byCard = onCard > 0;
   const about = otherBalances(one, await readBalanceOf(one));
   const leavesHouse = isSettlement(one) ? !refund : refund;
   const restored = leavesHouse && (await restoreNote());
@@ -125,6 +118,19 @@ async function recordPayment(one, title, refund, chosenDay = 0, answers) {
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
   const paidBy = refund && !byCard ? await methodOfPayment(one) : undefined;
   const due = Math.abs(one.balance.minor);
+  const proposed = byCard ? Math.min(due, onCard) : due;
+  const asText = (/** @type {number} */ minor) => money({ ...one.total, minor }, true);
+  if (proposed < due)
+    notes.push(
+      el(
+        'p',
+        t(
+          'Only {0} can go back to the card. Refund the other {1} in another way.',
+          asText(proposed),
+          asText(due - proposed),
+        ),
+      ),
+    );
   /** @type {Record<string, ReturnType<typeof tick>>} */
   const exceptions = {};
   if (!refund && isSettlement(one)) exceptions.force = tick(t('Even if it is out of date or a payment is disputed'));
@@ -134,7 +140,7 @@ async function recordPayment(one, title, refund, chosenDay = 0, answers) {
     `${title}: ${one.number}`,
     {
       // The ledger asks about a refund that is too high.
-      amount: amount(t('Amount'), due, one.total.currency, refund && leavesHouse ? 0 : due),
+      amount: amount(t('Amount'), proposed, one.total.currency, refund && leavesHouse ? 0 : due),
       method: choice(t('Method'), methods, paidBy),
       reference: text(t('Reference')),
       date: calendarDay(t('Date, if not today'), chosenDay),
@@ -142,9 +148,10 @@ async function recordPayment(one, title, refund, chosenDay = 0, answers) {
     },
     async ({ amount, method, reference, ...rest }, book) => {
       if (!amount) throw new Error(t('Enter an amount above zero.'));
-      const shown = money({ ...one.total, minor: amount }, true);
-      // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
-      if (refund && amount === -one.balance.minor) amount = 0;
+      const shown = asText(amount);
+      // To the ledger, 0 means what is owed, or as much of it as the card has paid. It refuses that if a colleague has
+      // just refunded it.
+      if (refund && amount === (method === 'service' ? proposed : due) && one.balance.minor < 0) amount = 0;
       if (method === 'service') return refundToCard(one.number, amount, shown, book);
       await book('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
       showBooked(shown, new Map(methods).get(method), one.number, one.recipient);
@@ -235,7 +242,7 @@ function remind(unpaid) {
 
 /** @param {Issued} one */
 function actionsFor(one) {
-  const hasBalance = !isCorrection(one) && one.balance.minor !== 0 && !one.payout_run;
+  const hasBalance = !isCorrection(one) && one.balance.minor !== 0 && !one.payout_run && !one.waits_for_run;
   const [payment, refund] = [
     isSettlement(one) ? t('Record payout') : t('Record payment'),
     isSettlement(one) ? t('Record repayment') : t('Refund'),

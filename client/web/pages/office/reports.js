@@ -43,7 +43,7 @@ const headings = () => ({
 });
 
 /** Any other text, such as the name of a tax treatment, stays as it is. @returns {Record<string, Record<string, string>>} */
-const cellWords = () => ({
+export const cellWords = () => ({
   method: {
     bank: t('Bank transfer'),
     cash: t('Cash'),

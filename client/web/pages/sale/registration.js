@@ -50,7 +50,7 @@ const verificationHint = person =>
   !person.email_verified &&
   el(
     'p.note.small',
-    t('Verify your e-mail address with the link in our e-mail to {0}.', person.details.email),
+    t('We have sent an e-mail to {0}. Open its link to verify your address or to log in.', person.details.email),
     ' ',
     t('Were you invited? First open the link in your invitation, so that you keep your paddle.'),
   );

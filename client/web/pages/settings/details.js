@@ -65,6 +65,7 @@ function fieldsFor(person, belowEmail) {
     code,
     new Intl.DisplayNames(code, { type: 'language' }).of(code) ?? code,
   ]);
+  if (details && !details.language) languages.unshift(['', t('The auction house’s language')]);
   const delivery = addressFields('delivery', t('Delivery address'), details?.delivery);
   delivery.hidden = !addressParts.some(part => details?.delivery[part]);
   return fill(
@@ -80,7 +81,7 @@ function fieldsFor(person, belowEmail) {
     el(
       'div.pair',
       optional(t('Phone (optional)'), 'phone', details?.phone, { type: 'tel', autocomplete: 'tel' }),
-      labelled(t('Language of e-mails'), set(select(languages, details?.language || language), { name: 'language' })),
+      labelled(t('Language of e-mails'), set(select(languages, details?.language ?? language), { name: 'language' })),
     ),
     el(
       'div.pair',

@@ -180,6 +180,7 @@ async function checkOut(items, wanted, total) {
 async function returnToCart({ key, lines }) {
   if (returned.has(key)) return;
   returned.add(key);
+  localStorage.removeItem(`unpaid ${key}`);
   for (const { item, units } of lines)
     if (item) await gavel.command('/api/account/cart/add', { line: { item, units } });
   await gavel.command('/api/account/cart/save');
@@ -201,8 +202,10 @@ async function buy(wanted, recipient) {
     await gavel.command('/api/account/cart/clear');
     await gavel.command('/api/account/cart/save');
     localStorage.removeItem(cart);
+    // The visitor may leave for the checkout, so drawOwn() returns the items if the payment fails.
+    localStorage[`unpaid ${key}`] = '1';
     awaited = key;
-    if (!(await settle(made))) await returnToCart(made.purchase);
+    await settle(made);
   } finally {
     input('buy').disabled = false;
     await Promise.all([drawOwn(), drawShelves()]);
@@ -327,8 +330,12 @@ function purchaseOf(purchase, reason, checkout, delivery) {
 }
 
 async function drawOwn() {
-  await drawCart(account.me ? await gavel.get('/api/account/cart') : { lines: [] });
   const purchases = account.me ? await listed('/api/shop/purchases', 'purchases', 'before') : [];
+  for (const purchase of purchases.filter(one => localStorage[`unpaid ${one.key}`])) {
+    if (stateOf(purchase)[0] === 'out') await returnToCart(purchase);
+    if (stateOf(purchase)[0] === 'lead') localStorage.removeItem(`unpaid ${purchase.key}`);
+  }
+  await drawCart(account.me ? await gavel.get('/api/account/cart') : { lines: [] });
   const [reasons, checkouts, deliveries] = await Promise.all([
     declinesOf(purchases),
     checkoutsOf(purchases),

@@ -358,7 +358,7 @@ TEST_CASE("a clerk or a cashier cannot send a request that the limits do not nam
   row.permission = {.role = role, .deed = "writing off"};
   Bytes body = body_of(ledger::WriteOff{});
   CHECK(access::lacks_clerk_limit(row));
-  CHECK(access::limit_clerk(row, body) == "writing off needs an admin account");
+  CHECK(access::limit_clerk(row, body, "carl") == "writing off needs an admin account");
 }
 
 TEST_CASE("the gateway decides every request as verdicts.txt records") {
