@@ -149,6 +149,7 @@ for reader in (REMOTE, EXAMPLES, "tests"):
 for reader in (CLI, SERVE, WEB, "tests"):
     MAY_INCLUDE[reader].append(HEALTH)
 MAY_INCLUDE[GATEWAY].append(KEYS)
+MAY_INCLUDE[TOOLS].append(EXAMPLES)  # A benchmark measures the example's store.
 MAY_INCLUDE[SERVE] += [FILE_CLIENT, UNICODE]
 for reader in (CLI, TOOLS, "tests"):
     MAY_INCLUDE[reader].append(SCREEN)
