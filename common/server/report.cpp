@@ -18,25 +18,37 @@ Json status_of(const group::Host& host, const group::Settings& settings) {
                        {"role", kRoles.at(std::to_underlying(member.role))},
                        {"up", member.alive},
                        {"lag", member.lag},
-                       {"diverged", member.diverged}});
-  return {{"group", settings.name},    {"address", settings.self},          {"leader", status.leader},
-          {"term", status.term},       {"log_index", status.applied.value}, {"ready", host.unready_reason().empty()},
-          {"trouble", host.trouble()}, {"members", std::move(members)}};
+                       {"diverged", member.diverged},
+                       {"newest_version", member.newest_version}});
+  return {{"group", settings.name},
+          {"address", settings.self},
+          {"leader", status.leader},
+          {"term", status.term},
+          {"log_index", status.applied.value},
+          {"version", status.version},
+          {"version_held_back_by", status.version_held_back_by},
+          {"ready", host.unready_reason().empty()},
+          {"trouble", host.trouble()},
+          {"members", std::move(members)}};
 }
 
 std::string status_text(const Json& status) {
   const auto text = [](const Json& value) { return value.is_string() ? value.get<std::string>() : value.dump(); };
-  std::string out = std::format("{} in group '{}' is {}: term {}, log index {}\n", text(status.at("address")),
+  std::string out = std::format("{} in group '{}' is {}: term {}, log index {}, version {}", text(status.at("address")),
                                 text(status.at("group")), status.at("ready") == true ? "ready" : "not ready",
-                                text(status.at("term")), text(status.at("log_index")));
+                                text(status.at("term")), text(status.at("log_index")), text(status.at("version")));
+  const char* separator = ", held back by ";
+  for (const Json& address : status.at("version_held_back_by")) out += std::exchange(separator, ", ") + text(address);
+  out += '\n';
   std::size_t width = 7;
   for (const Json& member : status.at("members")) width = std::max(width, text(member.at("address")).size());
-  const auto row = [&](auto... cells) { out += std::format("{1:{0}}  {2:8}  {3:8}  {4}\n", width, cells...); };
-  row("ADDRESS", "ROLE", "STATE", "LAG");
+  const auto row = [&](auto... cells) { out += std::format("{1:{0}}  {2:8}  {3:8}  {4:8}  {5}\n", width, cells...); };
+  row("ADDRESS", "ROLE", "STATE", "LAG", "NEWEST VERSION");
   for (const Json& member : status.at("members")) {
     const char* state = member.at("diverged") == true ? "diverged" : "up";
     row(member.at("address") == "" ? "unknown" : text(member.at("address")), text(member.at("role")),
-        member.at("up") == true ? state : "down", text(member.at("lag")));
+        member.at("up") == true ? state : "down", text(member.at("lag")),
+        member.at("newest_version") == 0 ? "unknown" : text(member.at("newest_version")));
   }
   if (status.at("trouble") != "") out += "Trouble: " + text(status.at("trouble")) + "\n";
   return out;
@@ -64,6 +76,7 @@ std::string metrics_of(const group::Host& host, const Logger& log) {
   gauge("is_leader", "1 if this member is the leader.", status.leads ? 1 : 0);
   gauge("term", "The current term. It rises with each election.", status.term);
   gauge("applied_index", "The last log index that this member has applied.", status.applied.value);
+  gauge("version", "The version of the service that is in force.", status.version);
   gauge("clients", "Network clients that this member serves.", counters.clients);
   counter("commands", "Commands received from clients, including retries.", counters.commands);
   counter("queries", "Queries received from clients, including retries.", counters.queries);

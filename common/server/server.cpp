@@ -7,6 +7,7 @@
 #include "client/library/client.hpp"
 #include "common/args/args.hpp"
 #include "common/base/check.hpp"
+#include "common/base/version.hpp"
 #include "common/bus/plaintext.hpp"
 #include "common/bus/scheduling.hpp"
 #include "common/bus/standard_streams.hpp"
@@ -229,6 +230,7 @@ int main(int argc, const char* const* argv, const Service& service) {
   Arguments given;
   Action chosen = nullptr;
   args::Command program("A replicated service, and its operator's commands", service.name);
+  program.set_version_flag("--version", service.name + ", built on Gavel " + kVersion);
   declare_commands(program, given, chosen);
   if (const auto stop = program.parse(argc, argv)) return stop->report();
   Result<void> done;
