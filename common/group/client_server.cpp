@@ -299,7 +299,7 @@ void ClientServer::finish(order::Answered&& answered) {
 
 void ClientServer::collect(order::Effects& effects) {
   if (!settings_.clients) return;
-  collected_ = replica_->commit();
+  if (replica_ != nullptr) collected_ = replica_->commit();
   const auto is_for_client = [](const order::Answered& answer) { return (answer.id.value & kClientBit) != 0; };
   for (auto& answer : effects.answers)
     if (is_for_client(answer)) finish(std::move(answer));
