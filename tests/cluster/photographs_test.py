@@ -26,7 +26,7 @@ class PhotographTest(SaleTest):
     def picture(self, name: str, width: int) -> pathlib.Path:
         """Writes a small picture. Its width tells it from the others."""
         path = self.directory / name
-        path.parent.mkdir(exist_ok=True)
+        path.parent.mkdir(parents=True, exist_ok=True)
         subprocess.run(["vips", "black", path, str(width), "20"], check=True, timeout=COMMAND_LIMIT)
         return path
 
@@ -75,6 +75,25 @@ class Photographs(PhotographTest):
         self.assertIn("cannot tell", self.typed("sale photos winter new", REJECTED))
         self.assertEqual(self.photos("winter/1") + self.photos("winter/11"), [("1.jpg", 21), ("1.jpg", 22)])
 
+    @no_faults
+    def test_same_name(self) -> None:
+        """a file replaces the photograph of its path, and one from another folder only if staff say so"""
+        for width, name in enumerate(("front/1.jpg", "front/2.jpg", "back/1.jpg", "back/2.jpg", "new/front/1.jpg"), 21):
+            self.picture(name, width)
+        (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Jug,10,front/1.jpg;back/1.jpg\n2,Vase,10,\n")
+        for line in ("sale add winter Winter", "sale import winter lots.csv --no-pictures", "sale photos winter front/"):
+            self.typed(line)
+
+        def widths() -> list[list[int]]:
+            return [[width for _, width in self.photos(f"winter/{lot}")] for lot in "12"]
+
+        self.assertRegex(self.typed("sale photos winter back"), "(?s)lot 2: photograph 1 is also named 2.jpg.*kept 1 earlier photograph")
+        self.assertEqual(widths(), [[21, 23], [22, 24]])
+        self.assertIn("0 added, 1 replaced, 0 unchanged", self.typed("sale photos winter new"))
+        self.assertNotIn("kept", self.typed("sale photos winter back"))
+        self.assertIn("0 added, 1 replaced, 1 unchanged", self.typed("sale photos winter back --replace-photos"))
+        self.assertEqual(widths(), [[25, 23], [24]])
+
     def test_import(self) -> None:
         """photographs come from columns and file names, a broken file is named while the rest continue, and an import resumes"""
         for width, name in enumerate(("front.jpg", "back.png", "12A.jpg", "12A-2.webp", "12a_3.tif", "IMG_7.jpg"), 21):
@@ -94,7 +113,7 @@ class Photographs(PhotographTest):
         self.picture("photos/13.jpg", 30)
         self.picture("photos/12A-2.webp", 31)
         self.interrupt_at_second_file("sale photos winter photos", lambda: ("12A-2.webp", 31) in self.photos("winter/12A"))
-        self.assertEqual(self.data("sale photos winter photos"), {"sale": "winter", "added": 1, "unchanged": 5, "failed": 0})
+        self.assertEqual(self.data("sale photos winter photos"), {"sale": "winter", "added": 1, "replaced": 0, "unchanged": 5, "failed": 0})
         self.assertEqual([width for _, width in self.photos("winter/12A")], [23, 31, 25])
 
         self.assertEqual([row["picture"] for row in self.data("lot list winter")], ["front.jpg", "12A.jpg", "13.jpg"])
@@ -127,12 +146,12 @@ class Photographs(PhotographTest):
     @no_faults
     def test_changes_during_import(self) -> None:
         """an import keeps a colleague's upload, and gives nothing to a lot that took over another's number"""
-        for width, name in enumerate(("1.jpg", "theirs.jpg", "photos/1.jpg", "photos/2.jpg", "photos/4.jpg"), 21):
+        for width, name in enumerate(("old/photos/1.jpg", "theirs.jpg", "photos/1.jpg", "photos/2.jpg", "photos/4.jpg"), 21):
             self.picture(name, width)
         self.typed("sale add winter Winter --draft")
         for number in "1234":
             self.typed(f"lot add winter/{number} --title Vase --start 10")
-        self.typed("lot photos winter/1 1.jpg")
+        self.typed("sale photos winter old/photos")
         started, resumed, waiting = (self.directory / name for name in ("started", "resumed", "bin/vips"))
         waiting.parent.mkdir()
         waiting.write_text(f'#!/bin/sh\n[ -L original ] && touch {shlex.quote(str(started))} &&\n'
@@ -171,7 +190,7 @@ class Photographs(PhotographTest):
                 wait_until("the first lot is saved", first_is_saved, PATIENCE, 0.2)
             finally:
                 running.send_signal(signal.SIGINT)
-            self.assertIn("1 added, 4 unchanged so far. Run the command again", running.communicate(timeout=PATIENCE)[1])
+            self.assertIn("0 added, 1 replaced, 4 unchanged so far. Run the command again", running.communicate(timeout=PATIENCE)[1])
         self.assertEqual(running.returncode, INTERRUPTED)
         self.assertEqual(list(scratch.iterdir()), [])
 

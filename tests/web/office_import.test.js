@@ -161,7 +161,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       setTimeout(() => page.context().setOffline(false), 2000);
     }, { times: 1 });
     await press(page, 'Import');
-    await shows(page, '#notice', 'Done Rows imported: 3. Photographs added: 3 of 3');
+    await shows(page, 'dialog', 'Replace photographs of the same name?');
+    await submit(page, { 'Lot 3: 1.png': true });
+    await shows(page, '#notice', 'Done Rows imported: 3. Photographs added: 2 of 3. Replaced: 1');
     const after = await catalogue();
     assert.deepEqual(after.map(lot => lot.terms), before.map(lot => lot.terms));
     assert.match(after[0].terms.seller, /^person:/);
@@ -205,6 +207,55 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#notice', 'Done Rows imported: 3. Photographs added: 3 of 3');
     const { lots } = await admin.get('/api/sales/fall/catalogue');
     assert.deepEqual(lots.map(lot => [lot.terms.picture, lot.photos.length]), [['', 1], ['', 1], ['', 1], ['https://example.org/old.png', 0]]);
+  });
+
+  const viewsOf = async (/** @type {number} */ lot) =>
+    (await admin.get('/api/sales/views/catalogue', { lot, alone: true })).lots[0].photos.map(photo => photo.hash);
+  const addFolder = async (/** @type {string} */ name, /** @type {string[]} */ ...paths) => {
+    await page.locator('#screen:not([aria-busy]):not([inert])').waitFor();
+    await chooseFolder(name, ...paths);
+  };
+
+  await claim('a back view never removes the front, and a changed file replaces only its own photograph', async () => {
+    await house.gavel('sale add views Views');
+    const { buffer } = sheet('Lot,Title,Start,Picture,Picture 2', '1,Violin,5,front/1.png,back/1.png', '2,Jug,5,,', '3,Cup,5,,');
+    await admin.post('/api/sales/views/import', { file: buffer.toString('base64'), commit: true });
+    await page.goto(`${url}/office#/sales/views/lots`);
+    await shows(page, '#screen:not([inert]) h2', 'Lots: 3');
+    await addFolder('front', '1.png', '2.png', '3.png');
+    await shows(page, '#notice', /^Done Photographs added: 3 of 3$/);
+    await addFolder('back', '1.png');
+    await shows(page, '#notice', /^Done Photographs added: 1 of 1$/);
+    const [front, back] = await viewsOf(1);
+    await addFolder('retouched', 'front/1.png');
+    await shows(page, '#notice', 'Done Photographs added: 0 of 1. Replaced: 1');
+    const after = await viewsOf(1);
+    assert.deepEqual([after.length, after.includes(front), after[1]], [2, false, back]);
+    await addFolder('back');
+    await shows(page, '#notice', 'Done Photographs added: 0 of 1. Already there: 1');
+    assert.deepEqual(await viewsOf(1), after);
+  });
+
+  await claim('staff decide about a file that has only the name of a photograph, and a colleague’s upload stays', async () => {
+    const [[jug], [cup]] = [await viewsOf(2), await viewsOf(3)];
+    await addFolder('side', '2.png', '3.png');
+    await shows(page, 'dialog', /Replace photographs of the same name.*Lot 2: side\/2.png/);
+    await look(page, 'office-same-name');
+    const { photo } = await admin.upload('/api/sales/views/lots/3/photos', new Blob([picture('3.png', 'theirs').buffer]), '3.png');
+    await submit(page, { 'Lot 3': true });
+    await shows(page, '#notice', 'Done Photographs added: 1 of 2. Replaced: 1');
+    const [jugs, cups] = [await viewsOf(2), await viewsOf(3)];
+    assert.deepEqual([jugs.length, jugs[0], cups.length, cups.includes(cup), cups[1]], [2, jug, 2, false, photo.hash]);
+  });
+
+  await claim('a choice without pictures is not done, and a search stays in its sale', async () => {
+    await page.getByLabel('Drop photographs').setInputFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('text') });
+    await shows(page, 'dialog', /No files were added.*notes.txt/);
+    await press(page, 'Close');
+    await shows(page, '#notice', 'No files were added');
+    await page.getByLabel('Search lots').fill('Violin');
+    await page.goto(`${url}/office#/sales/spring/lots`);
+    await shows(page, '#screen:not([inert]) table', 'Bowl');
   });
 
   const named = async (/** @type {string} */ q) => (await admin.get('/api/people/search', { q })).people;

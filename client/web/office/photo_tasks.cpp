@@ -42,15 +42,27 @@ struct ImportedPhotos {
   std::string reason = {};
   std::string lot_id = {};
   std::string replaced_picture = {};
-  GAVEL_FIELDS(photos, reason, lot_id, replaced_picture);
+  std::vector<office::PhotoReplacement> replace = {};
+  GAVEL_FIELDS(photos, reason, lot_id, replaced_picture, replace);
   static constexpr FieldNote kNotes[]{{"photos", "The photographs that were just uploaded to the lot, in order"},
-                                      {"replaced_picture", "Remove the lot's `picture` if it still has this value"}};
+                                      {"replaced_picture", "Remove the lot's `picture` if it still has this value"},
+                                      {"replace", "Those of an earlier response's `unclear` that the user has chosen"}};
+};
+struct PhotosAfterImport {
+  sale::Verdict verdict = sale::Verdict::accepted;
+  std::string message = {};
+  std::optional<sale::LotView> lot = {};
+  std::uint32_t replaced = 0;
+  std::vector<office::PhotoReplacement> unclear = {};
+  GAVEL_FIELDS(verdict, message, lot, replaced, unclear);
+  static constexpr FieldNote kNotes[]{{"unclear", "Photographs with the same name, which both stay"}};
 };
 
-sale::Done replace_earlier_photos(TaskCall& call, const ImportedPhotos& request) {
+PhotosAfterImport replace_earlier_photos(TaskCall& call, const ImportedPhotos& request) {
   cli::RemoteSale sale = call.open_sale();
   const std::string& lot = call.named.at("lot");
-  const Photos present = must(sale.call(sale::AskStory{lot})).lot.photos;
+  const sale::LotEntry entry = must(sale.call(sale::AskStory{lot})).lot;
+  const Photos& present = entry.photos;
   Photos named;
   for (const PhotoRef& uploaded : request.photos) {
     const auto photo = std::ranges::find(present, uploaded.hash, &Photo::hash);
@@ -59,15 +71,15 @@ sale::Done replace_earlier_photos(TaskCall& call, const ImportedPhotos& request)
                         ("unknown_photo"_code).name);
     named.push_back(*photo);
   }
-  const Photos merged = office::merged_photos(present, named);
+  const auto [merged, replaced, unclear] = office::merged_photos(entry, named, request.replace);
   const std::string reason = request.reason.empty() ? "a photograph was replaced" : request.reason;
   if (!request.replaced_picture.empty()) must(staff::remove_picture(sale, lot, request.replaced_picture, reason));
-  if (merged == present) return {};
+  if (merged == present) return {.unclear = unclear};
   sale::SetPhotos set{.lot = lot, .append = true, .lot_id = request.lot_id, .seen = std::vector<PhotoRef>()};
   if (merged.size() < present.size()) set.reason = reason;
   for (const Photo& photo : merged) set.order.push_back({photo.hash});
   for (const Photo& photo : present) set.seen->push_back({photo.hash});
-  return must(sale.call(set));
+  return {.lot = must(sale.call(set)).lot, .replaced = replaced, .unclear = unclear};
 }
 
 }  // namespace
@@ -76,7 +88,7 @@ void add_photo_tasks(Routes& routes) {
   routes.push_back(task<match_photos>("POST", "/api/sales/{sale}/photo-names", Access::admin,
                                       "Match the names of picture files to lots"));
   routes.push_back(task<replace_earlier_photos>("POST", "/api/sales/{sale}/lots/{lot}/imported-photos", Access::admin,
-                                                "Let uploaded photographs replace the lot's others of the same name"));
+                                                "Let uploaded photographs replace the lot's others of the same path"));
 }
 
 }  // namespace gavel::web

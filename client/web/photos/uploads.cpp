@@ -2,8 +2,11 @@
 // temporary file. A worker thread scales and stores it. Only then does a command add the photograph to its owner.
 #include <algorithm>
 #include <system_error>
+#include <utility>
 
+#include "client/house/office/import/photo_names.hpp"
 #include "client/house/photo/storing.hpp"
+#include "client/remote/call.hpp"
 #include "client/web/api/calls.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/http/headers.hpp"
@@ -31,6 +34,7 @@ struct Upload {
 
   Seat seat;
   std::string name;
+  std::vector<std::uint32_t> folders;
   wire::Visitor visitor;
   TemporaryFile file;
   // The worker sets these.
@@ -62,6 +66,7 @@ void scale_and_store(Upload& upload, const cli::Settings& settings, bool is_logo
     upload.photo = *std::move(stored);
   else
     upload.refused = store_refusal("cannot store " + upload.name, stored.error());
+  upload.photo.folders = upload.folders;
 }
 
 class Uploads {
@@ -147,6 +152,7 @@ class Uploads {
     upload->seat = seats_;
     upload->name =
         visit->request.query["name"].empty() ? "photograph" : visit->request.query["name"].substr(0, kMaxPhotoName);
+    upload->folders = office::folders_of(visit->request.query["path"]);
     upload->visitor = visitor_of(visit->request);
     const auto write = [upload, visit](std::string_view piece) {
       upload->file.append(piece);
@@ -158,7 +164,7 @@ class Uploads {
     };
     const auto process = [this, upload, group, visit, command] {
       workers_.run([this, upload, group] { scale_and_store(*upload, settings_, group == kDirectoryGroup); },
-                   [this, upload, group, visit, command] { attach(*upload, group, visit, command); });
+                   [this, upload, group, visit, command] { attach(upload, group, visit, command); });
     };
     visit->receive(
         photo::kMaxFileBytes,
@@ -167,12 +173,17 @@ class Uploads {
         write, process);
   }
 
-  void attach(const Upload& upload, GroupId group, const Visit& visit, const Upload::Command& command) {
-    if (upload.refused) return visit->answer(*upload.refused);
+  void attach(const std::shared_ptr<Upload>& upload, GroupId group, const Visit& visit,
+              const Upload::Command& command) {
+    if (upload->refused) return visit->answer(*upload->refused);
     call_for(link_,
-             {upload.visitor, {0, group, wire::CallKind::command, {}, {}, command(upload.photo, upload.receipts)}},
-             [visit, photo = upload.photo](const client::Outcome& outcome) {
-               visit->answer(refusal_of_command(outcome).value_or(json_response(json_of(UploadedPhoto{photo}))));
+             {upload->visitor, {0, group, wire::CallKind::command, {}, {}, command(upload->photo, upload->receipts)}},
+             [this, upload, group, visit, command](const client::Outcome& outcome) {
+               const auto refused = refusal_of_command(outcome);
+               // Below Feature::photo_folders, a sale stores the photograph only without them.
+               if (refused && cli::may_be_unknown_request(outcome) && !std::exchange(upload->photo.folders, {}).empty())
+                 return attach(upload, group, visit, command);
+               visit->answer(refused.value_or(json_response(json_of(UploadedPhoto{upload->photo}))));
              });
   }
 
@@ -212,7 +223,10 @@ void add_upload_routes(Routes& routes) {
   const Handler to_item = [](const Call& call) { uploads_of(call).to_item(call.named, call.visit); };
   routes.push_back(
       upload_route("/api/sales/{sale}/lots/{lot}/photos", Access::admin, "Add a photograph to a lot", to_sale));
-  static constexpr Parameter kOfLot[]{kFileName, {"lot_id", kStringSchema, "Fail unless the lot still has this ID"}};
+  static constexpr Parameter kOfLot[]{
+      kFileName,
+      {"lot_id", kStringSchema, "Fail unless the lot still has this ID"},
+      {"path", kStringSchema, "The file's path, beginning with the chosen folder, for `imported-photos`"}};
   routes.back().parameters = kOfLot;
   routes.push_back(upload_route("/api/sales/{sale}/cover", Access::admin, "Set the sale's cover", to_sale));
   routes.push_back(upload_route("/api/settings/logo", Access::admin, "Set the house's logo", to_logo));

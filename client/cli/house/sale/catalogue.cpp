@@ -57,7 +57,7 @@ std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Co
   for (const office::CatalogueLine& line : plan.lines) {
     lots.push_back(line.lot.number);
     if (line.files.empty()) continue;
-    wanted.push_back({.lot = line.lot.number, .replace_picture = !line.replaced_picture().empty()});
+    wanted.push_back({.lot = line.lot.number, .replace_picture = !line.replaced_picture().empty(), .folder = folder});
     for (const std::size_t file : line.files) wanted.back().files.push_back(folder / plan.picture_files[file].path);
   }
   if (typed.has("--pictures") && std::filesystem::is_directory(folder))
@@ -162,8 +162,9 @@ void import_catalogue(Context& context, const TypedWords& typed) {
     need(staff::import_lots(opened.sale, plan, opened.view.edition, typed["--reason"],
                             [&](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
-  const PhotoCounts counts = import_photos(context, opened, photos, staff::import_reason(typed["--reason"]));
-  const bool changed = changes_lots || counts.added > 0;
+  const PhotoCounts counts =
+      import_photos(context, opened, photos, staff::import_reason(typed["--reason"]), typed.has("--replace-photos"));
+  const bool changed = changes_lots || counts.added + counts.replaced > 0;
   context.output().text((changed ? "imported: " + sum : sum + "; nothing was imported") +
                         (photos.empty() ? "" : "\n" + counts.summary()) +
                         (plan.count(office::Finding::added) > 0
@@ -339,6 +340,8 @@ void add_sale_catalogue(const SaleGroups& under, Context& context) {
               "Look for picture files here, and add those that are named after a lot, such as 12A-2.jpg (default: look "
               "in the directory of FILE)")
           .flag("--no-pictures", "Import no picture files. gavel sale photos can add them later")
+          .flag("--replace-photos",
+                "Let a file replace the lot's photograph of the same name, even from another folder")
           .takes("--reason TEXT", "Give a public reason for changing lots that are open or have bids"),
       office::lot_vocabulary());
   takes_fields(SaleCommand(

@@ -13,6 +13,7 @@
 #include <optional>
 #include <shared_mutex>
 
+#include "client/cli/terminal/question.hpp"
 #include "client/house/files/in_flight.hpp"
 #include "client/house/office/import/photo_names.hpp"
 #include "client/house/photo/storing.hpp"
@@ -31,9 +32,16 @@ std::size_t usable_cores() {
   return ::sched_getaffinity(0, sizeof cores, &cores) == 0 ? static_cast<std::size_t>(CPU_COUNT(&cores)) : 1;
 }
 
+/// The path that a browser has for the file if staff choose this folder.
+std::string path_from(const fs::path& folder, const fs::path& file) {
+  const fs::path name = fs::absolute(folder / ".").lexically_normal().parent_path().filename();
+  return (name / file.lexically_relative(folder)).string();
+}
+
 struct FileTask {
   fs::path file;
   const sale::LotEntry* lot = nullptr;
+  std::vector<std::uint32_t> folders = {};
 };
 
 struct FileResult {
@@ -151,6 +159,7 @@ class PhotoQueue {
     auto stored = upload(files, **scaled, name, result.receipts);
     if (!stored) return {.error = stored.error()};
     result.photo = *std::move(stored);
+    result.photo.folders = task.folders;
     return result;
   }
 
@@ -231,13 +240,57 @@ class PhotoImport {
             1);
       progress_.show(++done_);
     }
-    if (save(lot, id, office::merged_photos(lot.photos, named), receipts) && !keeps_picture)
+    office::PhotoMerge merge = office::merged_photos(lot, named);
+    if (!save(lot, id, merge, receipts)) return;
+    if (!keeps_picture)
       went_through(staff::remove_picture(opened_.sale, lot.terms.number, lot.terms.picture, reason_), 1);
+    if (!merge.unclear.empty()) unclear_.push_back({&lot, id, std::move(named), std::move(merge)});
+  }
+
+  /// Lets the user decide about the files that have only the name of a photograph. Until then, the lot has both.
+  void settle_names(Context& context, bool replaces) {
+    using Pair = office::PhotoReplacement;
+    std::size_t choices = 0;
+    for (UnclearLot& one : unclear_) {
+      for (const Pair& pair : one.merge.unclear) {
+        if (!replaces && !one.is_new(pair)) continue;
+        const bool is_single = std::ranges::count(one.merge.unclear, pair.later, &Pair::later) == 1 &&
+                               std::ranges::count(one.merge.unclear, pair.earlier, &Pair::earlier) == 1;
+        const auto earlier = std::ranges::find(one.merge.photos, pair.earlier.hash, &Photo::hash);
+        progress_.warn("lot " + one.lot->terms.number + ": photograph " +
+                       std::to_string(earlier - one.merge.photos.begin() + 1) + " is also named " + earlier->name +
+                       (is_single ? "" : ", as are others. To remove one, use gavel lot photos"));
+        if (is_single) one.chosen.push_back(pair);
+      }
+      choices += one.chosen.size();
+    }
+    if (choices == 0) return;
+    const std::string those = plural(choices, "earlier photograph");
+    if (!replaces && !(somebody_is_there(context) && agrees(context, "replace " + those + " of the same name?")))
+      return progress_.warn("kept " + those + ". To replace them, run the command again with --replace-photos");
+    for (const UnclearLot& one : unclear_) {
+      sale::LotEntry saved = *one.lot;
+      saved.photos = one.merge.photos;
+      if (save(saved, one.id, office::merged_photos(saved, one.named, one.chosen), {}))
+        for (const Pair& pair : one.chosen) --(one.is_new(pair) ? counts_.added : counts_.unchanged);
+    }
   }
 
   const PhotoCounts& counts() const { return counts_; }
 
  private:
+  struct UnclearLot {
+    const sale::LotEntry* lot = nullptr;  ///< As it was before the import.
+    std::string id;
+    Photos named;
+    office::PhotoMerge merge;
+    std::vector<office::PhotoReplacement> chosen = {};
+
+    bool is_new(const office::PhotoReplacement& pair) const {
+      return !std::ranges::contains(lot->photos, pair.later.hash, &Photo::hash);
+    }
+  };
+
   /// New copies of an original take the place of its outdated ones.
   static void place(Photos& named, const Photo& photo) {
     const auto outdated = std::ranges::find(named, photo.hash, [](const Photo& one) { return photo_id(one.hash); });
@@ -250,7 +303,7 @@ class PhotoImport {
   bool has_room(const sale::LotEntry& lot, Photos named, const Photo& photo) const {
     if (lot.photos.size() + named.size() < limit_ || std::ranges::count(lot.photos, photo) > 0) return true;
     place(named, photo);
-    return office::merged_photos(lot.photos, named).size() <= limit_;
+    return office::merged_photos(lot, named).photos.size() <= limit_;
   }
 
   void take(const FileResult& result, Photos& named, std::vector<files::Receipt>& receipts) {
@@ -262,8 +315,9 @@ class PhotoImport {
   }
 
   /// Returns whether the lot has these photographs now.
-  bool save(const sale::LotEntry& lot, const std::string& id, const Photos& photos,
+  bool save(const sale::LotEntry& lot, const std::string& id, const office::PhotoMerge& merge,
             const std::vector<files::Receipt>& receipts) {
+    const Photos& photos = merge.photos;
     std::size_t added = 0;
     std::size_t renewed = 0;
     for (const Photo& photo : photos) {
@@ -276,7 +330,8 @@ class PhotoImport {
     const auto changes = photo_changes(lot.photos, photos, receipts);
     const auto saved = save_lot_photos(opened_.sale, lot.terms.number, changes, removes ? reason_ : "", id);
     if (!went_through(saved, added)) return false;
-    counts_.added += added;
+    counts_.added += added - std::min<std::size_t>(added, merge.replaced);
+    counts_.replaced += merge.replaced;
     counts_.renewed += renewed;
     return true;
   }
@@ -311,6 +366,7 @@ class PhotoImport {
   std::string reason_;
   std::size_t limit_ = kMaxPhotos;
   PhotoCounts counts_;
+  std::vector<UnclearLot> unclear_;
   std::size_t done_ = 0;
   PhotoProgress progress_;
   PhotoQueue queue_;
@@ -321,7 +377,8 @@ class PhotoImport {
 std::string PhotoCounts::summary() const {
   return "photographs: " + std::to_string(added) + " added" +
          (renewed == 0 ? "" : " (" + std::to_string(renewed) + " in place of outdated copies)") + ", " +
-         std::to_string(unchanged) + " unchanged" + (failed == 0 ? "" : ", " + std::to_string(failed) + " failed");
+         (replaced == 0 ? "" : std::to_string(replaced) + " replaced, ") + std::to_string(unchanged) + " unchanged" +
+         (failed == 0 ? "" : ", " + std::to_string(failed) + " failed");
 }
 
 void PhotoCounts::require_success() const {
@@ -331,7 +388,7 @@ void PhotoCounts::require_success() const {
 }
 
 PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vector<LotFiles>& wanted,
-                          const std::string& reason) {
+                          const std::string& reason, bool replaces) {
   if (wanted.empty()) return {};
   sale::Catalogue catalogue = wanted.size() > 1 ? need(opened.sale.catalogue_with_ids())
                                                 : need(opened.sale.call(sale::AskCatalogue{wanted[0].lot, true}));
@@ -340,14 +397,18 @@ PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vecto
   for (std::size_t at = 0; at < catalogue.lots.size(); ++at)
     positions[sale::lot_key(catalogue.lots[at].terms.number)] = at;
   std::vector<FileTask> tasks;
+  const bool stores_folders = has(need(context.cluster().level()), Feature::photo_folders);
   for (const LotFiles& one : wanted)
-    for (const fs::path& file : one.files)
+    for (const fs::path& file : one.files) {
       tasks.push_back({file, &catalogue.lots[positions.at(sale::lot_key(one.lot))]});
+      if (stores_folders && one.folder) tasks.back().folders = office::folders_of(path_from(*one.folder, file));
+    }
   PhotoImport import(context.cluster().settings(), opened, std::move(tasks), reason);
   for (const LotFiles& one : wanted) {
     const std::size_t at = positions.at(sale::lot_key(one.lot));
     import.add(catalogue.lots[at], catalogue.ids[at], one);
   }
+  import.settle_names(context, replaces);
   return import.counts();
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,11 +20,14 @@ struct LotFiles {
   bool replace_picture = false;
   /// The files go after the lot's photographs, and replace none of them.
   bool append = false;
+  /// The folder that the user chose. Without one, a later import never takes a file for a new version of these.
+  std::optional<std::filesystem::path> folder = {};
 };
 
 struct PhotoCounts {
   std::size_t added = 0;
   std::size_t renewed = 0;  ///< Those of `added` that replaced copies made by release 1.1.0.
+  std::size_t replaced = 0;
   std::size_t unchanged = 0;
   std::size_t failed = 0;
 
@@ -51,8 +55,9 @@ void warn_of_unused_pictures(const std::filesystem::path& folder, const std::vec
                              const std::vector<std::size_t>& unused, const std::vector<std::string>& lots);
 
 /// Reports each file that fails on stderr, and continues. Throws Failure if the cluster fails, or at Ctrl-C.
+/// If a file has only the name of a photograph, it asks whether to replace that one, unless `replaces` is set.
 PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vector<LotFiles>& wanted,
-                          const std::string& reason);
+                          const std::string& reason, bool replaces = false);
 
 /// Scales and stores one file, and appends its receipts. An error concerns the file. Throws Failure if the cluster
 /// fails.

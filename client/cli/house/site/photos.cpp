@@ -80,7 +80,7 @@ std::vector<LotFiles> files_for_lots(const std::filesystem::path& folder, const 
   for (const office::LotPictures& lot : match.lots) {
     if (!lot.ambiguous.empty())
       fail_with(Exit::rejected, harmless("nothing was imported. Lot " + lot.lot + ": " + lot.ambiguous.front().text()));
-    if (!lot.files.empty()) wanted.push_back({.lot = lot.lot});
+    if (!lot.files.empty()) wanted.push_back({.lot = lot.lot, .folder = folder});
     for (const std::size_t file : lot.files) wanted.back().files.push_back(folder / files.all()[file].path);
   }
   warn_of_unused_pictures(folder, files.all(), match.unused, lots);
@@ -106,10 +106,12 @@ void import_folder(Context& context, const TypedWords& typed) {
   }
   require_photos();
   const PhotoCounts counts =
-      import_photos(context, opened, wanted, typed.has("--reason") ? typed["--reason"] : "a photograph was replaced");
+      import_photos(context, opened, wanted, typed.has("--reason") ? typed["--reason"] : "a photograph was replaced",
+                    typed.has("--replace-photos"));
   context.output().record(SaleRow()
                               .text("sale", opened.id())
                               .count("added", counts.added)
+                              .count("replaced", counts.replaced)
                               .count("unchanged", counts.unchanged)
                               .count("failed", counts.failed)
                               .row,
@@ -169,6 +171,7 @@ void add_photo_commands(args::Command& app, Context& context) {
       .of_sale()
       .needs("DIRECTORY", "A directory with files such as 12A.jpg, 12A-2.jpg and 12A_3.jpg")
       .flag("--dry-run", "Show which file belongs to which lot, and change nothing")
+      .flag("--replace-photos", "Let a file replace the lot's photograph of the same name, even from another folder")
       .takes("--reason TEXT", "Give a public reason for replacing photographs of lots that are open or have bids");
   takes_photo_changes(SaleCommand(*app.find_subcommand("lot"), context, change_lot_photos, "photos",
                                   "List, add, reorder or remove a lot's photographs",

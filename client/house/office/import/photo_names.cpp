@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <charconv>
 #include <optional>
+#include <set>
 #include <tuple>
 
+#include "client/house/office/import/picture_match.hpp"
 #include "client/house/sheet/text_file.hpp"
+#include "common/base/digest.hpp"
 #include "common/house/sale/lot_number.hpp"
 
 namespace gavel::office {
@@ -49,6 +52,33 @@ std::optional<NamedPlace> place_in_name(std::string stem, const std::map<std::st
   return place;
 }
 
+using PhotoFolders = std::vector<std::uint32_t>;
+
+/// The folders of the one path in the lot's row that fits the photograph's, or nothing. A row's path may begin above
+/// or below the folder that staff chose.
+PhotoFolders folders_in_row(const sale::LotTerms& lot, const Photo& photo) {
+  std::set<PhotoFolders> fitting;
+  for (const std::string& path : lot.picture_files.value_or(std::vector<std::string>())) {
+    const PhotoFolders row = folders_of(path);
+    const auto [in_row, in_photo] =
+        std::mismatch(row.rbegin(), row.rend(), photo.folders.rbegin(), photo.folders.rend());
+    if (in_row != row.rbegin() && (in_row == row.rend() || in_photo == photo.folders.rend())) fitting.insert(row);
+  }
+  return fitting.size() == 1 ? *fitting.begin() : PhotoFolders();
+}
+
+enum class PhotoOrigin : std::uint8_t { same, different, unclear };
+
+/// Unless the lot's row names both, another folder may have another view, or a retouched copy.
+PhotoOrigin compare_origins(const sale::LotTerms& lot, const Photo& one, const Photo& other) {
+  if (one.name.empty() || one.name != other.name) return PhotoOrigin::different;
+  if (!one.folders.empty() && one.folders == other.folders) return PhotoOrigin::same;
+  const PhotoFolders of_one = folders_in_row(lot, one);
+  const PhotoFolders of_other = folders_in_row(lot, other);
+  if (of_one.empty() || of_other.empty()) return PhotoOrigin::unclear;
+  return of_one == of_other ? PhotoOrigin::same : PhotoOrigin::different;
+}
+
 }  // namespace
 
 bool has_picture_extension(const std::string& name) {
@@ -78,25 +108,50 @@ MatchedFiles match_files(const std::vector<std::string>& names, const std::vecto
   return matched;
 }
 
-Photos merged_photos(const Photos& present, const Photos& named) {
+std::vector<std::uint32_t> folders_of(const std::string& path) {
+  const std::vector<std::string> parts = folded_path(path);
+  PhotoFolders folders;
+  for (std::size_t at = parts.size() - std::min(parts.size(), kMaxPhotoFolders + 1); at + 1 < parts.size(); ++at)
+    folders.push_back(static_cast<std::uint32_t>(digest_of(parts[at]).value));
+  return folders;
+}
+
+PhotoMerge merged_photos(const sale::LotEntry& lot, const Photos& named, const std::vector<PhotoReplacement>& chosen) {
   const auto has = [](const Photos& photos, const Photo& photo) {
-    return std::ranges::count(photos, photo.hash, &Photo::hash) > 0;
+    return std::ranges::contains(photos, photo.hash, &Photo::hash);
   };
-  Photos merged;
+  PhotoMerge merge;
   const auto add = [&](const Photo& photo) {
-    if (!has(merged, photo)) merged.push_back(photo);
+    if (!has(merge.photos, photo)) merge.photos.push_back(photo);
   };
-  for (const Photo& photo : present) {
-    if (const auto renewed = std::ranges::find(named, photo_id(photo.hash), &Photo::hash); renewed != named.end()) {
-      add(*renewed);
+  std::set<Bytes> replacing;
+  for (const Photo& photo : lot.photos) {
+    const auto renewed = std::ranges::find(named, photo_id(photo.hash), &Photo::hash);
+    if (renewed != named.end() || has(named, photo)) {
+      add(renewed != named.end() ? *renewed : photo);
       continue;
     }
-    const auto newer = std::ranges::find(named, photo.name, &Photo::name);
-    add(has(named, photo) || photo.name.empty() || newer == named.end() ? photo : *newer);
+    const Photo* kept = &photo;
+    for (const Photo& later : named) {
+      const PhotoReplacement pair{.earlier = {photo.hash}, .later = {later.hash}};
+      const PhotoOrigin origin = compare_origins(lot.terms, photo, later);
+      if (origin == PhotoOrigin::same || (origin == PhotoOrigin::unclear && std::ranges::contains(chosen, pair)))
+        kept = &later;
+      else if (origin == PhotoOrigin::unclear)
+        merge.unclear.push_back(pair);
+    }
+    if (kept != &photo) {
+      ++merge.replaced;
+      replacing.insert({photo.hash, kept->hash});
+    }
+    add(*kept);
   }
-  if (std::ranges::all_of(merged, [&](const Photo& photo) { return has(named, photo); })) merged.clear();
+  std::erase_if(merge.unclear, [&](const PhotoReplacement& pair) {
+    return replacing.contains(pair.earlier.hash) || replacing.contains(pair.later.hash);
+  });
+  if (std::ranges::all_of(merge.photos, [&](const Photo& photo) { return has(named, photo); })) merge.photos.clear();
   std::ranges::for_each(named, add);
-  return merged;
+  return merge;
 }
 
 }  // namespace gavel::office

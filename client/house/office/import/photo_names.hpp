@@ -1,6 +1,7 @@
 // Decides which picture files belong to which lot, and in which order.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
@@ -21,8 +22,27 @@ struct MatchedFiles {
 /// out.
 MatchedFiles match_files(const std::vector<std::string>& names, const std::vector<std::string>& lots);
 
+/// Returns Photo::folders for a file. Its path begins with the folder that staff chose.
+std::vector<std::uint32_t> folders_of(const std::string& path);
+
+/// A photograph of a lot, and an imported one of the same name.
+struct PhotoReplacement {
+  PhotoRef earlier = {};
+  PhotoRef later = {};
+  GAVEL_FIELDS(earlier, later);
+  bool operator==(const PhotoReplacement&) const = default;
+};
+
+struct PhotoMerge {
+  Photos photos = {};
+  std::uint32_t replaced = 0;
+  std::vector<PhotoReplacement> unclear = {};  ///< Both stay until staff choose the replacement.
+};
+
 /// A lot's photographs after an import of `named`. An import removes none, except that a changed file replaces the
-/// photograph of the same name. The order of `named` applies if it covers all that the lot has.
-Photos merged_photos(const Photos& present, const Photos& named);
+/// photograph of the same path, or the one that staff have `chosen` among the unclear ones. The order of `named`
+/// applies if it covers all that the lot has.
+PhotoMerge merged_photos(const sale::LotEntry& lot, const Photos& named,
+                         const std::vector<PhotoReplacement>& chosen = {});
 
 }  // namespace gavel::office

@@ -83,19 +83,59 @@ TEST_CASE("a picture's name may have the word Lot, a dot or a view") {
   CHECK(matched.unmatched == Names{"4_b.jpg", "9_front.jpg", "lot.jpg"});
 }
 
-TEST_CASE("an import keeps the photographs that it does not name, and replaces a file that has changed") {
-  const auto merged = [](const Names& present, const Names& named) {
-    return names_of(office::merged_photos(photos_named(present), photos_named(named)));
+TEST_CASE("an import keeps the photographs that it does not name, and renews outdated copies in place") {
+  const auto merged = [](const Names& present, const Photos& named) {
+    sale::LotEntry lot;
+    lot.photos = photos_named(present);
+    return names_of(office::merged_photos(lot, named).photos);
   };
-  CHECK(merged({"a", "c"}, {"c", "b", "a"}) == Names{"c", "b", "a"});
-  CHECK(merged({"a", "uploaded"}, {"b", "a"}) == Names{"a", "uploaded", "b"});
+  CHECK(merged({"a", "c"}, photos_named({"c", "b", "a"})) == Names{"c", "b", "a"});
+  CHECK(merged({"a", "uploaded"}, photos_named({"b", "a"})) == Names{"a", "uploaded", "b"});
   CHECK(merged({"a"}, {}) == Names{"a"});
-  Photo retouched = photo_named("retouched");
-  retouched.name = "a";
-  CHECK(office::merged_photos(photos_named({"a", "b"}), {retouched}) == Photos{retouched, photo_named("b")});
   Photo rescaled = photo_named("renamed");
   rescaled.hash = photo_id(hash_named("a"));
-  CHECK(office::merged_photos(photos_named({"a", "b"}), {rescaled}) == Photos{rescaled, photo_named("b")});
+  CHECK(merged({"a", "b"}, {rescaled}) == Names{"renamed", "b"});
+}
+
+TEST_CASE("a changed file replaces only the photograph of its path, or the one that staff choose") {
+  const auto from = [](const std::string& folder, const std::string& contents) {
+    Photo photo = photo_named(contents);
+    photo.name = "1.jpg";
+    photo.folders = office::folders_of(folder + "1.jpg");
+    return photo;
+  };
+  const Photo front = from("front/", "front");
+  const Photo back = from("back/", "back");
+  sale::LotEntry lot;
+  const auto check = [&lot](const Photo& file, const Photos& expected, std::size_t unclear) {
+    const office::PhotoMerge merge = office::merged_photos(lot, {file});
+    CHECK(merge.photos == expected);
+    CHECK(merge.unclear.size() == unclear);
+    CHECK(merge.replaced == (expected.size() == lot.photos.size() && expected != lot.photos ? 1 : 0));
+  };
+  lot.photos = {front};
+  check(front, {front}, 0);
+  check(back, {front, back}, 1);
+  check(from("", "loose"), {front, from("", "loose")}, 1);
+  CHECK(office::merged_photos(lot, {back}, {{{front.hash}, {back.hash}}}).photos == Photos{back});
+  lot.photos = {from("", "of release 2.0.0")};
+  check(from("", "loose"), {lot.photos[0], from("", "loose")}, 1);
+  lot.photos = {front, back};
+  check(from("Front\\", "new"), {from("front/", "new"), back}, 0);
+  check(from("new/", "new"), {front, back, from("new/", "new")}, 2);
+
+  for (const Names& row : {Names{"front/1.jpg", "back/1.jpg"}, Names{"C:/all/front/1.jpg", "C:/all/back/1"}}) {
+    lot.terms.picture_files = row;
+    lot.photos = {front};
+    check(back, {front, back}, 0);
+    CHECK(office::merged_photos(lot, {back}, {{{front.hash}, {back.hash}}}).photos == Photos{front, back});
+    lot.photos = {front, back};
+    check(from("all/front/", "new"), {from("all/front/", "new"), back}, 0);
+  }
+  lot.terms.picture_files = {"front/large/1.jpg", "back/large/1.jpg"};
+  lot.photos = {from("front/large/", "front")};
+  check(from("back/large/", "back"), {lot.photos[0], from("back/large/", "back")}, 0);
+  check(from("large/", "back"), {lot.photos[0], from("large/", "back")}, 1);
 }
 
 TEST_CASE("every picture column is read in order, and a cell can name several files") {
