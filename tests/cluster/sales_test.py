@@ -190,7 +190,10 @@ class Terminals(SaleTest):
         clerk.wait_for("high bid 320.00")
         press("350a", "asking 350.00")
         press("t2h", "sold to paddle 2 for 350.00")
-        press("uu", "high bid 320.00 EUR from paddle 1")
+        press("uu", "nothing was undone")  # The second press comes before the clerk can read the next step.
+        clerk.wait_for("high bid 350.00 EUR")
+        time.sleep(0.3)
+        press("u", "high bid 320.00 EUR from paddle 1")
         press("h", "sold to paddle 1 for 320.00")
         shell.wait_for("won: winter/7.1")
         press("n", "Lot 7.10")

@@ -63,7 +63,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await desk.keyboard.press('h');
     await read(other, '#step', 'Zuschlag bei 100');
     await other.keyboard.press('u');
-    await shows(other, '#step', 'Saalgebot 100');
+    await read(other, '#step', 'Saalgebot 100');
     await other.keyboard.press('u');
     await read(other, '#step', 'Aufruf von Los 1');
     await other.keyboard.press('t');

@@ -40,6 +40,12 @@ ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sa
                                                 const std::optional<sale::SeenPaddle>& seen) {
   auto registration = registration_for(person, paddle);
   if (!registration) return fail(registration.error());
+  // After a merge, a person has several paddles, and the sale would change the first one that it finds for them.
+  const auto is_their_other = [&](const sale::BidderEntry& one) {
+    return one.name != seen->name && (one.name == registration->bidder || one.person == person.id);
+  };
+  if (seen && seen->paddle != 0 && std::ranges::any_of(bidders_, is_their_other))
+    *registration = {.bidder = seen->name, .paddle = paddle};
   registration->limit = limit;
   registration->seen = seen;
   const auto done = sale_->call(*registration);

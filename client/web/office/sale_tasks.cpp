@@ -74,13 +74,14 @@ struct PaddleRequest {
   sale::Paddle paddle = 0;                    ///< 0 keeps the person's paddle, or assigns the lowest free one.
   std::optional<sale::Amount> limit = {};     ///< 0 sets the sale's usual limit.
   std::optional<sale::SeenPaddle> seen = {};  ///< With paddle 0, the person must not have a paddle yet.
-  bool check_only = false;                    ///< Only checks that a new bidder could get the paddle.
+  bool check_only = false;                    ///< Only checks that the paddle is free, and `seen` unused.
   GAVEL_FIELDS(person, paddle, limit, seen, check_only);
 };
 
 sale::BidderEntry assign_paddle(TaskCall& call, const PaddleRequest& request) {
   cli::RemoteSale sale = call.open_sale();
   staff::Registrar registrar = must(staff::Registrar::open(call.cluster, sale));
+  const sale::SeenPaddle* edited = request.seen && request.seen->paddle != 0 ? &*request.seen : nullptr;
   if (request.check_only) {
     if (request.paddle > sale::kMaxPaddle)
       throw TaskFailure(cli::ErrorKind::rejected,
@@ -88,6 +89,11 @@ sale::BidderEntry assign_paddle(TaskCall& call, const PaddleRequest& request) {
                         ("paddle_invalid"_code).name);
     if (const auto free = registrar.check_free(request.paddle); !free)
       throw TaskFailure(cli::ErrorKind::rejected, free.error().message, ("paddle_taken"_code).name);
+    if (edited != nullptr && !must(sale.call(sale::AskMine{.bidder = edited->name})).lots.empty())
+      throw TaskFailure(
+          cli::ErrorKind::rejected,
+          "this bidder has already bid with paddle " + std::to_string(edited->paddle) + ", so it cannot be changed",
+          ("paddle_has_bids"_code).name);
     return {.paddle = request.paddle, .name = {}, .accepted = {}};
   }
   if (request.seen && request.seen->paddle == 0) must(call.cluster.require_level(level_of(Feature::chosen_details)));

@@ -351,7 +351,11 @@ class ClerksDesk {
       return sale::Desk{
           .call = call, .lot = lot.number, .amount = lot.price.minor, .bids = lot.bids, .leading = leading()};
     };
-    if (key == 'g') return take_step(sale::StepKind::going, as_seen(sale::Call::going));
+    if (key == 'g') {
+      sale::Desk going = as_seen(sale::Call::going);
+      if (has(need(context_.cluster().level()), Feature::seen_results)) going.calls = lot.calls;
+      return take_step(sale::StepKind::going, going);
+    }
     if (key == 'p') return take_step(sale::StepKind::pass, as_seen(sale::Call::pass));
     if (key == 'h') return strike(hammer.value_or(as_seen(sale::Call::hammer)), entry);
     const Money amount =
@@ -370,7 +374,9 @@ class ClerksDesk {
 
   void take_step(sale::StepKind kind, RequestFor<sale::Done> command) {
     call(command);
-    foresees_step_ = [kind](const sale::ClerkStep& next) { return next.kind == kind; };
+    foresees_step_ = [kind, lot = number_](const sale::ClerkStep& next) {
+      return next.kind == kind && next.lot == lot;
+    };
   }
 
   void undo() {
@@ -380,7 +386,8 @@ class ClerksDesk {
       fail_with(Exit::rejected, "nothing was undone, because the latest step has just changed to the " +
                                     step_in_words() + "; check it and press again");
     call(sale::Desk{.call = sale::Call::undo, .lot = {}, .step = shown.id});
-    foresees_step_ = [position = shown.position](const sale::ClerkStep& next) { return next.position < position; };
+    // The step before it has not been on the screen, so a second press must not reverse it too.
+    foresees_step_ = [](const sale::ClerkStep& /*next*/) { return false; };
   }
 
   void strike(sale::Desk hammer, const std::string& paddle) {

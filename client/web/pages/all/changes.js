@@ -35,6 +35,13 @@ export function stateCheck(seen, describe) {
   return (/** @type {T} */ current) => warn(describe(current) === before ? [] : [describe(current)]);
 }
 
+/**
+ * Sends a request that names what its user saw. A cluster that is still being upgraded gets it without that field.
+ * @template Seen, Reply @param {(seen?: Seen) => Promise<Reply>} send @param {Seen} seen
+ */
+export const withSeen = (send, seen) =>
+  send(seen).catch(error => (error.code === 'needs_upgrade' ? send() : Promise.reject(error)));
+
 /** Lists the labels and values of the controls in an element. @param {Element} element */
 export function wordsIn(element) {
   const controls = /** @type {NodeListOf<HTMLInputElement | HTMLSelectElement>} */ (

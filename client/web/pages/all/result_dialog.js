@@ -1,5 +1,5 @@
 // The dialog that corrects a sold lot's buyer or price, at the clerk's desk and in the back office.
-import { stateCheck } from './changes.js';
+import { stateCheck, withSeen } from './changes.js';
 import { checkbox, el, field } from './dom.js';
 import { PaddleNames } from './paddles.js';
 import { ask, gavel, isStaff } from './site.js';
@@ -21,7 +21,8 @@ export function outcomeOf({ state, leader, price, offered_to }) {
 export function correctResult(api, view) {
   const { number: lot, leader, price } = view;
   const checkState = stateCheck(view, outcomeOf);
-  const recheck = async () => checkState((await gavel.get(`${api}/catalogue`, { lot, alone: true })).lots[0].view);
+  const read = async () => (await gavel.get(`${api}/catalogue`, { lot, alone: true })).lots[0].view;
+  const recheck = async () => checkState(await read());
   const paddle = field(t('Paddle number'), {
     name: 'paddle',
     value: leader,
@@ -42,26 +43,29 @@ export function correctResult(api, view) {
         autocomplete: 'off',
       }),
       field(t('Reason (bidders can see it)'), { name: 'reason', value: t('Clerical error'), autocomplete: 'off' }),
-      checkbox(t('This lot was not sold'), { name: 'unsold' }),
+      (isStaff() || !view.bids) && checkbox(t('This lot was not sold'), { name: 'unsold' }),
       isStaff() && checkbox(overrideLabel(), { name: 'force' }),
     ],
     t('Confirm'),
     async typed => {
-      await recheck();
-      await gavel.command(
-        `${api}/results`,
-        {
-          results: [
-            typed.unsold
-              ? { lot }
-              : { lot, paddle: Number(typed.paddle), price: priceIn(typed.price, price.currency).minor },
-          ],
-          reason: typed.reason.trim(),
-          replace: true,
-          force: Boolean(typed.force),
-        },
-        { recheck },
-      );
+      const current = await read();
+      checkState(current);
+      const result = typed.unsold
+        ? { lot }
+        : { lot, paddle: Number(typed.paddle), price: priceIn(typed.price, price.currency).minor };
+      const send = (/** @type {Api['SeenResult'] | undefined} */ seen) =>
+        gavel.command(
+          `${api}/results`,
+          { results: [{ ...result, seen }], reason: typed.reason.trim(), replace: true, force: Boolean(typed.force) },
+          { recheck },
+        );
+      await withSeen(
+        send,
+        current.state === 'sold' ? { paddle: current.leader, price: current.price.minor } : undefined,
+      ).catch(async error => {
+        if (error.code === 'edit_conflict') await recheck();
+        throw error;
+      });
     },
   );
   paddle.querySelector('input')?.select();

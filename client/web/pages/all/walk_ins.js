@@ -1,5 +1,6 @@
 // Registers a walk-in. It offers staff the records that the guest may already have, so that one guest does not get two
 // paddles and two bills.
+import { withSeen } from './changes.js';
 import { detailChoices, eitherOr } from './detail_choices.js';
 import { checkbox, el } from './dom.js';
 import { foldedName } from './search_words.js';
@@ -101,8 +102,18 @@ async function completeRecord(api, id, typed, wanted) {
     .filter(one => one.field !== 'name' || nameKey(one.of_into) !== nameKey(one.of_duplicate))
     .map(one => ({ ...one, is_fixed: one.is_fixed || (one.field === 'email' && !isStaff()) }));
   const details = detailChoices(differing);
+  const seen = held ? { paddle: held.paddle, name: held.name, limit: held.limit } : { paddle: 0 };
+  const check = (/** @type {number} */ paddle) => gavel.post(`${api}/paddles`, { paddle, seen, check_only: true });
+  const wantsOther = held && wanted !== 0 && wanted !== held.paddle;
+  const hasBid =
+    wantsOther &&
+    (await check(0).then(
+      () => false,
+      error => error.code === 'paddle_has_bids' || Promise.reject(error),
+    ));
+  const stays = hasBid && el('p', t('This bidder has already bid with paddle {0}, and keeps it.', held.paddle));
   const paddles =
-    held && wanted !== 0 && wanted !== held.paddle
+    wantsOther && !hasBid
       ? eitherOr(t('Paddle'), [
           t('Keep paddle {0}', held.paddle),
           t('Replace paddle {0} with {1}', held.paddle, wanted),
@@ -110,16 +121,16 @@ async function completeRecord(api, id, typed, wanted) {
       : undefined;
   const title = t('The record of {0} differs', typed.details.name);
   if (
-    (paddles || differing.length) &&
-    !(await ask(title, [paddles?.element, ...details.content], t('Continue'), () => {}))
+    (wantsOther || differing.length) &&
+    !(await ask(title, [stays, paddles?.element, ...details.content], t('Continue'), () => {}))
   )
     throw new Error(t('Not saved'));
   const getsPaddle = wanted && (!held || paddles?.read() === 1);
-  // A taken paddle must stop the registration before it changes the record.
-  if (getsPaddle) await gavel.post(`${api}/paddles`, { paddle: wanted, check_only: true });
+  // A refused paddle must stop the registration before it changes the record.
+  if (getsPaddle) await check(wanted);
   await gavel.post('/api/people/complete', { person, take: details.fieldsWith(1) });
   if (!getsPaddle) return { paddle: 0 };
-  return { paddle: wanted, seen: held ? { paddle: held.paddle, name: held.name, limit: held.limit } : { paddle: 0 } };
+  return { paddle: wanted, seen };
 }
 
 /**
@@ -139,10 +150,7 @@ export function walkInRegistration(api) {
       return (await gavel.post(`${api}/paddles`, { person: added.id, paddle })).paddle;
     }
     const { seen, ...request } = { person: known, ...(await completeRecord(api, known, typed, paddle)) };
-    const registered = await gavel
-      .post(`${api}/paddles`, { ...request, seen })
-      .catch(error => (error.code === 'needs_upgrade' ? gavel.post(`${api}/paddles`, request) : Promise.reject(error)));
-    return registered.paddle;
+    return (await withSeen(seen => gavel.post(`${api}/paddles`, { ...request, seen }), seen)).paddle;
   };
   return (/** @type {Typed} */ typed, /** @type {number} */ paddle) =>
     register(typed, paddle).catch(error => {

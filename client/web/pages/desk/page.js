@@ -1,5 +1,6 @@
-// The clerk's desk of a live sale. Each request names the bid or the step that the clerk saw, so that the sale refuses
-// it after a later one.
+// The clerk's desk of a live sale. Each key declares the state that it depends on. The desk refuses the key if the clerk
+// had no time to read that state, and the request names it, so that the sale refuses it after a later change.
+import { withSeen } from '../all/changes.js';
 import { saleUrl } from '../all/config.js';
 import { Display } from '../all/display.js';
 import { $, el, field, fill, set } from '../all/dom.js';
@@ -31,6 +32,7 @@ import { checkBid } from '../all/slips.js';
 import { renewEndedLogin } from '../all/unsaved.js';
 import { walkInRegistration } from '../all/walk_ins.js';
 import { priceIn, t, time, translatePage } from '../all/words.js';
+import { KeyRefusal } from './refusal.js';
 import { stepInWords, Steps, summaryOf } from './steps.js';
 
 /** @import { Body, Exact, Post, PostPath, SalePath } from '../all/api.js' */
@@ -57,30 +59,51 @@ const slowAfter = 1000;
 /** When the latest slow request ended, by `performance.now`. */
 let slowUntil = 0;
 /** The latest key that the desk acted on. */
-let previous = { action: '', hasFailed: false };
-/** The lot on the desk, with its highest bid and its asking price. */
-const display = new Display();
+let previous = { key: '', hasFailed: false };
 const steps = new Steps(draw);
-/** These keys record a bid or end a lot, so they apply only to what the clerk saw. */
-const guarded = ['floor', 'telephone', 'hammer', 'pass', 'under'];
+/** The states that a key can depend on. `draw` says what each consists of. */
+const states = {
+  price: new Display(),
+  lot: new Display(),
+  calls: new Display(),
+  result: new Display(),
+  step: steps.display,
+};
+/** @type {Record<string, Display>} */
+const dependsOn = {
+  floor: states.price,
+  telephone: states.price,
+  hammer: states.price,
+  pass: states.price,
+  under: states.price,
+  open: states.price,
+  going: states.calls,
+  ask: states.lot,
+  jump: states.lot,
+  resume: states.lot,
+  correct: states.result,
+  undo: states.step,
+};
+const refusal = new KeyRefusal(steps);
 
-const tellChanged = () =>
-  notice('out', t('Not recorded'), t('The lot has just changed. Check the amounts and press the key again.'));
+const checkAmounts = () => t('The lot has just changed. Check the amounts and press the key again.');
 
-/** A refusal because the lot was no longer as the clerk saw it. Its message says how the lot stands now. */
+/** Says how the lot stands now. */
+function describeChange() {
+  const { lot, step } = steps.view;
+  return [
+    t('The lot has just changed.'),
+    lot?.bids && t('Highest bid: {0}.', `${amount(lot.price.minor)}${lot.leader ? `, ${holderOf(lot.leader)}` : ''}`),
+    step && t('Latest step: {0}.', stepInWords(step)),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** A refusal because the lot was no longer as the clerk saw it. */
 class Outdated extends Error {
   constructor() {
-    const { lot, step } = steps.view;
-    super(
-      [
-        t('The lot has just changed.'),
-        lot?.bids &&
-          t('Highest bid: {0}.', `${amount(lot.price.minor)}${lot.leader ? `, ${holderOf(lot.leader)}` : ''}`),
-        step && t('Latest step: {0}.', stepInWords(step)),
-      ]
-        .filter(Boolean)
-        .join(' '),
-    );
+    super(describeChange());
   }
 }
 
@@ -145,6 +168,22 @@ async function send(path, fields) {
   }
 }
 
+const outdatedCodes = ['bid_arrived', 'edit_conflict', 'lot_not_on_desk', 'lot_on_desk', 'undo_outdated'];
+
+/**
+ * The result of the clerk's own key needs no reading time, unless something else has happened since.
+ * @param {Api['LotView']} lot from the response @param {boolean} isExpected @param {boolean} isCall
+ */
+function markOwnResult(lot, isExpected, isCall) {
+  const { live, last } = atTheDesk();
+  const shown = live ?? board.views[lot.number];
+  if (summaryOf(shown) !== summaryOf(lot) || isPaused(live)) return;
+  states.lot.markExpected();
+  if (shown.calls === lot.calls && (isCall || !lot.calls)) states.calls.markExpected();
+  if (isExpected) states.price.markExpected();
+  if (isExpected && last?.number === lot.number) states.result.markExpected();
+}
+
 /**
  * @template {string} Path @template {Body<Path>} Given
  * @param {PostPath<Path>} path @param {Exact<Given, Body<Path>>} fields
@@ -156,19 +195,21 @@ async function tell(path, fields, foresees, isExpected) {
   const { lot, verdict } = /** @type {Partial<Api['BidReply']>} */ (
     await send(path, fields).catch(async error => {
       steps.follow();
-      if (!steps.areNamed || !['bid_arrived', 'lot_not_on_desk', 'undo_outdated'].includes(error.code)) throw error;
+      if (!steps.areNamed || !outdatedCodes.includes(error.code)) throw error;
       await steps.settled;
       // Undo also fails if staff have corrected the result, which is no step.
       throw error.code === 'undo_outdated' && steps.view.step?.id === stepBefore ? error : new Outdated();
     })
   );
-  steps.follow(foresees);
+  steps.follow(step => step.lot === lot?.number && Boolean(foresees?.(step)));
   // The next key may come sooner than the board's news of this one.
   if (lot && board.views[lot.number] === before[lot.number]) board.views[lot.number] = lot;
-  if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
-  else if (watch.connected) fill($('notice'));
+  if (verdict === 'outbid') {
+    notice('out', t('Outbid by an earlier maximum bid'));
+    refusal.adopt();
+  } else if (watch.connected) fill($('notice'));
   draw();
-  if (lot && isExpected?.(lot) && summaryOf(board.views[lot.number]) === summaryOf(lot)) display.markExpected();
+  if (lot) markOwnResult(lot, Boolean(isExpected?.(lot)), Object(fields).call === 'going');
 }
 
 /** @param {Api['ClerkStep']['kind']} kind @returns {(step: Api['ClerkStep']) => boolean} */
@@ -181,20 +222,27 @@ async function asSeen(view) {
   return { bids: view.bids, amount: view.price.minor, leading };
 }
 
-/** @param {'going' | 'pass' | 'hammer'} call @param {Api['LotView']} view */
-const callAt = async (call, view) =>
+/** @param {'going' | 'pass' | 'hammer'} call @param {Api['LotView']} view @param {number} [calls] */
+const callAt = async (call, view, calls) =>
   tell(
     `${api}/desk`,
-    { call, lot: view.number, ...(await asSeen(view)) },
-    isStep(call === 'hammer' ? 'sale' : call),
+    { call, lot: view.number, calls, ...(await asSeen(view)) },
+    step =>
+      step.kind === (call === 'hammer' ? 'sale' : call) && (calls === undefined || steps.view.lot?.calls === calls + 1),
     hasEnded,
   );
 
+/** The step before this one has not been on the screen, so it is never foreseen. */
 async function undo() {
   const { step } = steps.view;
   if (steps.areNamed && !step) throw steps.failure ?? new Error(t('There is nothing to undo.'));
-  await tell(`${api}/desk`, { call: 'undo', step: step?.id }, next => next.position < (step?.position ?? 0));
-  if (step) notice('lead', t('Undone'), stepInWords(step));
+  const buyer = step?.kind === 'sale' && board.views[step.lot].leader;
+  await tell(`${api}/desk`, { call: 'undo', step: step?.id });
+  // The clerk may have to sell the lot to this buyer again, so that notice stays until the next step.
+  if (buyer) {
+    notice('watch', t('Undone'), `${stepInWords(step)}: ${amount(step.amount)}, ${holderOf(buyer)}`);
+    refusal.adopt();
+  } else if (step) notice('lead', t('Undone'), stepInWords(step));
 }
 
 /** @param {Api['Offer']['via']} via @param {Api['LotView']} view */
@@ -236,7 +284,7 @@ function askAnother(view) {
       await tell(
         `${api}/desk`,
         { call: 'ask', lot: view.number, amount: price.minor },
-        isStep('asking_price'),
+        step => step.kind === 'asking_price' && step.amount === price.minor,
         result => result.bids === view.bids,
       );
     },
@@ -313,6 +361,12 @@ const jump = () =>
 /** @param {Api['LotView'] | undefined} live */
 const isPaused = live => board.sale.paused > 0 || (live?.state === 'paused' && !isKnockedDown(live));
 
+/** The main key resumes, opens the next lot, or records a floor bid. @param {string} key */
+function actionOf(key) {
+  const { live } = atTheDesk();
+  return key !== 'floor' ? key : isPaused(live) ? 'resume' : live ? key : 'open';
+}
+
 /**
  * What each key does now; nothing if it is of no use.
  * @returns {Record<string, (() => Promise<unknown>) | undefined | false>}
@@ -322,7 +376,7 @@ function actions() {
   if (!isClerk()) return {};
   if (isPaused(live))
     return {
-      floor: () =>
+      resume: () =>
         tell(`${api}/intervene`, {
           lot: board.sale.paused ? '' : live?.number,
           action: 'resume',
@@ -332,7 +386,7 @@ function actions() {
   const correct = last?.state === 'sold' && (() => correctResult(api, last));
   if (!live)
     return {
-      floor: next.length > 0 && (() => tell(`${api}/desk`, { call: 'next', lot: next[0].number }, isStep('opening'))),
+      open: next.length > 0 && (() => tell(`${api}/desk`, { call: 'next', lot: next[0].number }, isStep('opening'))),
       jump: next.length > 0 && jump,
       correct,
       undo,
@@ -350,7 +404,7 @@ function actions() {
     floor: () => bidFrom('floor', live),
     telephone: () => bidFrom('telephone', live),
     ask: () => askAnother(live),
-    going: live.calls < 2 && (() => callAt('going', live)),
+    going: live.calls < 2 && (() => withSeen(calls => callAt('going', live, calls), live.calls)),
   };
 }
 
@@ -428,48 +482,54 @@ function draw() {
   fill($('calls'), live?.calls ? t('Going twice') : t('Going once'));
   $('hammer').classList.toggle('due', Boolean(live?.calls && live.bids));
   fill($('step'), steps.view.step && stepInWords(steps.view.step));
-  display.show(live ? summaryOf(live) : next.at(0)?.number, board.sale.paused > 0, steps.swaps);
+  states.price.show(live ? summaryOf(live) : next.at(0)?.number, board.sale.paused > 0, steps.swaps);
+  states.lot.show(live?.number, isPaused(live), board.sale.paused);
+  states.calls.show(live?.number, live?.calls);
+  states.result.show(last?.number, last?.state, last?.leader, last?.price.minor);
+  refusal.update();
   const possible = actions();
-  for (const key of keys) key.disabled = !possible[key.id];
+  for (const key of keys) key.disabled = !possible[actionOf(key.id)];
 }
 
 /**
  * Runs the keys in the order in which they were pressed. A key that had to wait is dropped, because it was probably
  * pressed again when nothing happened.
- * @param {string} action @param {UIEvent} event
+ * @param {string} key @param {UIEvent} event
  */
-function press(action, event) {
-  const [shown, pressed] = [display.shown, performance.now()];
+function press(key, event) {
+  const [price, pressed] = [states.price.shown, performance.now()];
   // A second Enter, meant for a dialog, must not press the button that had the focus before it.
   if ((event.type === 'keydown' || event.detail > 0) && document.activeElement instanceof HTMLElement)
     document.activeElement.blur();
   queue = queue
     .then(async () => {
-      if (action === 'undo') await steps.settled;
-      if (performance.now() - pressed > slowAfter || (action === previous.action && pressed < slowUntil)) {
+      if (key === 'undo') await steps.settled;
+      if (performance.now() - pressed > slowAfter || (key === previous.key && pressed < slowUntil)) {
+        const why = t('The server was still recording the previous key. Check the lot before you continue.');
         // The error of the previous key must stay on the screen.
-        if (!previous.hasFailed)
-          notice(
-            'out',
-            t('Key ignored'),
-            t('The server was still recording the previous key. Check the lot before you continue.'),
-          );
-        return;
+        if (previous.hasFailed) return;
+        notice('out', t('Key ignored'), why);
+        return refusal.adopt();
       }
+      if (!isClerk()) return;
+      const action = actionOf(key);
+      const state = dependsOn[action];
+      // The clerk may press a key before their previous one shows, unless it would record an amount that they never saw.
+      const isAsSeen =
+        state.wasSeenBefore(event) && (state !== states.price || action === 'open' || state.shown === price);
+      if (!isAsSeen) return refusal.tell(state === states.price ? checkAmounts : describeChange);
       const act = actions()[action];
       if (!act) return;
-      // Opening the next lot names no amount, so the clerk may press that key before the hammer shows.
-      const isAsSeen = display.wasSeenBefore(event) && (display.shown === shown || !atTheDesk().live);
-      if (guarded.includes(action) && !isAsSeen) return tellChanged();
-      if (action === 'undo' && steps.areNamed && !steps.display.wasSeenBefore(event)) throw new Outdated();
-      previous = { action, hasFailed: true };
+      previous = { key, hasFailed: true };
+      refusal.clear();
       await act();
       previous.hasFailed = false;
     })
     .catch(error => {
-      if (error instanceof Outdated) notice('out', t('Not recorded'), error.message);
-      else if (['too_low', 'below_increment'].includes(verdictOf(error))) tellChanged();
-      else complain(error);
+      if (error instanceof Outdated) return refusal.tell(describeChange);
+      if (['too_low', 'below_increment'].includes(verdictOf(error))) return refusal.tell(checkAmounts);
+      complain(error);
+      refusal.adopt();
     });
 }
 

@@ -55,6 +55,27 @@ TEST_CASE("desk: undoing a call that an online bid has reset does not void the b
   CHECK(room.view("1").bids == 2);
 }
 
+TEST_CASE("desk: two clerks' calls count once, and a correction fails after a colleague's") {
+  OpenDesk room;
+  room.bid("1", "ann", 300);
+  const Desk going{.call = Call::going, .lot = "1", .calls = 0};
+  room.done(going);
+  CHECK(room.ask(going).code == "edit_conflict");
+  CHECK(room.view("1").calls == 1);
+
+  room.done(room.hammer_as_seen());
+  const LotView sold = room.view("1");
+  const auto correction = [&sold](Amount more) {
+    const SeenResult seen{.paddle = sold.leader, .price = sold.price.minor};
+    return EnterResults{.results = {{.lot = "1", .paddle = seen.paddle, .price = seen.price + more, .seen = seen}},
+                        .reason = "slip",
+                        .replace = true};
+  };
+  room.done(correction(1000));
+  CHECK(room.ask(correction(2000)).code == "edit_conflict");
+  CHECK(room.view("1").price.minor == sold.price.minor + 1000);
+}
+
 TEST_CASE("desk: the hammer falls although the high bidder has raised their maximum bid unseen") {
   OpenDesk room;
   room.maximum("1", "ann", 400);
