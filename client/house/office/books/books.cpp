@@ -225,7 +225,8 @@ Book settlements_book(const SaleRecords& records) {
 }
 
 /// "450.00 (paddle 12), 300.00 (paddle 7)": the highest bid of each of the three highest bidders outside the room.
-std::string highest_bids(const sale::Bids& all, const SaleRecords& records) {
+/// An online bid from the time `live_since` on is no absentee bid.
+std::string highest_bids(const sale::Bids& all, std::optional<WallTime> live_since, const SaleRecords& records) {
   const Language words(records.language);
   constexpr std::size_t kShown = 3;
   std::vector<sale::Offer> bids = all.bids;
@@ -235,6 +236,7 @@ std::string highest_bids(const sale::Bids& all, const SaleRecords& records) {
   for (const sale::Offer& bid : bids) {
     if (shown.size() == kShown || bid.amount == 0) break;
     if (bid.via >= sale::Via::floor && !bid.maximum) continue;
+    if (bid.via == sale::Via::online && live_since && bid.time > *live_since) continue;
     if (std::ranges::count(all.voided, bid.ordinal) > 0 || std::ranges::count(paddles, bid.paddle) > 0) continue;
     paddles.push_back(bid.paddle);
     const Money money{bid.amount, records.currency()};
@@ -247,7 +249,11 @@ std::string highest_bids(const sale::Bids& all, const SaleRecords& records) {
 Book auctioneer_book(const SaleRecords& records) {
   Book book{"auctioneer", "lot title estimate_low estimate_high start reserve currency absentee_bids hammer paddle"};
   std::map<std::string, std::string> bids;
-  for (const auto& [lot, all] : records.bids) bids[lot] = highest_bids(all, records);
+  std::map<std::string, std::optional<WallTime>> live_since;
+  for (const auto& [lot, view, has_bids, photos] : records.lots)
+    if (view.state != sale::State::planned && (view.end == WallTime{} || sale::has_ended(view.state)))
+      live_since[lot.number] = view.start;
+  for (const auto& [lot, all] : records.bids) bids[lot] = highest_bids(all, live_since[lot], records);
   for (const auto& lot : records.lots)
     if (lot.view.state != sale::State::withdrawn)
       book.rows.push_back(SaleRow(records.currency())

@@ -1,6 +1,6 @@
 // Lot labels with QR codes, laid out for standard label sheets. page.css has the sheets' measurements.
 import { qrShape } from '../all/qr.js';
-import { gavel } from '../all/site.js';
+import { gavel, isStaff } from '../all/site.js';
 import { t } from '../all/words.js';
 import { choice, count, edit, text } from './forms.js';
 import { action, h, screen, section } from './view.js';
@@ -15,9 +15,14 @@ const sheets = {
 };
 const storageKey = 'gavel-label-sheet';
 
-function usualSheet() {
+/** Only admins can read which paper the house uses. @param {Sale} sale */
+async function usualSheet(sale) {
   const stored = localStorage.getItem(storageKey) ?? '';
-  return stored in sheets ? stored : /-(US|CA)$/.test(navigator.language) ? 'letter' : 'a4';
+  if (stored in sheets) return stored;
+  const isLetter = isStaff()
+    ? (await gavel.get('/api/ledger/settings')).settings.issuer.letter_paper
+    : ['USD', 'CAD'].includes(sale.currency);
+  return isLetter ? 'letter' : 'a4';
 }
 
 /** @param {Label[]} labels @param {string} typed lot numbers, or nothing for all */
@@ -48,7 +53,7 @@ function labelView(label) {
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function labelsTab(sale) {
   const { labels } = await gavel.get(`${sale.api}/labels`);
-  let chosen = { sheet: usualSheet(), used: 0, lots: '' };
+  let chosen = { sheet: await usualSheet(sale), used: 0, lots: '' };
   const choose = async () => {
     await edit(
       t('Choose labels'),

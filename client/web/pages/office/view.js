@@ -176,6 +176,15 @@ export class ListState {
   text = '';
   filter = '';
   shown = 100;
+  /** The sale whose rows the list showed last. @type {string | undefined} */
+  #sale;
+
+  /** A list that all sales share must not hide one sale's rows because of a search in another. */
+  #followSale() {
+    const sale = location.hash.match(/^#\/sales\/([^/]+)/)?.[1] ?? this.#sale;
+    if (this.#sale && sale !== this.#sale) [this.text, this.filter] = ['', ''];
+    this.#sale = sale;
+  }
 
   /** @param {Partial<Pick<ListState, 'text' | 'filter' | 'shown'>>} change */
   set(change) {
@@ -185,11 +194,13 @@ export class ListState {
 
   /** @param {unknown[]} texts */
   matches(...texts) {
+    this.#followSale();
     return hasWords(this.text, ...texts);
   }
 
   /** @param {string} label */
   search(label) {
+    this.#followSale();
     return searchField(label, this.text, text => this.set({ text }));
   }
 
@@ -198,6 +209,7 @@ export class ListState {
    * @template Row @param {Row[]} rows @param {[string, (row: Row) => unknown][]} filters @returns {[View, Row[]]}
    */
   filtered(rows, filters) {
+    this.#followSale();
     const chosen = filters.find(([label]) => label === this.filter) ?? filters[0];
     return [
       h(

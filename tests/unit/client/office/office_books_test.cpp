@@ -1,4 +1,6 @@
 // The table of lot fields, a sale's books and its documents, all without a cluster.
+#include <unistd.h>
+
 #include <catch2/catch.hpp>
 #include <filesystem>
 #include <sstream>
@@ -195,6 +197,20 @@ TEST_CASE("the catalogue's cover shows the lot with the highest estimate, and a 
 
 TEST_CASE("the auctioneer's book keeps its empty columns for the hammer price and the buyer") {
   CHECK_THAT(as_page(small_sale(), "auctioneer"), Contains("<th class=blank>Hammer price<th class=blank>Buyer"));
+}
+
+TEST_CASE("the auctioneer's book does not list an online bid on the live lot as an absentee bid") {
+  SaleRecords records = small_sale();
+  records.lots[2].view.state = sale::State::open;
+  records.lots[2].view.start = kEveningInLondon;
+  records.bids = {{"3", {}}};
+  for (const sale::Paddle paddle : {1U, 2U}) {
+    sale::Offer& bid = records.bids[0].bids.bids.emplace_back();
+    bid.paddle = paddle;
+    bid.amount = 10'000;
+    bid.time = kEveningInLondon + (paddle == 1 ? -1s : 1s);
+  }
+  CHECK_THAT(exported(records, "auctioneer"), Contains("(paddle 1)") && !Contains("(paddle 2)"));
 }
 
 TEST_CASE("a payment receipt counts only the money that was received") {
