@@ -31,12 +31,12 @@ PUBLIC_ROLES = ("everybody", "guest", "bidder", "seller")
 # These would clash within their module.
 RENAMED = {"products::Refused": "ProductsRefused", "customers::Refused": "CustomersRefused",
            "products::Done": "ProductsDone", "customers::Done": "CustomersDone"}
-# `repr` hides these, all binary fields, and the fields of a request that its row does not list as public.
+# `repr` also hides binary fields, the types that C++ does not print, and the fields of a request that its row keeps secret.
 PRIVATE = re.compile(r"sale::(Offer\.amount|MyLot\.highest|Mine\.committed|LotTerms\.reserve)|.*\.(key|\w*(token|secret|password)\w*)")
 PLAIN_TYPES = {"boolean": "bool", "time": "datetime", "duration": "timedelta", "money": "Money"}
 IMPORTS = {"dataclasses": ["dataclass", "field"], "datetime": ["datetime", "timedelta"], "enum": ["IntEnum"], "..money": ["Money"],
-           ".base": ["Command", "EPOCH", "Query", "Record", "Refusal", "Unknown", "decode"]}
-RESERVED = {*keyword.kwlist, *MODULES, "bool", "bytes", "int", "list", "str", "datetime", "timedelta", "field", "encode"}
+           ".base": ["Command", "EPOCH", "Query", "Record", "RefusalReply", "Unknown", "decode"]}
+RESERVED = {*keyword.kwlist, "bool", "bytes", "int", "list", "str", "datetime", "timedelta", "field", "encode"}
 
 
 def module_of(name: str) -> str:
@@ -47,21 +47,23 @@ def class_name(name: str) -> str:
     return RENAMED.get(name, name.rpartition("::")[2])
 
 
-def binary_fields() -> dict[str, set[str]]:
+def binary_fields(headers: str) -> dict[str, set[str]]:
     """Returns each record's fields that are declared as `Bytes`. That is an alias of std::string, so only the source shows it."""
+    binary = "|".join(["Bytes", *re.findall(r"(?m)^using (\w+) = (?:std::\w+<)*Bytes>*;", headers)])
     fields = {}
-    for header in sorted((ROOT / "common/wire").rglob("*.hpp")):
-        for namespace, scope in re.findall(r"(?ms)^namespace gavel(?:::(\w+))? \{$(.*?)^\}  // namespace gavel", header.read_text()):
-            for name, body in re.findall(r"(?ms)^struct (\w+) \{$(.*?)^\};", scope):
-                declared = re.findall(r"(?m)^  (?:std::\w+<)*Bytes>* (\w+)\b(?!\()", body)
-                fields[f"{namespace}::{name}" if namespace else name] = set(declared)
+    for namespace, scope in re.findall(r"(?ms)^namespace gavel(?:::(\w+))? \{$(.*?)^\}  // namespace gavel", headers):
+        for name, body in re.findall(r"(?ms)^struct (\w+) \{$(.*?)^\};", scope):
+            declared = re.findall(rf"(?m)^  (?:std::\w+<)*(?:\w+::)*(?:{binary})>* (\w+)\b(?!\()", body)
+            fields[f"{namespace}::{name}" if namespace else name] = set(declared)
     return fields
 
 
 class Generator:
     def __init__(self, messages: list[Json]) -> None:
         self.messages = {message["type"]["kind"]: message for message in messages}
-        self.binary = binary_fields()
+        headers = "".join(header.read_text() for header in sorted((ROOT / "common/wire").rglob("*.hpp")))
+        self.binary = binary_fields(headers)
+        self.private_types = re.findall(r'shown\(const (\w+)& /\*\w+\*/\) \{\s+return "\((?:private|secret)\)";', headers)
         self.types: dict[str, Json] = {}
         self.classes: dict[str, dict[str, str]] = {module: {} for module in MODULES}
         self.events: dict[str, list[str]] = {module: [] for module in MODULES}
@@ -89,11 +91,11 @@ class Generator:
         if schema["name"] not in self.types:
             self.types[schema["name"]] = schema
             source = self.record(schema, home) if schema["is"] == "record" else self.enumeration(schema)
-            if self.classes[home].setdefault(name, source) != source:
+            if self.classes[home].setdefault(name, source) != source or name in (*IMPORTS[".base"], "Event"):
                 sys.exit(f"the module {home} has two classes named {name}. Add {schema['name']} to RENAMED in {__file__}")
         elif self.types[schema["name"]] != schema:
             sys.exit(f"a field overrides the defaults of {schema['name']}, which {__file__} cannot express")
-        return name if home == module else f"{home}.{name}"
+        return name if home == module else f"_{home}.{name}"  # Without the underscore, a field could hide the module.
 
     def enumeration(self, schema: Json) -> str:
         members = "".join(f"    {word.upper()} = {value}\n" for word, value in schema["members"].items())
@@ -101,7 +103,7 @@ class Generator:
 
     def record(self, schema: Json, module: str) -> str:
         message = self.messages.get(schema["kind"], {})
-        base, lines = "Refusal" if message.get("refuses") else "Record", [f"KIND = {schema['kind']}"] if message else []
+        base, lines = "RefusalReply" if message.get("refuses") else "Record", [f"KIND = {schema['kind']}"] if message else []
         if row := message.get("row"):
             reply = self.annotation(self.messages[row["reply"]]["type"], module)
             base = f"{row['mode'].title()}[{reply}]"
@@ -111,11 +113,14 @@ class Generator:
         for field in schema["fields"]:
             name = field["name"]
             is_binary = name in self.binary[schema["name"]]
-            is_hidden = is_binary or PRIVATE.fullmatch(f"{schema['name']}.{name}") or (row and name not in row["public"].split())
+            is_hidden = (is_binary or class_name(schema["name"]) in self.private_types or PRIVATE.fullmatch(f"{schema['name']}.{name}")
+                         or (row and name not in row["public"].split()))
             annotation = self.annotation(field["type"], module, is_binary)
             default = self.default(field["type"], msgpack.unpackb(bytes.fromhex(field["default"])), annotation)
-            if is_hidden or "=" in default:
-                default = f"field({default if '=' in default else 'default=' + default}{', repr=False' if is_hidden else ''})"
+            if default.startswith("default_factory"):
+                default = f"field({default}{', repr=False' if is_hidden else ''})"
+            elif is_hidden:
+                default = f"field(default={default}, repr=False)"
             lines.append(f"{name}{'_' if name in RESERVED else ''}: {annotation} = {default}")
         return f"@dataclass(repr=False)\nclass {class_name(schema['name'])}({base}):\n" + "".join(f"    {line}\n" for line in lines)
 
@@ -149,10 +154,10 @@ class Generator:
         body = "\n\n".join(parts)
         code = re.sub(r'"[^"]*"', "", body)
         imports = ""
-        for origin, names in {**IMPORTS, ".": [other for other in MODULES if other != module]}.items():
-            ending = r"\.[A-Z]" if origin == "." else r"\b(?!:)"
-            if used := [name for name in names if re.search(rf"(?<![\w.]){name}{ending}", code)]:
+        for origin, names in IMPORTS.items():
+            if used := [name for name in names if re.search(rf"(?<![\w.]){name}\b", code)]:
                 imports += "\n" * (origin[0] == "." and "from ." not in imports) + f"from {origin} import {', '.join(used)}\n"
+        imports += "".join(f"from . import {other} as _{other}\n" for other in MODULES if re.search(rf"\b_{other}\.", code))
         return f'{HEADER}"""{MODULES[module][0]}"""\n\n{imports}\n\n{body}'
 
 

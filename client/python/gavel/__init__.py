@@ -21,6 +21,7 @@ from .async_client import AsyncClient, AsyncWatch
 from .client import Client, Watch
 from .codec import METADATA_GROUP, Body, Fields, Position, Reply
 from .errors import Error, EventsMissed, InvalidSetting, NotAuthorized, NotFound, OutcomeUnknown, Refused, Unavailable, WatchEnded
+from .money import Money
 
 __all__ = ["METADATA_GROUP", "AsyncClient", "AsyncWatch", "Body", "Client", "Error", "EventsMissed", "Fields", "InvalidSetting",
-           "NotAuthorized", "NotFound", "OutcomeUnknown", "Position", "Refused", "Reply", "Unavailable", "Watch", "WatchEnded"]
+           "Money", "NotAuthorized", "NotFound", "OutcomeUnknown", "Position", "Refused", "Reply", "Unavailable", "Watch", "WatchEnded"]
