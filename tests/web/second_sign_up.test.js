@@ -85,7 +85,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await house.gavel('sale invite gala --yes');
     const page = await open(linkIn(await nextMail('gil@example.org', /invitation/), '/account/invitation'), { locale: 'de-DE' });
     await page.locator('#form button.main').click();
-    await shows(page, 'body', /Bieternummer 7/);
+    await shows(page, 'body', /Bieter 7/);
     assert.equal((await house.gavel(`person show ${id}`)).language, 'de');
   });
 });

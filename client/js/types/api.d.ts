@@ -580,6 +580,8 @@ export interface components {
         DocumentStatus: {
             /** @description The open payout run that is paying this settlement, or 0 */
             payout_run: number;
+            /** @description An open payout run that must end before this settlement can be paid, or 0 */
+            waits_for_run: number;
             /** @description If there are any, this invoice's payments wait for its replacement */
             lots_to_invoice_again: string[];
         };
@@ -609,6 +611,8 @@ export interface components {
             payment_kinds: components["schemas"]["ClassifiedPayment"][];
             /** @description The open payout run that is paying this settlement, or 0 */
             payout_run: number;
+            /** @description An open payout run that must end before this settlement can be paid, or 0 */
+            waits_for_run: number;
         };
         DocumentsIssued: {
             issued: boolean;
@@ -727,6 +731,7 @@ export interface components {
             paddle: number;
             price: number;
             lot_id: string;
+            seen: components["schemas"]["SeenResult"] | null;
         };
         Extra: {
             id: number;
@@ -1028,6 +1033,8 @@ export interface components {
             payment_kinds: components["schemas"]["ClassifiedPayment"][];
             /** @description The open payout run that is paying this settlement, or 0 */
             payout_run: number;
+            /** @description An open payout run that must end before this settlement can be paid, or 0 */
+            waits_for_run: number;
         };
         LedgerDone: Record<string, never>;
         LedgerLine: {
@@ -1659,6 +1666,8 @@ export interface components {
             payment_kinds: components["schemas"]["ClassifiedPayment"][];
             /** @description The open payout run that is paying this settlement, or 0 */
             payout_run: number;
+            /** @description An open payout run that must end before this settlement can be paid, or 0 */
+            waits_for_run: number;
         };
         PeoplePayment: {
             id: number;
@@ -1713,6 +1722,7 @@ export interface components {
             small: components["schemas"]["PhotoFile"];
             medium: components["schemas"]["PhotoFile"];
             large: components["schemas"]["PhotoFile"];
+            folders: number[];
         };
         PhotoFile: {
             hash: components["schemas"]["Bytes"];
@@ -1722,6 +1732,19 @@ export interface components {
         };
         PhotoRef: {
             hash: components["schemas"]["Bytes"];
+        };
+        PhotoReplacement: {
+            earlier: components["schemas"]["PhotoRef"];
+            later: components["schemas"]["PhotoRef"];
+        };
+        PhotosAfterImport: {
+            /** @enum {string} */
+            verdict: "accepted" | "too_low" | "below_increment" | "not_open" | "closed" | "own_item" | "wrong_currency" | "unknown_sale" | "limit_exceeded" | "busy" | "bad_name" | "outbid" | "unknown_lot" | "not_registered" | "paused" | "withdrawn" | "far_above" | "refused";
+            message: string;
+            lot: components["schemas"]["LotView"] | null;
+            replaced: number;
+            /** @description Photographs with the same name, which both stay */
+            unclear: components["schemas"]["PhotoReplacement"][];
         };
         /** @description A message of an import, in a form that a client can translate */
         Phrase: {
@@ -2126,6 +2149,10 @@ export interface components {
         SeenRecords: {
             duplicate: number;
             into: number;
+        };
+        SeenResult: {
+            paddle: number;
+            price: number;
         };
         SellerMatch: {
             seller: string;

@@ -97,13 +97,16 @@ export class Gavel {
         retry_key: string;
     }): Promise<Api["LoggedIn"]>;
     /**
-     * Creates an account and logs in. The request is sent once. In a crowd, it can take up to a minute.
-     * @param {{name?: string, password: string, remember?: boolean, device?: string}} fields without `name`, the cluster generates one
+     * Creates an account and logs in. The request is sent once. In a crowd, it can take up to a minute. With the `email`
+     * and password of an existing account, it logs in to that one, as `signIn` does.
+     * @param {{name?: string, email?: string, password: string, code?: string, remember?: boolean, device?: string}} fields without `name`, the cluster generates one
      * @returns {Promise<Api['LoggedIn']>}
      */
     signUp(fields: {
         name?: string;
+        email?: string;
         password: string;
+        code?: string;
         remember?: boolean;
         device?: string;
     }): Promise<Api["LoggedIn"]>;

@@ -36,6 +36,7 @@ export interface GetRoutes {
     "/api/ledger/link": { request: { token?: string }; reply: Api["LinkedInvoice"] };
     "/api/ledger/open-documents": { request: {}; reply: Api["LedgerDocumentSummaries"] };
     "/api/ledger/open-work": { request: { last_day?: string }; reply: Api["OpenWork"] };
+    "/api/ledger/own-takings": { request: {}; reply: Api["ReportTable"] };
     "/api/ledger/payer-address": { request: { run?: number }; reply: Api["PayerAddressNow"] };
     "/api/ledger/payout-runs": { request: { before?: number; person?: number }; reply: Api["PayoutRuns"] };
     "/api/ledger/payout-runs/{}": { request: {}; reply: Api["PayoutRun"] };
@@ -143,7 +144,7 @@ export interface PostRoutes {
     "/api/account/sign-in": { request: { name?: string; password?: string; remember?: boolean; device?: string; code?: string }; reply: Api["LoggedIn"] };
     "/api/account/sign-in/link": { request: { token?: string; password?: string; remember?: boolean; device?: string; code?: string }; reply: Api["LoggedIn"] };
     "/api/account/sign-in/reset-link": { request: { token?: string; device?: string; retry_key?: string }; reply: Api["LoggedIn"] };
-    "/api/account/sign-up": { request: { name?: string; password?: string; remember?: boolean; device?: string; setup_token?: string | null }; reply: Api["LoggedIn"] };
+    "/api/account/sign-up": { request: { name?: string; password?: string; remember?: boolean; device?: string; setup_token?: string | null; email?: string; code?: string }; reply: Api["LoggedIn"] };
     "/api/account/stay": { request: {}; reply: Api["SessionNow"] };
     "/api/account/totp/disable": { request: { password?: string; code?: string }; reply: Api["LoggedOut"] };
     "/api/account/totp/enable": { request: { password?: string; secret?: string; code?: string; recovery_codes?: Array<string> }; reply: Api["LoggedOut"] };
@@ -238,14 +239,14 @@ export interface PostRoutes {
     "/api/sales/{}/catalogue/order": { request: { lots?: Array<string>; before?: string; edition?: number | null }; reply: Api["NewLotNumbers"] };
     "/api/sales/{}/currency": { request: { currency?: string }; reply: Api["SaleChanged"] };
     "/api/sales/{}/delete": { request: { edition?: number | null }; reply: Api["SaleChanged"] };
-    "/api/sales/{}/desk": { request: { call?: "here" | "next" | "ask" | "going" | "hammer" | "pass" | "undo"; lot?: string; amount?: number; paddle?: number; bids?: number | null; leading?: number | null; step?: string; below_reserve?: string }; reply: Api["Done"] };
+    "/api/sales/{}/desk": { request: { call?: "here" | "next" | "ask" | "going" | "hammer" | "pass" | "undo"; lot?: string; amount?: number; paddle?: number; bids?: number | null; leading?: number | null; step?: string; below_reserve?: string; calls?: number | null }; reply: Api["Done"] };
     "/api/sales/{}/import": { request: { file?: string; sheet?: string; encoding?: string; decimal_mark?: string; columns?: Array<Api["ColumnMapping"]>; fixes?: Array<Api["CellFix"]>; skipped?: Array<number>; number_from?: number | null; default_start?: number | null; reason?: string; edition?: number | null; sale?: string; commit?: boolean; no_header?: boolean; skip_bad_rows?: boolean; join_rows?: boolean; replace?: boolean; unlink_changed?: boolean | null; pictures?: Array<string>; despite?: Array<string> }; reply: Api["ImportPlan"] };
     "/api/sales/{}/intervene": { request: { lot?: string; action?: "pause" | "resume" | "end" | "withdraw" | "reopen" | "offer_next"; until?: Api["Time"]; reason?: string; lot_id?: string; timed_only?: boolean }; reply: Api["Done"] };
     "/api/sales/{}/invitations": { request: { paddles?: Array<number>; again?: boolean; dry_run?: boolean }; reply: Api["ListedGuests"] };
     "/api/sales/{}/invoices/{}/pay": { request: { bidder?: string }; reply: Api["Done"] };
-    "/api/sales/{}/lots/{}/bids": { request: { bidder?: string; amount?: Api["Money"]; maximum?: boolean; meant?: boolean; via?: "online" | "absentee" | "floor" | "telephone"; lot_id?: string }; reply: Api["BidReply"] };
+    "/api/sales/{}/lots/{}/bids": { request: { bidder?: string; amount?: Api["Money"]; maximum?: boolean; meant?: boolean; via?: "online" | "absentee" | "floor" | "telephone"; lot_id?: string; from_web?: boolean }; reply: Api["BidReply"] };
     "/api/sales/{}/lots/{}/cancel": { request: { reason?: string; paddle?: number }; reply: Api["Done"] };
-    "/api/sales/{}/lots/{}/imported-photos": { request: { photos?: Array<Api["PhotoRef"]>; reason?: string; lot_id?: string; replaced_picture?: string }; reply: Api["Done"] };
+    "/api/sales/{}/lots/{}/imported-photos": { request: { photos?: Array<Api["PhotoRef"]>; reason?: string; lot_id?: string; replaced_picture?: string; replace?: Array<Api["PhotoReplacement"]> }; reply: Api["PhotosAfterImport"] };
     "/api/sales/{}/lots/{}/knock-down": { request: { amount?: number; bids?: number | null; leading?: number | null }; reply: Api["Done"] };
     "/api/sales/{}/lots/{}/move": { request: { to?: string; number?: string; lot_id?: string }; reply: Api["LotMove"] };
     "/api/sales/{}/lots/{}/photo-order": { request: { photos?: Array<Api["Photo"]>; append?: boolean; reason?: string; order?: Array<Api["PhotoRef"]>; lot_id?: string; seen?: Array<Api["PhotoRef"]> | null }; reply: Api["Done"] };
@@ -262,7 +263,7 @@ export interface PostRoutes {
     "/api/sales/{}/pledges": { request: { amount?: number; paddles?: Array<number>; despite?: Array<string> }; reply: Api["RaisedPaddles"] };
     "/api/sales/{}/presentation": { request: { description?: string | null; video?: string | null; remove_cover?: boolean; viewing?: string | null; collection?: string | null; seen?: Api["Presentation"] | null }; reply: Api["Done"] };
     "/api/sales/{}/publish": { request: {}; reply: Api["SaleChanged"] };
-    "/api/sales/{}/register": { request: { bidder?: string; revision?: number; person?: number }; reply: Api["Done"] };
+    "/api/sales/{}/register": { request: { bidder?: string; revision?: number; person?: number; from_web?: boolean }; reply: Api["Done"] };
     "/api/sales/{}/reopen-lots": { request: { since?: Api["Time"]; end?: Api["Time"]; reason?: string; through?: Api["Time"]; count?: number | null }; reply: Api["Done"] };
     "/api/sales/{}/reschedule": { request: { start?: Api["Time"]; end?: Api["Time"]; every?: Api["Duration"]; length?: Api["Duration"]; reason?: string }; reply: Api["Done"] };
     "/api/sales/{}/results": { request: { results?: Array<Api["EnteredResult"]>; reason?: string; replace?: boolean; force?: boolean; check_only?: boolean; despite?: Array<string> }; reply: Api["Done"] };
@@ -292,7 +293,7 @@ export interface PostRoutes {
 }
 export interface UploadRoutes {
     "/api/sales/{}/cover": { request: { name?: string }; reply: Api["UploadedPhoto"] };
-    "/api/sales/{}/lots/{}/photos": { request: { name?: string; lot_id?: string }; reply: Api["UploadedPhoto"] };
+    "/api/sales/{}/lots/{}/photos": { request: { name?: string; lot_id?: string; path?: string }; reply: Api["UploadedPhoto"] };
     "/api/settings/logo": { request: { name?: string }; reply: Api["UploadedPhoto"] };
     "/api/shop/items/{}/photos": { request: { name?: string }; reply: Api["UploadedPhoto"] };
 }
