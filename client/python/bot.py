@@ -10,9 +10,10 @@ limit = gavel.Money.parse(sys.argv[1] if sys.argv[1:] else "20.00")
 seconds = float(sys.argv[2]) if sys.argv[2:] else 120
 
 with gavel.Client() as client:
-    auction = client.start_auction("A robot's lamp", "1.00", seconds, seller="shop")
+    auction = client.start_auction("A robot's lamp", f"1 {limit.currency}", seconds, seller="shop")
     print(f"started {auction.id}. Bid against me: gavel bid {auction.id} AMOUNT", flush=True)
-    client.bid(auction, auction.terms.start_price, "bot")
+    if auction.terms.start_price <= limit:
+        client.bid(auction, auction.terms.start_price, "bot")
     for event in client.follow_auction(auction):
         match event:
             case NewHighest(bid=bid):

@@ -122,4 +122,5 @@ class OneNode(python_client_test.ClientTest):
                 client.log_in("sue", "a good password")
                 added = client.call(shop.RegisterItem(name="A pen", category="office", price=gavel.Money.parse("2.50"), units=3))
                 assert client.call(shop.AskItem(added.item.id)).item.seller == "sue"
-                client.call(shop.AskCart())""")
+                assert client.call(shop.AskCart()).lines == []
+                assert refusal(shop.AskCart(shop.Caller("tom")))[0] is gavel.NotAuthorized""")

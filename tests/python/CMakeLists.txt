@@ -12,5 +12,5 @@ endfunction()
 
 gavel_add_python_test("the generated messages are up to date" tools/python/write_messages.py --check $<TARGET_FILE:print_schemas>)
 gavel_add_python_test("messages match the C++ vectors, and amounts are exact" tests/python/messages_test.py)
-gavel_add_python_test("the package can be installed or copied" tests/python/packaging_test.py)
+gavel_add_script_tests(python unit packaging_test.py ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/packaging_test.py)
 gavel_add_python_test("the client sends each gateway what its level understands" tests/python/gateway_test.py)

@@ -32,7 +32,8 @@ PUBLIC_ROLES = ("everybody", "guest", "bidder", "seller")
 RENAMED = {"products::Refused": "ProductsRefused", "customers::Refused": "CustomersRefused",
            "products::Done": "ProductsDone", "customers::Done": "CustomersDone"}
 # `repr` also hides binary fields, the types that C++ does not print, and the fields of a request that its row keeps secret.
-PRIVATE = re.compile(r"sale::(Offer\.amount|MyLot\.highest|Mine\.committed|LotTerms\.reserve)|.*\.(key|\w*(token|secret|password)\w*)")
+PRIVATE = re.compile(r"sale::(Offer\.amount|MyLot\.highest|Mine\.committed|LotTerms\.reserve)|products::Checkout\.url"
+                     r"|.*[._](key|token|secret|password)")
 PLAIN_TYPES = {"boolean": "bool", "time": "datetime", "duration": "timedelta", "money": "Money"}
 IMPORTS = {"dataclasses": ["dataclass", "field"], "datetime": ["datetime", "timedelta"], "enum": ["IntEnum"], "..money": ["Money"],
            ".base": ["Command", "EPOCH", "Query", "Record", "RefusalReply", "Unknown", "decode"]}

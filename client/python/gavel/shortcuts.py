@@ -128,7 +128,7 @@ class Shortcuts(Operations):
             raise TypeError(f"{type(request).__name__} needs a group. Pass `client.find_{request.GROUP}(ID).group`")
         if group is None:
             group = yield from self._find_group("lobby" if request.GROUP == "room" else request.GROUP, timeout)
-        if (caller := getattr(request, "by", None)) and not caller.session.bytes_:  # The shop ignores the connection's login.
+        if (caller := getattr(request, "by", None)) and caller == type(caller)():  # The shop ignores the connection's login.
             request = dataclasses.replace(request, by=type(caller)(self.account, type(caller.session)(self._token)))
         reply: R = (yield (Query if isinstance(request, base.Query) else Command)(group, request, timeout=timeout)).value
         return reply

@@ -420,7 +420,7 @@ class AskItemPhotos(Query[ItemPhotos]):
 @dataclass(repr=False)
 class Checkout(Record):
     key: str = field(default="", repr=False)
-    url: str = ""
+    url: str = field(default="", repr=False)
     expires: datetime = EPOCH
 
 
@@ -825,7 +825,7 @@ class AskLogins(Query[Logins]):
 @dataclass(repr=False)
 class SignInPolicy(Record):
     KIND = 4013
-    strong_passwords: bool = field(default=False, repr=False)
+    strong_passwords: bool = False
     minimum_length: int = 15
     staff_totp: bool = False
 
