@@ -132,6 +132,7 @@ def measure_etcd(folder: pathlib.Path, options: argparse.Namespace) -> Results:
         def leader() -> Any:
             with contextlib.suppress(etcd3.Etcd3Exception), etcd3.client("127.0.0.1", first, timeout=2) as client:
                 return client.status().leader
+            return None
 
         client = cleanup.enter_context(etcd3.client("127.0.0.1", ports[wait_until("etcd has a leader", leader, 60).name], timeout=15))
         numbers = itertools.count()

@@ -2,7 +2,6 @@
 
 import dataclasses
 import enum
-import functools
 import operator
 import typing
 from collections.abc import Callable
@@ -62,7 +61,7 @@ class Request(Record, Generic[R]):
         reply = decode(body)
         if isinstance(reply, self.REPLY):
             return typing.cast(R, reply)
-        if not (isinstance(reply, RefusalReply) or getattr(reply, "verdict", 0)):
+        if not (isinstance(reply, RefusalReply) or getattr(reply, "verdict", None)):
             raise Error(f"{type(self).__name__} got the unexpected reply {reply!r}. Check that you sent it to the right group")
         fields = vars(reply)
         reason = getattr(fields.get("refusal", fields.get("verdict")), "name", "").lower()
@@ -104,7 +103,7 @@ def _elements(items: Any) -> Any:
     return items
 
 
-_PLAIN_CODECS: dict[Any, _Codec] = {
+_CODECS: dict[Any, _Codec] = {
     bool: _Codec({False: False, True: True}.__getitem__, bool),
     int: _Codec(operator.index, int),
     bytes: _Codec(lambda data: data.encode() if isinstance(data, str) else memoryview(data), bytes),
@@ -115,10 +114,11 @@ _PLAIN_CODECS: dict[Any, _Codec] = {
 }
 
 
-@functools.cache
 def _codec(annotation: Any) -> _Codec:
-    if annotation in _PLAIN_CODECS:
-        return _PLAIN_CODECS[annotation]
+    return _CODECS.get(annotation) or _CODECS.setdefault(annotation, _new_codec(annotation))
+
+
+def _new_codec(annotation: Any) -> _Codec:
     if arguments := typing.get_args(annotation):
         to_wire, from_wire = _codec(arguments[0])
         if typing.get_origin(annotation) is list:
