@@ -44,11 +44,11 @@ struct Node::Parts {
         placement(setup, replicas, counters),
         proposals(replicas, counters),
         registration(setup, replicas, proposals),
-        leader_tasks(setup, replicas, mesh, proposals),
+        faults(setup.allow_faults, setup.seed ^ 0xfa0175),
+        leader_tasks(setup, replicas, mesh, faults, proposals),
         outboxes(setup, replicas, proposals, job_forwarding, job_sources),
         node_deaths(mesh),
         upgrades(setup, replicas, mesh, proposals),
-        faults(setup.allow_faults, setup.seed ^ 0xfa0175),
         backup_export(replicas),
         group_standstills(replicas, setup.options.suspicion),
         group_restore(setup, mesh, replicas, placement, proposals),
@@ -110,13 +110,13 @@ struct Node::Parts {
   Proposals proposals;
   Registration registration;
   Startup startup{setup, replicas};
+  Faults faults;
   LeaderTasks leader_tasks;
   JobForwarding job_forwarding{setup, replicas, proposals, counters};
   Outboxes outboxes;
   NodeDeaths node_deaths;
   DelayMeter delay_meter{setup, replicas, mesh};
   Upgrades upgrades;
-  Faults faults;
   BackupExport backup_export;
   GroupStandstills group_standstills;
   GroupRestore group_restore;

@@ -42,9 +42,11 @@ std::string Faults::summary() const {
   return text;
 }
 
+bool Faults::blocks(Uid peer) const { return std::ranges::contains(faults_.blocked, peer); }
+
 bool Faults::hears(Now now, Uid from, BytesView frame, bool datagram) {
   if (!allowed_) return true;
-  if (std::find(faults_.blocked.begin(), faults_.blocked.end(), from) != faults_.blocked.end()) return false;
+  if (blocks(from)) return false;
   if (faults_.drop_percent > 0 && random_.chance(faults_.drop_percent / 100.0)) return false;
   if (std::find(faults_.undelayed.begin(), faults_.undelayed.end(), from) != faults_.undelayed.end()) return true;
   if (faults_.delay <= Duration{} && held_.empty()) return true;

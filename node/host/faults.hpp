@@ -23,6 +23,7 @@ class Faults {
   /// What is being injected, for the status; empty: nothing.
   std::string summary() const;
 
+  bool blocks(Uid peer) const;
   /// False: the frame is lost, or held back and comes out of take_due.
   bool hears(Now now, Uid from, BytesView frame, bool datagram);
 

@@ -3,6 +3,7 @@
 // leads and that the group has ended. Each is said again until the state shows it.
 #pragma once
 
+#include "node/host/faults.hpp"
 #include "node/host/mesh.hpp"
 #include "node/host/placement.hpp"
 #include "node/host/proposals.hpp"
@@ -14,8 +15,8 @@ ClusterId drawn_cluster(const NodeSetup& setup);
 
 class LeaderTasks {
  public:
-  LeaderTasks(const NodeSetup& setup, Replicas& replicas, const Mesh& mesh, Proposals& proposals)
-      : setup_(setup), replicas_(replicas), mesh_(mesh), proposals_(proposals) {}
+  LeaderTasks(const NodeSetup& setup, Replicas& replicas, const Mesh& mesh, const Faults& faults, Proposals& proposals)
+      : setup_(setup), replicas_(replicas), mesh_(mesh), faults_(faults), proposals_(proposals) {}
 
   void run(Now now, const DirectoryService& directory, NodeEffects& effects);
   /// When run is due at the latest.
@@ -36,6 +37,7 @@ class LeaderTasks {
   const NodeSetup& setup_;
   Replicas& replicas_;
   const Mesh& mesh_;
+  const Faults& faults_;
   Proposals& proposals_;
   /// The directory, with all that was committed before applied; and without standing still.
   TimePoint leading_since_ = kNever;

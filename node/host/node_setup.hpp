@@ -61,6 +61,7 @@ struct NodeSetup {
   Duration rest_pace = 1s;              ///< and how often they beat then
   LogLevel log_level = LogLevel::info;
   bool allow_faults = false;     ///< Clients may inject faults (SetFaults).
+  bool keep_isolated = false;    ///< A node that an injected fault blocks is never declared lost.
   bool allow_restore = false;    ///< Clients may restore a group's state (RestorePiece).
   bool runs_file_tasks = false;  ///< The caller carries out NodeEffects::file_tasks.
   bool takes_payments = false;   ///< The caller sends NodeEffects::payments to a payment service.

@@ -208,6 +208,7 @@ host::NodeSetup Runtime::setup() const {
   out.slots = settings_.slots;
   out.room = room_;
   out.allow_faults = settings_.allow_faults;
+  out.keep_isolated = settings_.keep_isolated;
   out.allow_restore = settings_.allow_restore;
   out.clock_is_confirmed = [this] { return settings_.trust_clock || bus::clock_is_synchronized(); };
   out.takes_payments = !settings_.payment.empty();

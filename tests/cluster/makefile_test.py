@@ -6,6 +6,7 @@ import shlex
 import shutil
 import subprocess
 import tempfile
+import time
 import unittest
 
 import sample_auction
@@ -263,6 +264,11 @@ class MakeTargets(unittest.TestCase):
         def row_of(node: str) -> dict:
             return wait_until(f"{node} responds", lambda: client.members("vase").get(node), PATIENCE)
 
+        def state_of(node: str) -> str | None:
+            cluster = LocalCluster.load(self.directory / "cluster")
+            others = cluster.client([other for other in cluster.nodes if other.name != node])
+            return next((row["state"] for row in others.try_ask("cluster", "nodes") or [] if row["node"] == node), None)
+
         self.make("up N=3")
         client = LocalCluster.load(self.directory / "cluster").client()
         for item in ("lamp", "vase"):
@@ -277,6 +283,9 @@ class MakeTargets(unittest.TestCase):
         wait_until("n1 steps down", lambda: row_of("n1")["role"] != "leader", PATIENCE)
         self.assertEqual((row_of("n1")["last"], row_of("n1")["commit"]), (index, index - 1))
         self.assertGreaterEqual(row_of(client.wait_for_leader("vase", PATIENCE))["last"], index, "the new term has taken that index")
+        wait_until("n1 is marked down", lambda: state_of("n1") == "down", PATIENCE)
+        time.sleep(6)  # After five seconds, a killed node would be lost, and would lose its replica.
+        self.assertEqual((state_of("n1"), row_of("n1")["last"]), ("down", index))
         self.make("heal")
         wait_until("the bid is refused", lambda: (client.try_ask("auction", "show", "vase") or {}).get("rejected"), PATIENCE)
         self.assertEqual(client.ask("auction", "history", "vase"), [])
@@ -286,7 +295,8 @@ class MakeTargets(unittest.TestCase):
         self.assertRegex(self.make("freeze AUCTION=vase"), r"^froze n\d, the leader of vase")
         self.make("thaw")
         self.assertIn("cannot find the leader of urn", self.make("kill-leader AUCTION=urn", code=2))
-        self.assertRegex(self.make("kill-leader AUCTION=vase"), r"^killed n\d, the leader of vase")
+        killed, = re.findall(r"^killed (n\d), the leader of vase", self.make("kill-leader AUCTION=vase"))
+        wait_until("a killed node is still replaced", lambda: state_of(killed) == "lost", PATIENCE, interval=0.5)
 
     def test_isolate_without_a_price(self) -> None:
         """make isolate sends no bid to an auction that would accept 0"""

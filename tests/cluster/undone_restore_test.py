@@ -20,7 +20,7 @@ class UndoneRestore(ClusterTest):
                 response = fetch(f"{site}/api/sales/winter", PATIENCE)
                 board = json.loads(response.body) if response.status == 200 else {}
                 setattr(place, "problem", response.body.decode())
-                return board["place"] if board.get("available") and board["views"]["1"]["price"] == amount * 100 else None
+                return int(board["place"]) if board.get("available") and board["views"]["1"]["price"]["minor"] == amount * 100 else None
             return int(wait_until(f"the board shows {amount}", place, PATIENCE, interval=0.3))
 
         def bid(amount: int) -> None:

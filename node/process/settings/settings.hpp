@@ -56,6 +56,7 @@ struct Settings {
   std::string log_level = "info";
   bool log_json = false;
   bool allow_faults = false;
+  bool keep_isolated = false;
   bool allow_restore = false;
   bool trust_clock = false;
   bool allow_plaintext = false;

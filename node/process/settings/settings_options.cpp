@@ -382,6 +382,9 @@ std::vector<Declared> declare_options(args::Command& app, Typed& typed) {
           "Read console commands (type help for a list) from standard input even if it is not a terminal");
   on.flag("--allow-faults", s.allow_faults,
           "Accept fault injection requests. Use this for demonstrations and tests, never in production");
+  on.flag("--keep-isolated", s.keep_isolated,
+          "Do not replace a node that an injected partition cuts off, so that you can watch it rejoin",
+          "GAVEL_KEEP_ISOLATED");
   on.flag("--allow-restore", s.allow_restore,
           "Accept requests to restore an auction or a sale (gavel cluster restore FILE AUCTION)",
           "GAVEL_ALLOW_RESTORE");
