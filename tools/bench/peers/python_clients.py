@@ -7,6 +7,7 @@ It uses the programs in $GAVEL_BIN or build/bin, and the etcd in PATH. The exit 
 import argparse
 import asyncio
 import contextlib
+import functools
 import itertools
 import pathlib
 import shutil
@@ -136,8 +137,8 @@ def measure_etcd(folder: pathlib.Path, options: argparse.Namespace) -> Results:
 
         client = cleanup.enter_context(etcd3.client("127.0.0.1", ports[wait_until("etcd has a leader", leader, 60).name], timeout=15))
         numbers = itertools.count()
-        return warmed_up(lambda threads, seconds: in_threads(lambda: client.put(f"bench/{next(numbers) % KEYS}", VALUE), threads, seconds),
-                         options)
+        results = warmed_up(functools.partial(in_threads, lambda: client.put(f"bench/{next(numbers) % KEYS}", VALUE)), options)
+    return results
 
 
 def report(rounds: list[tuple[Results, Results]]) -> bool:
