@@ -35,7 +35,7 @@ Result<void> use_stored_members(group::Settings& settings, Logger& log) {
   if (!std::ranges::contains(stored, settings.self))
     return fail(path + " cannot be read, or does not list " + settings.self +
                 "; correct --address, or delete that file to use --members");
-  if (!std::ranges::is_permutation(stored, settings.members))
+  if (!settings.members.empty() && !std::ranges::is_permutation(stored, settings.members))
     log.warn("using the list in " + path + " instead of --members; change it with the members command");
   settings.members = stored;
   return {};

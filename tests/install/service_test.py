@@ -137,6 +137,7 @@ class ServiceTest(MembersTest):
         for name in "ab":
             self.start(name, "abc")  # The stored list wins.
             self.logged(name, "warning .*instead of --members")
+        for name in "ab":
             self.settled(name, 5)
         serve("abcde")
 
