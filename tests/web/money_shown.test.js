@@ -16,8 +16,7 @@ await inHouse({ nodes: 1, paymentOptions: ['--checkout', '--site-url', `http://$
     return page;
   }
   await run('sale add may May', 'person add --name Sue', 'account add cleo --role cashier', 'account add carl --role cashier');
-  for (const lot of [1, 2]) await run(`lot add may/${lot} --title Vase --start 100 --seller person:1`);
-  await run('sale start may --duration 1h');
+  await run('lot add may/1 --title Vase --start 100', 'lot add may/2 --title Jug --start 100 --seller person:1', 'sale start may --duration 1h');
   for (const [lot, name] of [[1, 'ann'], [2, 'bob']]) await (await house.client(url, name, 'may')).command(`/api/sales/may/lots/${lot}/bids`, { amount: eur(100) });
   await run('sale end may --reason over', 'sale bill may');
   const [cleo, carl] = [await house.client(url, 'cleo'), await house.client(url, 'carl')];
@@ -43,17 +42,17 @@ await inHouse({ nodes: 1, paymentOptions: ['--checkout', '--site-url', `http://$
   });
 
   await claim('a settlement names a run only if that run pays it', async () => {
-    await run('person bank 1 --holder Sue --number DE89370400440532013000', 'ledger payouts account --holder Moor --iban DE02120300000000202051', 'sale settle may');
-    await run('ledger payouts create --yes');
-    await run('lot add may/3 --title Lamp --start 10 --seller person:1 --reason late', 'lot sell may/3 --paddle 2 --price 10 --reason Sheet', 'sale bill may');
+    await run('person bank 1 --holder Sue --number DE89370400440532013000', 'ledger house --name Moor --account-holder Moor --iban DE02120300000000202051', 'ledger settle may');
+    await run('ledger payouts create --new-accounts');
+    await run('lot add may/3 --title Lamp --start 10 --seller person:1', 'lot sell may/3 --paddle 2 --price 10 --reason Sheet', 'sale bill may');
     await takeCash(carl, 'may-0003', 10);
-    await run('sale settle may');
+    await run('ledger settle may');
     const rows = (await house.gavel('ledger list may')).filter(row => row.type === 'settlement');
     assert.deepEqual(rows.map(row => [row.payout_run, row.waits_for_run]), [[1, null], [null, 1]]);
     const office = await visit('/office#/sales/may/settlements', 'office');
     await shows(office, 'tr', /may-S0002.*Unpaid\. Waits for payout run 1/);
     await look(office, 'settlement-waits');
-    await run('ledger payouts cancel 1 --yes');
+    await run('ledger payouts cancel 1');
   });
 
   await claim('a refund to the card proposes and announces what the card has paid', async () => {
@@ -75,7 +74,7 @@ await inHouse({ nodes: 1, paymentOptions: ['--checkout', '--site-url', `http://$
   });
 
   await claim('a declined checkout puts the items back into the cart, once', async () => {
-    await (await house.client(url, 'office')).command('/api/shop/items', { name: 'Mug', category: 'Kitchen', price: eur(12), quantity: 5, keywords: [] });
+    await (await house.client(url, 'office')).command('/api/shop/items', { name: 'Mug', category: 'Kitchen', price: eur(12), units: 5, keywords: [], condition: 'used' });
     const page = await visit('/shop', 'ann');
     await press(page, 'Add to cart');
     await press(page, 'Review order');

@@ -232,7 +232,7 @@ export function inform(title, content) {
   const dialog = set(document.createElement('dialog'), { 'aria-label': title, onclose: () => dialog.remove() });
   const heading = set(el('h2', title), { tabindex: -1, autofocus: '' });
   document.body.append(
-    fill(dialog, set(el('form', heading, ...content, el('button', t('Close'))), { method: 'dialog' })),
+    fill(dialog, set(el('form', heading, ...content, el('div.pair', el('button', t('Close')))), { method: 'dialog' })),
   );
   dialog.showModal();
 }
