@@ -1,4 +1,5 @@
 // A server that checks its clients' tokens, and whose state machine can throw, for guarded_test.py.
+#include <cstdlib>
 #include <stdexcept>
 
 #include "common/server/server.hpp"
@@ -20,7 +21,8 @@ class Echo final : public order::StateMachine {
   Digest digest() const override { return {}; }
 };
 
-void check_tokens(group::Settings& settings) {
+void configure(group::Settings& settings) {
+  if (const char* policy = std::getenv("GAVEL_TEST_POLICY")) settings.order = wire::policy_named(policy).value();
   settings.clients->authorize = [](const group::ClientCall& call) -> Result<void> {
     if (call.account != "ann" || call.token != "secret-of-ann") return fail("the token is not valid");
     return {};
@@ -30,6 +32,6 @@ void check_tokens(group::Settings& settings) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  return server::main(
-      argc, argv, {.name = "guarded", .machine = [] { return std::make_unique<Echo>(); }, .configure = check_tokens});
+  return server::main(argc, argv,
+                      {.name = "guarded", .machine = [] { return std::make_unique<Echo>(); }, .configure = configure});
 }

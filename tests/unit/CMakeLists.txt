@@ -5,7 +5,7 @@ target_link_libraries(unit_group PRIVATE gavel_keys gavel_group_client)
 target_sources(unit_group PRIVATE common/order/order_pipe.cpp ../install/hosts_file.cpp)
 set_target_properties(unit_host PROPERTIES UNITY_BUILD_BATCH_SIZE 8)
 # sniffer_frames.hpp and sniffer_bus.hpp define the same names, so their users are two translation units.
-gavel_split(unit_sniffer "sniffer_(follow|diagnosis|ladder|rows|screen|stories|watch)_[a-z_]+")
+gavel_split(unit_sniffer "sniffer_(follow|diagnosis|ladder|logs|rows|screen|stories|watch)_[a-z_]+")
 # The program's own rule of when a node may go on under its uid.
 target_link_libraries(unit_store PRIVATE gavel_process)
 # Parts of the program around the node that need neither sockets nor a disk.

@@ -11,6 +11,7 @@ constexpr std::size_t kMostRuns = 32;
 constexpr std::size_t kMostSeenRanges = 32;
 constexpr std::size_t kMostReplacements = 4;
 constexpr std::uint64_t kMostUncommitted = 4096;
+constexpr Duration kLeaderIsOutOfSightAfter = 3s;
 constexpr Slot kWholeLog{UINT64_MAX};
 
 }  // namespace
@@ -64,20 +65,27 @@ void ReplicaLogs::on_entry(const wire::Term& term, Slot index, std::optional<wir
 }
 
 // An ack names the replica's promise, which it can give long before it has an entry of that term, or without any.
+// An ack can also reach the sniffer before the entry does, because each node has its own connection.
 void ReplicaLogs::on_ack(const Seen& seen, Replica& replica, const wire::Ack& ack, bool leads) {
   const auto run = runs_.find(ack.term);
   const bool has_entry_of_term = leads || (run != runs_.end() && ack.durable >= run->second.indexes.first);
-  const bool matches_whole = run != runs_.end() && ack.durable >= replica.last;
   const Replica before = replica;
-  if (ack.term != replica.source && (has_entry_of_term || matches_whole || !replica.source)) {
+  if (ack.term != replica.source) {
+    if (seen.kind == wire::Beat::kKind && !replica.has_leader) {
+      replica.commit = std::max(replica.commit, ack.applied);
+      replica.explained_at = seen.at;
+    }
+    const bool matches =
+        run == runs_.end() ? seen.at - replica.explained_at > kLeaderIsOutOfSightAfter : ack.durable >= replica.last;
+    if (replica.source && !has_entry_of_term && !matches) return;
     replica.source = ack.term;
     replica.matched = replica.stored = {};
     if (seen.kind == wire::Ack::kKind) replica.last = {};  // The last heartbeat may count entries that are gone.
   }
+  replica.explained_at = seen.at;
   replica.last = std::max(replica.last, ack.durable);
   replica.stored = std::max(replica.stored, ack.durable);
   replica.commit = std::max(replica.commit, ack.applied);
-  if (ack.term != replica.source) return;
   replica.matched = has_entry_of_term ? kWholeLog : std::max(replica.matched, ack.durable);
   if (has_entry_of_term) extend(ack.term, replica.last);
   if (before.source != replica.source) note_replacement(seen, before, replica);

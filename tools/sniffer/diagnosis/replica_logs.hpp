@@ -21,6 +21,7 @@ class ReplicaLogs {
     Slot commit;
     wire::Term source;  ///< The replica has the log of this term's leader, up to `matched`.
     Slot matched;
+    WallTime explained_at;  ///< Of its latest ack that depends on no unknown leader.
   };
   struct Entry {
     wire::Term term = {};   ///< Zero if it is unknown.

@@ -89,7 +89,7 @@ std::vector<std::string> reception_notes(const ScreenState& state) {
   if (const RequestRow* gap = state.last_gap())
     notes.push_back("The sniffer last missed messages at " + shown_second(gap->last_at) + ", so rows may be missing.");
   if (const std::string neighbour = state.neighbour(); !neighbour.empty())
-    notes.push_back("Notice: ignoring another cluster on this network, " + neighbour + ".");
+    notes.push_back("Notice: ignoring another cluster, " + neighbour + ".");
   return notes;
 }
 

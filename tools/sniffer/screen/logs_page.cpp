@@ -17,13 +17,14 @@ class LogsDrawing {
   LogsDrawing(const GroupState& group, const ReplicaLogs& logs, const Names& names, std::size_t columns)
       : logs_(logs), names_(names), columns_(columns) {
     for (const ReplicaState& voter : group.replicas) {
-      if (!voter.voter) continue;
-      const auto found = logs.replicas().find(voter.uid);
-      voters_.emplace_back(&voter, found == logs.replicas().end() ? nullptr : &found->second);
+      const Replica* log = logs.replicas().contains(voter.uid) ? &logs.replicas().at(voter.uid) : nullptr;
+      // A group soon removes a voter that is cut off. Its conflicting entries stay in view.
+      if (!voter.voter && !(log && first_stale(*log))) continue;
+      voters_.emplace_back(&voter, log);
       name_width_ = std::max(name_width_, screen::width_of(voter.node));
-      if (found == logs.replicas().end()) continue;
-      newest_ = std::max(newest_, found->second.last);
-      cell_width_ = std::max(cell_width_, std::format("[{}?] ", found->second.source.round).size());
+      if (log == nullptr) continue;
+      newest_ = std::max(newest_, log->last);
+      cell_width_ = std::max(cell_width_, std::format("[{}?] ", log->source.round).size());
     }
     number_width_ = std::max(number_width_, std::to_string(newest_.value).size());
     cell_width_ = std::max(cell_width_, std::to_string(newest_.value).size() + 2);
@@ -110,7 +111,10 @@ class LogsDrawing {
   screen::Line voter_row(const ReplicaState& voter, const Replica* log) {
     if (log == nullptr) return screen::line(left(voter.node, "silent", "?", "?"), Ink::bad);
     const bool is_lost = log->role == wire::Role::follower && !log->has_leader;
-    const std::string role = voter.silent ? "silent" : is_lost ? "no leader" : wire::shown(log->role);
+    const std::string role = voter.silent   ? "silent"
+                             : !voter.voter ? "removed"
+                             : is_lost      ? "no leader"
+                                            : wire::shown(log->role);
     return row(left(voter.node, role, std::to_string(std::min(log->stored, log->last).value),
                     std::to_string(log->commit.value)),
                voter.silent || is_lost ? Ink::bad : Ink::plain,
@@ -142,11 +146,11 @@ class LogsDrawing {
                                    entries({stale, log->last}), shown_term(logs_.entry(*log, stale).term, names_)),
                        columns_, Ink::warning);
     for (const auto& one : logs_.replacements())
-      append_wrapped(lines,
-                     std::format("{} {} replaced {} of term {} from the log of term {}.", shown_second(one.at),
-                                 names_.node(one.node), entries(one.indexes), shown_term(one.before, names_),
-                                 shown_term(one.after, names_)),
-                     columns_);
+      append_wrapped(
+          lines,
+          std::format("{} {} replaced {}: term {} became term {}.", shown_second(one.at), names_.node(one.node),
+                      entries(one.indexes), shown_term(one.before, names_), shown_term(one.after, names_)),
+          columns_);
   }
 
   const ReplicaLogs& logs_;

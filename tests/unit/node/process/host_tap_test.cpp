@@ -31,6 +31,15 @@ TEST_CASE("the tap tells session and number of a command") {
   CHECK(told.number == RequestNumber{3});
 }
 
+TEST_CASE("the tap names the kind of an event, and nothing of its body or topic") {
+  auction::NewHighest event;
+  event.bid.bidder = "hidden";
+  wire::TappedClient out;
+  note_identity(wire::Pushed{GroupId{9}, Slot{4}, 1, wire::encode_any(auction::Event{event}), "hidden"}, out);
+  CHECK(out.request == auction::NewHighest::kKind);
+  CHECK_FALSE(wire::encode(out).contains("hidden"));
+}
+
 TEST_CASE("the tap takes no other call for a command, though it names a session and a number") {
   for (const auto kind : {wire::CallKind::open, wire::CallKind::query, wire::CallKind::local, wire::CallKind::mark}) {
     const auto told = told_of(kind);

@@ -1,11 +1,17 @@
 // The sniffer's screen without a terminal. tests/cluster/sniffer_screen_test.py runs it in tmux.
+#include <unistd.h>
+
 #include <catch2/catch.hpp>
+#include <filesystem>
+#include <format>
 
 #include "common/wire/services/directory.hpp"
 #include "tests/unit/tools/sniffer/sniffer_mock_cluster.hpp"
 #include "tests/unit/tools/sniffer/sniffer_row_traffic.hpp"
+#include "tools/sniffer/capture/recording.hpp"
 #include "tools/sniffer/screen/drawing.hpp"
 #include "tools/sniffer/screen/filter_line.hpp"
+#include "tools/sniffer/screen/recent_captures.hpp"
 
 namespace gavel::sniffer::screen_test {
 namespace {
@@ -35,6 +41,20 @@ struct Screen : MockCluster<ScreenState> {
     listener.take(named_call(call(1, number, 21, number), auction::Bid::kKind));
     listener.take(heard(1, batch_of_commands(number, {encoded_bid(bidder, euros)})));
     listener.take(answer(1, number, 28 + number, wire::AnswerStatus::ok, refusal));
+  }
+
+  void frame(std::uint64_t gateway, std::uint64_t kind, bool incoming, std::uint64_t request = 0) {
+    wire::TappedClient tapped_frame;
+    tapped_frame.incoming = incoming;
+    tapped_frame.client = ClientId{77};
+    tapped_frame.kind = kind;
+    tapped_frame.request = request;
+    if (kind == wire::Watch::kKind || kind == wire::Pushed::kKind) tapped_frame.group = kLot;
+    listener.take(tapped(gateway, tapped_frame));
+  }
+  void connect(std::uint64_t gateway) {
+    frame(gateway, wire::Hello::kKind, true);
+    frame(gateway, wire::Welcome::kKind, false);
   }
 
   screen::Size size;
@@ -97,6 +117,61 @@ TEST_CASE_METHOD(Screen, "the screen follows the next bid if it has seen none") 
   CHECK_THAT(text(), Contains("TRACE of request 21/4") && Contains("waiting for: its batch"));
 }
 
+TEST_CASE_METHOD(Screen, "following a client lists each connection and watch once, and the elections of its groups") {
+  names.learn_label(ClientId{77}, "bot\x1b-1");
+  run(100ms);
+  connect(1);
+  frame(1, wire::Welcome::kKind, false);
+  for (int renewal = 0; renewal < 3; ++renewal) frame(1, wire::Watch::kKind, true);
+  bid(1, "ann", 2, "too low");
+  frame(1, wire::Pushed::kKind, false, auction::NewHighest::kKind);
+  CHECK_THAT(text(), Contains("refused (too low)") && Contains("bot-1") && !Contains("connect"));
+  CHECK_THAT(type("c"), Contains("Following bot-1") && Contains("event NewHighest"));
+  CHECK(listener.rows().size() == 4);
+  leader = term(2, 4);
+  run(100ms);
+  connect(2);
+  CHECK_THAT(text(), Contains("replaces n3") && Contains("fail over from n1"));
+  CHECK(listener.rows().size() == 6);
+  CHECK_THAT(press({Code::escape}), !Contains("fail over"));
+  CHECK_THAT(type("/label=bot\n"), Contains("bid 2.00"));
+}
+
+TEST_CASE_METHOD(Screen, "a gap is one row that no filter hides, and another cluster is one notice") {
+  bid(1, "ann", 25);
+  listener.on_gap(40, now);
+  listener.on_gap(2, now + 1s);
+  for (const char* neighbour : {"'a' at 10.0.0.1", "'b' at 10.0.0.2"}) listener.on_neighbour(neighbour, now);
+  run(4s);
+  CHECK_THAT(type("/bidder=ben\n"), Contains("gap: the sniffer missed 42 messages") && Contains("OK: no faults") &&
+                                        Contains("'a' at 10.0.0.1") && !Contains("'b' at"));
+  run(10s);
+  listener.on_gap(1, now);
+  CHECK_THAT(text(), Contains("missed 42 messages") && Contains("missed 1 message ") && !Contains("another cluster"));
+}
+
+TEST_CASE("a saved recording has the newest captures, and the names from those that were dropped") {
+  const std::filesystem::path directory =
+      std::filesystem::temp_directory_path() / std::format("gavel-saved-{}", ::getpid());
+  RecentCaptures captures(2000);
+  CHECK_FALSE(captures.save("here", directory));
+  Names known;
+  known.learn_node(Uid{1}, "n1");
+  captures.add({WallTime{1}, Channel::names, {}, known.encode()});
+  for (int i = 0; i < 100; ++i) captures.add({WallTime{2}, Channel::datagram, {}, std::to_string(i)});
+  CHECK_FALSE(captures.save("here", directory));
+  std::filesystem::create_directory(directory);
+  CHECK_THAT(captures.save("here", directory).value(), Contains("saved-1.gsniff"));
+  CHECK_THAT(captures.save("here", directory).value(), Contains("saved-2.gsniff"));
+  auto reader = RecordingReader::open(directory / "saved-1.gsniff").value();
+  std::filesystem::remove_all(directory);
+  CHECK(reader.next().value().payload == known.encode());
+  std::vector<Bytes> payloads;
+  while (const auto capture = reader.next()) payloads.push_back(capture->payload);
+  REQUIRE((payloads.size() > 5 && payloads.size() < 20));
+  CHECK(payloads.back() == "99");
+}
+
 TEST_CASE_METHOD(Screen, "every page of the screen fits the height of any terminal") {
   block({1}, {2, 3});
   block({2, 4}, {5});
@@ -104,7 +179,7 @@ TEST_CASE_METHOD(Screen, "every page of the screen fits the height of any termin
   bid(1);
   for (const screen::Size each : {screen::Size{1, 1}, {40, 7}, {80, 10}, {80, 17}, {80, 24}, {200, 60}}) {
     size = each;
-    for (const char* keys : {"?", "n", "g", "d", "e", "f", "r", "m", "\n", "x", "mm", "/type=x\n"}) {
+    for (const char* keys : {"?", "n", "g", "d", "e", "s", "l", "f", "r", "m", "\n", "x", "mm", "/type=x\n"}) {
       type(keys);
       press({Code::page_down});
       if (size.rows > 1) CHECK(draw().frame.lines.size() == size.rows);
