@@ -11,7 +11,7 @@
 #include "common/wire/order_types.hpp"
 
 namespace spdlog {
-class logger;
+class logger;  // NOLINT(readability-identifier-naming): the name is spdlog's.
 }
 
 namespace gavel {

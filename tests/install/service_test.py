@@ -324,7 +324,8 @@ class ServiceTest(MembersTest):
         for request, reply in (("set lamp 25 EUR", "ok"), ("get lamp", "25 EUR")):
             self.assertEqual(self.launch("client", [PROGRAM, "send", "client.key", request, *self.addresses("a")]).receive(), reply)
         self.assertIn("needs the client key", self.offline("send", "key", "get lamp", f"127.0.0.1:{self.port}", code=1))
-        self.assertIn("members cannot use", self.offline("run", "--key", "client.key", "--data", "b", "--address", f"127.0.0.2:{self.port}", code=1))
+        self.assertIn("members cannot use",
+                      self.offline("run", "--key", "client.key", "--data", "b", "--address", f"127.0.0.2:{self.port}", code=1))
         self.assertEqual(self.invoke("send", "client.key", "--query", "lamp", *self.addresses("a")).stdout, "25 EUR\n")
         done = subprocess.run([os.path.join(os.environ["GAVEL_BIN"], "gavel"), "cluster", "nodes", "--cluster", "group", "--key", "key",
                                "--node", f"127.0.0.1:{self.port}", "--timeout", "1s"], cwd=self.folder, capture_output=True, text=True)
