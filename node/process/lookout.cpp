@@ -126,7 +126,8 @@ void Lookout::look_at_outsiders(TimePoint now, ClusterId own) {
   if (count == 0) return;
   outsiders_notice_.text = std::format(
       "ignores nodes that use the cluster name '{}' with another key, and are not members: {}{}. Another team's "
-      "cluster does no harm. To join this cluster, a node needs its join code or its --key FILE",
+      "cluster does no harm. If they are yours, all nodes need the same join code (in .node/join-code) or the same "
+      "--key FILE",
       settings_.cluster, nodes, count > kMostNamed ? std::format(" and {} more", count - kMostNamed) : "");
   if (is_news) log_.info(wire::with_code(outsiders_notice_.text, wire::finding::kKeyMismatch));
 }

@@ -39,8 +39,8 @@ class MakeTargets(unittest.TestCase):
         return LocalCluster.load(self.directory / "cluster").live()
 
     def test_readme(self) -> None:
-        """the README's lab shows a bid, a failover and a refusal as rows in 80 by 23, without a key in the sniffer"""
-        start, kill_leader, low_bid = re.findall(r"(?m)^   \$ (.*)", (ROOT / "README.md").read_text())
+        """the README's lab shows a bid, a failover, a refusal and the bot as rows in 80 by 23, without a key in the sniffer"""
+        start, kill_leader, low_bid, bot = re.findall(r"(?m)^   \$ (.*)", (ROOT / "README.md").read_text())
         self.assertEqual(start, "make lab")
         lab = self.enterContext(Tmux(self.command("lab BIDDER=ann"), {"GAVEL_CLUSTER": "another"}, rows=23))
         lab.wait_for(r"rival-\d +bid ", 120)
@@ -60,6 +60,8 @@ class MakeTargets(unittest.TestCase):
         lab.wait_for(r"python +bid 2.00 +lamp-1 .* refused \(too low\)", 90)
         lab.type(f"make restart N={killed}\r")
         lab.wait_for(f"{killed} runs as process", 60)
+        lab.type(bot + "\r")
+        lab.wait_for(r"bot +bid 1.00 .* accepted .* bot-[0-9a-f]{4}", PATIENCE)
         nodes = self.live_nodes()
         lab.press("F9")
         self.assertEqual(lab.wait_for_exit(), 0)

@@ -44,7 +44,7 @@ Then click here (or F2) and try:
   make freeze, then make thaw
   make isolate, then make heal
   gavel status
-Top pane: e draws the failover.
+Top: e draws elections, l logs.
 Type tips to see this again."""
 
 SHELL_SETUP = """\
