@@ -46,6 +46,9 @@ class FailureCap {
 
   /// Attempts from this place are refused until then.
   WallTime wait(const std::string& account, const std::string& place) const;
+  bool knows(const std::string& account, const std::string& place) const {
+    return known_.find(account, place).has_value();
+  }
   void failed(WallTime now, const std::string& account, const std::string& place);
   void succeeded(WallTime now, const std::string& account, const std::string& place);
   void clear_failures(const std::string& account);

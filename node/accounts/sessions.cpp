@@ -109,9 +109,13 @@ std::optional<AccountRow> Sessions::check_sign_up(const Context& context, const 
   const auto account = accounts_.find(folded(proof.account));
   if (!account || !is_plain_text(proof.place, 0, customers::kMaxPlace)) return {};
   const std::string place = counted_as(proof.place);
-  if (wait(sign_ups_of(account->name), place) > context.time) return {};
+  const std::string key = sign_ups_of(account->name);
+  // Guesses from elsewhere must not give the owner a second account.
+  const WallTime until =
+      cap_.knows(account->name, place) ? wrong_.find(key, place).value_or(WrongRow{}).wait : wait(key, place);
+  if (until > context.time) return {};
   if (proof.matched) return check_password(context, proof).account;
-  count_failure(context, sign_ups_of(account->name), place);
+  count_failure(context, key, place);
   return {};
 }
 

@@ -86,7 +86,9 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
     return service()->book().is_held() || !service()->book().held_lots().empty() ? host::Hold::paused
                                                                                  : host::Hold::pending;
   }
-  bool needs_web_server() const override { return service() && service()->book().record().has_web_bidders; }
+  bool needs_web_server() const override {
+    return service() && service()->book().record().has_web_bidders && service()->book().next_due();
+  }
   bool mark_restored(std::uint64_t identity, Slot slot, WallTime now) override {
     state().mark_restored(identity, slot, now);
     return true;

@@ -38,7 +38,9 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
     report_delays(now, effects);
   }
   passing_.run(now.at);
-  accounts_watch_.run(now, site_reports_.all_down(now.at), effects);
+  accounts_watch_.run(
+      now, {.all_down = site_reports_.all_down(now.at), .has_web_server = site_reports_.has_web_server(now.at)},
+      effects);
   ledger_.tick();
   finish_lists(sale_lists_.run(now.at));
   staff_log_.run(now, effects);

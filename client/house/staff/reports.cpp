@@ -66,10 +66,12 @@ cli::ClusterResult<office::Book> read_open_items(cli::Cluster& cluster, const of
   auto runs = open_runs_of(cluster, open);
   if (!runs) return cli::fail(runs.error());
   office::Book book = office::open_items_report(balances, open);
-  if (runs->paying.empty()) return book;
-  book.columns += " payout_run";
-  for (cli::Row& row : book.rows)
-    row.update(office::SaleRow().number("payout_run", runs->paying[cli::cell(row["document"])]).row);
+  for (auto [column, numbers] : {std::pair("payout_run", runs->paying), std::pair("waits_for_run", runs->blocking)}) {
+    if (numbers.empty()) continue;
+    book.columns.append(" ").append(column);
+    for (cli::Row& row : book.rows)
+      row.update(office::SaleRow().number(column, numbers[cli::cell(row["document"])]).row);
+  }
   return book;
 }
 

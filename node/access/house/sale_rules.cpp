@@ -165,7 +165,9 @@ Ruling attribute_sale_request(const Request& request) {
   if (kind == sale::Enrol::kKind)
     if (auto denial = check_requirements(request)) return denial;
   bool from_web = false;
-  if (request.from_visitor && (kind == sale::Enrol::kKind || kind == sale::Bid::kKind)) {
+  // An older web server pings too rarely for the nodes to tell whether it runs.
+  if (request.from_visitor && has(request.client_level, Feature::web_outages) &&
+      (kind == sale::Enrol::kKind || kind == sale::Bid::kKind)) {
     const auto local = request.node.target_sale();
     if (local && !local->has_state && kind == sale::Enrol::kKind) return wait_for_sale();
     from_web = local && has(local->level, Feature::web_outages);

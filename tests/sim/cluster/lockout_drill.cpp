@@ -121,9 +121,11 @@ class LockoutDrill {
   GroupId listed_sale() const { return world_.checks.directory.newest().sales.begin()->second.group; }
 
   void register_through_web() {
-    const auto& standing = [this]() -> const auto& { return world_.checks.directory.newest().standing; };
-    wait_until("the accounts are not founded", [&] { return standing().contains("shop/customers"); });
-    const GroupId accounts = standing().at("shop/customers").group;
+    const auto open = [this](const char* name) {
+      command(kDirectoryGroup, wire::encode_any(directory::Command{directory::OpenStanding{name}}));
+      return world_.checks.directory.newest().standing.at(name).group;
+    };
+    const GroupId accounts = open("shop/customers");
     const shop::SessionKey login{Bytes(shop::kSessionKeyBytes, 'l')};
     command(accounts, wire::encode_any(desk::Request(desk::Enrol{"ann", {"correct horse"}})));
     command(accounts, wire::encode_any(desk::Request(desk::Enter{"ann", {"correct horse"}, login})));

@@ -72,8 +72,9 @@ void show_customer_balance(Context& context, const TypedWords& typed) {
   Section section = sale_section("documents", "document type sale owes");
   std::map<Currency, sale::Amount> totals;
   const OpenDocuments open = need(read_customer_balance(context.cluster(), ask));
-  auto runs = need(runs_of_open_documents(context.cluster(), open)).paying;
-  if (!runs.empty()) section.columns.push_back({.key = "payout_run", .heading = "PAYOUT RUN"});
+  auto runs = need(runs_of_open_documents(context.cluster(), open));
+  if (!runs.paying.empty()) section.columns.push_back({.key = "payout_run", .heading = "PAYOUT RUN"});
+  if (!runs.blocking.empty()) section.columns.push_back({.key = "waits_for_run", .heading = "WAITS FOR RUN"});
   for (const ledger::OpenDocument& one : open) {
     totals[one.currency] += one.owed;
     section.rows.push_back(SaleRow(one.currency)
@@ -81,7 +82,8 @@ void show_customer_balance(Context& context, const TypedWords& typed) {
                                .text("type", words_for(one.kind))
                                .text("sale", one.sale)
                                .money("owes", one.owed)
-                               .number("payout_run", runs[one.number])
+                               .number("payout_run", runs.paying[one.number])
+                               .number("waits_for_run", runs.blocking[one.number])
                                .row);
   }
   Row all = Row::object();

@@ -277,6 +277,7 @@ export async function logInByLink(token) {
 function askForAccount(goTo) {
   /** The password of the account, once it exists. */
   let saved = '';
+  let isNew = false;
   const nameField = field(t('User name (optional)'), {
     name: 'name',
     autocomplete: 'username',
@@ -331,12 +332,15 @@ function askForAccount(goTo) {
             throw error;
           }),
         );
-      else if (password !== saved) await gavel.command('/api/account/password', { password: saved, next: password });
+      saved ||= password;
+      // The sign-up may have logged in to an existing account, whose password and details must stay.
+      if (!isNew && (await readPerson())?.details.email)
+        return notice('lead', t('You already have an account'), t('You are logged in to it.'));
+      isNew = true;
+      if (password !== saved) await gavel.command('/api/account/password', { password: saved, next: password });
       saved = password;
       nameField.querySelector('input')?.toggleAttribute('readonly', true);
       if (!email) return;
-      if ((await readPerson())?.details.email)
-        return notice('lead', t('You already have an account'), t('You are logged in to it.'));
       await gavel.command('/api/person', { details: { email, language } });
       tellLinkSent(email);
       await account.onchange();

@@ -1366,6 +1366,7 @@ export default {
   'Only {0} can go back to the card. Refund the other {1} in another way.':
     'Nur {0} können auf die Karte zurückgehen. Erstatten Sie die übrigen {1} auf anderem Weg.',
   Refunded: 'Erstattet',
+  'Waits for run': 'Wartet auf Zahllauf',
   'Your takings today': 'Ihre heutigen Einnahmen',
   'You have recorded no payment today.': 'Sie haben heute noch keine Zahlung erfasst.',
   'This invoice is already settled, so nothing more was charged.':

@@ -51,7 +51,13 @@ const sizeOf = (/** @type {Pick<Open, 'owed' | 'currency'>} */ { owed, currency 
   money({ minor: Math.abs(owed), currency }, true);
 const directionOf = (/** @type {number} */ owed) => (owed < 0 ? t('The house owes') : t('The customer owes'));
 const describe = (/** @type {Open} */ one) =>
-  `${one.number}: ${directionOf(one.owed)} ${sizeOf(one)}${one.run ? `. ${t('In payout run {0}', one.run)}` : ''}`;
+  [
+    `${one.number}: ${directionOf(one.owed)} ${sizeOf(one)}`,
+    one.run && t('In payout run {0}', one.run),
+    one.waits && t('Unpaid. Waits for payout run {0}', one.waits),
+  ]
+    .filter(Boolean)
+    .join('. ');
 
 /** One total for each currency. @param {Open[]} open @returns {[string, string][]} */
 const totalsOf = open =>

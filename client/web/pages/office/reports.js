@@ -40,6 +40,7 @@ const headings = () => ({
   settled: t('Settled, not paid out'),
   held: t('Total'),
   payout_run: t('Open payout run'),
+  waits_for_run: t('Waits for run'),
 });
 
 /** Any other text, such as the name of a tax treatment, stays as it is. @returns {Record<string, Record<string, string>>} */
