@@ -54,6 +54,7 @@ endfunction()
 set(examples ${PROJECT_SOURCE_DIR}/common/examples)
 gavel_add_service_tests("the example service" service_test.py example_service ${examples}/service.cpp hosts_file.cpp)
 gavel_add_service_tests("a server with its own settings" guarded_test.py guarded_service guarded_service.cpp)
+gavel_add_service_tests("a service's versions" versions_test.py versioned_service versioned_service.cpp)
 gavel_add_service_tests("the tutorial" tutorial_test.py example_locks ${examples}/locks.cpp)
 gavel_add_service_tests("a service's clients" clients_test.py counter_service counter.cpp partition.cpp)
 

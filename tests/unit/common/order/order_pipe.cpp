@@ -104,10 +104,16 @@ void Pipe::run(Duration time) {
     advance(200us);
     auto arriving = std::move(wires_);
     wires_.clear();
+    if (now_.at >= delayed_until_) {
+      arriving.insert(arriving.begin(), delayed_.begin(), delayed_.end());
+      delayed_.clear();
+      delayed_until_ = kNever;
+    }
     for (auto& flying : arriving)
       if (seats_.contains(flying.to) && seats_[flying.to].replica) {
-        if (now_.at < std::max(seats_[flying.to].busy_until, seats_[flying.from].busy_until)) {
-          wires_.push_back(std::move(flying));
+        if (const auto due = std::max(seats_[flying.to].busy_until, seats_[flying.from].busy_until); now_.at < due) {
+          delayed_until_ = std::min(delayed_until_, due);
+          delayed_.push_back(std::move(flying));
           continue;
         }
         if (seen_) seen_(flying.to, flying.message);

@@ -138,6 +138,8 @@ class Pipe {
   Now now_{TimePoint(1s), WallTime{1'000'000'000}};
   std::map<std::uint64_t, Seat> seats_;
   std::vector<Flying> wires_;
+  std::vector<Flying> delayed_;  // From or to a busy replica.
+  TimePoint delayed_until_ = kNever;
   std::set<std::pair<std::uint64_t, std::uint64_t>> cut_;
   Loses loses_;
   std::function<void(std::uint64_t, const wire::OrderMessage&)> seen_;
