@@ -422,10 +422,10 @@ TEST_CASE("a node sends positions, progress and an unknown group only to a clien
   }
   send(wire::Watch{kDirectoryGroup, {}, 0, "quiet"});
   CHECK(world.next<wire::WatchProgress>("ann", 100ms).has_value() == (level == 11));
-  send(wire::Watch{{77}, {1}, 0});
+  send(wire::Watch{{9}, {1}, 0});
   const auto refused = world.next<wire::WatchRefused>("ann", 100ms);
   REQUIRE(refused.has_value() == (level == 11));
-  if (refused) CHECK(refused->message == "group 77 does not exist");
+  if (refused) CHECK(refused->message == "group 9 does not exist");
 }
 
 TEST_CASE("an event that is withheld from a watcher is pushed later") {

@@ -13,7 +13,7 @@ constexpr std::uint64_t kFront = 8;
 
 /// Seven nodes that serve the marketplace, an eighth that does not, and Ann, who has an account and is there.
 struct Front {
-  Front() {
+  explicit Front(const std::function<void(host::NodeSetup&)>& change = {}) : market(7, change) {
     market.world.start(kFront, false, [this](host::NodeSetup& setup) {
       setup.client_address = [this] { return market.address; };
       setup.client_is_local = [this] { return is_local; };
@@ -46,7 +46,7 @@ struct Front {
   }
 
   bool is_local = false;
-  Market market{7};
+  Market market;
   const shop::Caller by{"ann", id_of('s')};
 };
 
@@ -281,6 +281,21 @@ TEST_CASE("a forwarded query has a position, and each reply has the level of the
     const auto reply = wire::decode_any<products::Reply>(next_answer().body).value();
     CHECK(std::get<products::Refused>(reply).code == (level == kLevel ? "edit_conflict" : ""));
   }
+}
+
+TEST_CASE("nodes send each other no position while one of them runs the previous release") {
+  Front front([](host::NodeSetup& setup) { setup.level = setup.self.uid == Uid{1} ? 10 : kLevel; });
+  std::size_t responses = 0;
+  front.market.world.on_effects = [&responses](const SmallWorld::Member&, const host::NodeEffects& effects) {
+    for (const auto& sent : effects.peers) {
+      const auto opened = wire::open(sent.frame, "gavel");
+      if (opened->kind != wire::PassedAnswers::kKind) continue;
+      ++responses;
+      CHECK_FALSE(std::get<wire::PassedAnswers>(*opened->body<wire::Passed>()).answers.at(0).index.has_value());
+    }
+  };
+  front.sales();
+  CHECK(responses > 0);
 }
 
 TEST_CASE("who watches the marketplace at a node without it is sent to one that has it") {
