@@ -338,8 +338,9 @@ house-trials: deps-tests ## run the model test of the whole house over SEEDS
 .PHONY: upgrade-trials
 upgrade-trials: build ## mix today's nodes with those in GAVEL_RELEASED_BIN
 	@GAVEL_BIN="$(CURDIR)/build/release/bin" python3 tests/cluster/run.py rolling_upgrade_trial
-	@$(call targets,quick,example_service,$(with_tests))
+	@$(call targets,quick,example_service versioned_service,$(with_tests))
 	@/usr/bin/python3 -B tests/install/upgrade_trial.py "$(CURDIR)/build/quick/tests/example_service"
+	@/usr/bin/python3 -B tests/install/versions_test.py build/quick/tests/versioned_service
 
 .PHONY: sniffer-trials
 sniffer-trials: build ## check the diagnosis of random faults (five minutes)
