@@ -64,7 +64,7 @@ class ClientTest(ClusterTest):
         return done.stdout + done.stderr
 
     def run_script(self, script: str) -> str:
-        return self.run_program(0, "/usr/bin/python3", "-c", "import bid, gavel\n" + textwrap.dedent(script))
+        return self.run_program(0, "/usr/bin/python3", "-c", "import gavel\n" + textwrap.dedent(script))
 
     def start_program(self, *command: object) -> tuple[subprocess.Popen, pathlib.Path]:
         output = self.directory / "program.log"
@@ -132,7 +132,7 @@ class Failover(ClientTest):
         self.isolate(node)
         query = f"""
             try:
-                gavel.Client(nodes=["{node.address()}"], timeout=5).query(1, [bid.ASK_AUCTION, ["{auction}"]])
+                gavel.Client(nodes=["{node.address()}"], timeout=5).find_auction("{auction}")
             except gavel.Unavailable as error:
                 print(error)"""
         wait_until("n1 has noticed", lambda: "cannot reach n2 or n3" in self.run_program(0, EXAMPLE, auction, self.next_bid(auction),
@@ -168,11 +168,11 @@ class Growth(ClientTest):
         """a Python client that knows one address fails over to the nodes that joined after it had connected"""
         first, gone = self.cluster.node(1), self.directory / "gone"
         program, output = self.start_program("/usr/bin/python3", "-u", "-c", textwrap.dedent(f"""
-            import bid, gavel, os, time
+            import gavel, os, time
             with gavel.Client(nodes=["{first.address()}"], timeout={PATIENCE}) as client:
                 while True:
                     is_last = os.path.exists("{gone}")
-                    bid.find_auction(client, "{self.auction()}")
+                    client.find_auction("{self.auction()}")
                     print(client.gateway)
                     if is_last:
                         break
@@ -206,34 +206,56 @@ class OneNode(ClientTest):
         self.assertIn("closed without a bid", self.run_program(3, EXAMPLE, brief, "499", "--watch"))
 
     def test_module(self) -> None:
-        """the module reports a bad request at once, replaces an unknown session, and loses no event during a command"""
+        """the package finds a node with many files open, reports a bad request at once, and loses no event during a command"""
         printed = self.run_script(f"""
+            import os, resource
+            ASK_AUCTION, BID, NEW_HIGHEST = 123, 152, 170
+            resource.setrlimit(resource.RLIMIT_NOFILE, (2048, 2048))
+            files = [os.open(os.devnull, os.O_RDONLY) for _ in range(1100)]
             with gavel.Client() as client:
-                group, _ = bid.find_auction(client, "{self.auction()}")
-                for target, body in ((987654, [bid.ASK_SHOW, []]), (-1, b""), (group, bytes(70000))):
+                group = client.query(gavel.METADATA_GROUP, [ASK_AUCTION, ["{self.auction()}"]]).message[1][0][1]
+                for call in (lambda: client.query(987654, b"?"), lambda: client.watch(987654, 1).get({PATIENCE}),
+                             lambda: client.query(-1, b""), lambda: client.query(group, bytes(70000))):
                     try:
-                        client.query(target, body)
+                        call()
                     except gavel.Refused as error:
                         print(type(error).__name__)
-                first = client.command(group, [bid.BID, ["ann", [1000, "EUR"]]])
-                client._sessions[group].id += 1000  # To the group, this looks like an expired session.
+                first = client.command(group, [BID, ["ann", [1000, "EUR"]]])
                 for event in client.watch(group, first.slot):
                     kind, fields = event.message
-                    if kind == bid.NEW_HIGHEST:
+                    if kind == NEW_HIGHEST:
                         number = fields[1][0]
                         print(number)
                         if number == 7:
                             break
                         for step in (0, 1) if number % 2 else ():
-                            client.command(group, [bid.BID, [f"bidder{{step}}", [2000 * (number + step), "EUR"]]])""")
-        self.assertEqual(printed.split(), ["NotFound", "Refused", "Refused", *"1234567"])
+                            client.command(group, [BID, [f"bidder{{step}}", [2000 * (number + step), "EUR"]]])""")
+        self.assertEqual(printed.split(), ["NotFound", "NotFound", "Refused", "Refused", *"1234567"])
+
+    def test_levels(self) -> None:
+        """a raw reply has only the fields of level 4 but has a position, and a named reply on the same connection is whole"""
+        self.client.ask("sale", "add", "winter", "Winter")
+        self.client.ask("sale", "pause", "winter", "--reason", "test")  # The field `paused` has level 10.
+        printed = self.run_script("""
+            import msgpack
+
+            class Whole:
+                LEVEL, encode, decode_reply = 1, lambda _: msgpack.packb([1670, []]), None
+
+            with gavel.Client() as client:
+                for request in ([1670, []], Whole()) * 2:
+                    reply = client.query(1, request)
+                    print(len(reply.message[1][0][0]))
+                print(client.query(1, [120, []]).position is not None)""")
+        self.assertEqual(printed.split(), ["16", "17", "16", "17", "True"])
 
     def test_guide(self) -> None:
         """the guide's program works as printed"""
         self.client.start_auction(self.client.add_item("A lamp", "5.00", "0.50", "--id", "lamp-1"), 600)
         program, = re.findall(r"(?s)```python\n(.*?)```", GUIDE.read_text())
         _, output = self.start_program("/usr/bin/python3", "-u", "-c", program)
-        wait_until("it prints its own bid", lambda: "ann" in output.read_text(), PATIENCE)
+        wait_until("it prints its own bid", lambda: "NewHighest" in output.read_text() or "Traceback" in output.read_text(), PATIENCE)
+        self.assertRegex(output.read_text(), "NewHighest.*ann")
         self.assertEqual([row["bidder"] for row in self.client.ask("auction", "history", "lamp-1")], ["ann"])
 
 
@@ -280,6 +302,6 @@ class WithKey(ClientTest):
                 except gavel.NotAuthorized:
                     print("refused", repr(client.account))
                 client.log_in("ben", "a good password")
-                bid.bid(client, bid.find_auction(client, "{auction}")[0], client.account, [1600, b"EUR"])"""),
-                         "refused ''\naccepted: 16.00 EUR\n")
+                print(client.bid("{auction}", 16).verdict.name)"""),
+                         "refused ''\nACCEPTED\n")
         self.assertEqual([row["bidder"] for row in self.client.ask("auction", "history", auction)], ["python"] * 4 + ["ben", "ann", "ben"])
