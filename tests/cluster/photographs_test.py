@@ -78,20 +78,20 @@ class Photographs(PhotographTest):
     @no_faults
     def test_same_name(self) -> None:
         """a file replaces the photograph of its path, and one from another folder only if staff say so"""
-        for width, name in enumerate(("front/1.jpg", "front/2.jpg", "back/1.jpg", "back/2.jpg", "new/front/1.jpg"), 21):
+        for width, name in enumerate(("a/front/1.jpg", "a/2.jpg", "b/back/1.jpg", "b/2.jpg", "new/front/1.jpg"), 21):
             self.picture(name, width)
         (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Jug,10,front/1.jpg;back/1.jpg\n2,Vase,10,\n")
-        for line in ("sale add winter Winter", "sale import winter lots.csv --no-pictures", "sale photos winter front/"):
+        for line in ("sale add winter Winter", "sale import winter lots.csv --no-pictures", "sale photos winter a/"):
             self.typed(line)
 
         def widths() -> list[list[int]]:
             return [[width for _, width in self.photos(f"winter/{lot}")] for lot in "12"]
 
-        self.assertRegex(self.typed("sale photos winter back"), "(?s)lot 2: photograph 1 is also named 2.jpg.*kept 1 earlier photograph")
+        self.assertRegex(self.typed("sale photos winter b"), "(?s)lot 2: photograph 1 is also named 2.jpg.*kept 1 earlier photograph")
         self.assertEqual(widths(), [[21, 23], [22, 24]])
         self.assertIn("0 added, 1 replaced, 0 unchanged", self.typed("sale photos winter new"))
-        self.assertNotIn("kept", self.typed("sale photos winter back"))
-        self.assertIn("0 added, 1 replaced, 1 unchanged", self.typed("sale photos winter back --replace-photos"))
+        self.assertNotIn("kept", self.typed("sale photos winter b"))
+        self.assertIn("0 added, 1 replaced, 1 unchanged", self.typed("sale photos winter b --replace-photos"))
         self.assertEqual(widths(), [[25, 23], [24]])
 
     def test_import(self) -> None:

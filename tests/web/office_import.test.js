@@ -255,7 +255,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#notice', 'No files were added');
     await page.getByLabel('Search lots').fill('Violin');
     await page.goto(`${url}/office#/sales/spring/lots`);
-    await shows(page, '#screen:not([inert]) table', 'Bowl');
+    await shows(page, '#screen:not([inert]) table', 'Carl Consign');
   });
 
   const named = async (/** @type {string} */ q) => (await admin.get('/api/people/search', { q })).people;

@@ -61,7 +61,7 @@ struct PhotosAfterImport {
 PhotosAfterImport replace_earlier_photos(TaskCall& call, const ImportedPhotos& request) {
   cli::RemoteSale sale = call.open_sale();
   const std::string& lot = call.named.at("lot");
-  const sale::LotEntry entry = must(sale.call(sale::AskStory{lot})).lot;
+  const sale::LotEntry entry = must(sale.call(sale::AskCatalogue{lot, true})).lots.at(0);
   const Photos& present = entry.photos;
   Photos named;
   for (const PhotoRef& uploaded : request.photos) {

@@ -36,11 +36,12 @@ export function stateCheck(seen, describe) {
 }
 
 /**
- * Sends a request that names what its user saw. A cluster that is still being upgraded gets it without that field.
- * @template Seen, Reply @param {(seen?: Seen) => Promise<Reply>} send @param {Seen} seen
+ * Sends a request that names what its user saw. A cluster that is still being upgraded cannot decode that field, and gets
+ * the request again without it.
+ * @template Seen, Reply @param {(seen?: Seen) => Promise<Reply>} send @param {Seen | undefined} seen
  */
 export const withSeen = (send, seen) =>
-  send(seen).catch(error => (error.code === 'needs_upgrade' ? send() : Promise.reject(error)));
+  send(seen).catch(error => (['needs_upgrade', 'malformed'].includes(error.code) ? send() : Promise.reject(error)));
 
 /** Lists the labels and values of the controls in an element. @param {Element} element */
 export function wordsIn(element) {

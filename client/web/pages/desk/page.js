@@ -570,6 +570,8 @@ follow(changes => {
   signed = watch.now();
   gavel.command(`${api}/desk`, { call: 'here' }).catch(explain);
 });
+// The first drawing changes nothing that the clerk has read.
+for (const state of [states.lot, states.calls, states.result]) state.markExpected();
 renewEndedLogin({ always: true });
 await recognise();
 await loggedIn();

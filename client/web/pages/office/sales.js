@@ -164,7 +164,15 @@ export async function saleScreen(id, tab) {
     ['pledges', '', pledgesTab],
     ['labels', isStaff() ? '' : t('Lot labels'), labelsTab],
   ];
-  const ofClerks = ['bidders', 'day', 'entry', 'absentee', 'pledges', 'labels', account.me?.profile.cashier && 'cashier'];
+  const ofClerks = [
+    'bidders',
+    'day',
+    'entry',
+    'absentee',
+    'pledges',
+    'labels',
+    account.me?.profile.cashier && 'cashier',
+  ];
   const hidden = sale.view.archived ? ['day', 'entry', 'absentee', 'import', 'invitations', 'pledges'] : [];
   const allowed = screens.filter(([name]) => (isStaff() || ofClerks.includes(name)) && !hidden.includes(name));
   const [current, , load] = allowed.find(([name]) => name === tab) ?? allowed[0];

@@ -40,12 +40,7 @@ async function chooseReplaced(sale, namesakes) {
     return el(
       'li',
       row,
-      el(
-        'span.line.pictures',
-        thumb(pair.earlier, t('Earlier photograph')),
-        '→',
-        thumb(pair.later, t('New photograph')),
-      ),
+      el('span.versions', thumb(pair.earlier, t('Earlier photograph')), '→', thumb(pair.later, t('New photograph'))),
     );
   });
   // If a file could replace several photographs, staff must pick one.
@@ -217,6 +212,7 @@ export async function upload(sale, lots, options = {}) {
   const job = new Upload(sale, lots, options);
   let isComplete = await job.attempt();
   while (!isComplete && !options.signal?.aborted && (await job.offerRetry())) isComplete = await job.attempt();
+  notice('watch', job.summary);
   const chosen = job.namesakes.length && !job.isStopped ? await chooseReplaced(sale, job.namesakes) : [];
   for (const number of new Set(chosen.map(one => one.number)))
     await job.merge(
