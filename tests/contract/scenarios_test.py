@@ -2,12 +2,11 @@
 """What every client must do. To add a scenario, write one function.
 
 A scenario is written for one client, which is connected to member 0. The three clients play it at the same time, each with its
-own `key`, and share each fault.
+own `key`, and share each fault. `client.rival(body)` runs a command through another client.
 """
 
 import concurrent.futures
 import queue
-import signal
 import threading
 import unittest
 
@@ -73,13 +72,17 @@ def each_request_has_its_own_timeout_and_a_watch_outlasts_an_outage(client, key,
 @scenario()
 def a_second_watch_starts_at_its_own_position(client, key, together):
     start = reply(client.query(key)).position
-    reply(client.command(f"emit 500 {key}"))
-    for _ in range(5):
-        client.watch(key, start)  # Its events are on their way when the next watch replaces it.
-    seen = events(client.watch(key, start), 1, 250)
-    events(client.watch(key, seen[1].position), 3, 500)
+    first = client.watch(key, start)
+    reply(client.command(f"emit 2 {key}"))
+    events(first, 1, 2)
+    with client.frozen():
+        for _ in range(20):
+            client.rival(f"emit 50 {key}")
+        second = client.watch(key, start)  # The first watch's events are still in the socket.
+    seen = events(second, 1, 500)
+    events(client.watch(key, seen[10].position), 12, 500)
     client.send("unwatch", key)
-    events(client.watch(key, start), 1, 500)
+    events(client.watch(key, start), 1, 1002)
 
 
 @scenario()
@@ -114,11 +117,10 @@ def several_watches_get_only_their_own_events(client, key, together):
 
 @scenario()
 def a_watch_from_zero_loses_nothing_in_silence(client, key, together):
+    reply(client.command(f"emit 1 {key}"))
     watch = client.watch(key, [0])
-    reply(client.query(key))
     together(lambda group: group.kill(0))
     client.rival(f"emit 2 {key}")
-    client.rival(f"emit 1 {key}")
     events(watch, 1, 3, may_report_gap=True)
 
 
@@ -149,10 +151,9 @@ def a_quiet_topic_has_no_gap_after_a_failover(client, key, together):
 def a_stalled_client_skips_nothing_in_silence(client, key, together):
     watch = client.watch(key, reply(client.command(f"emit 1 {key}")).position)
     events(watch, 1, 1)
-    client.process.send_signal(signal.SIGSTOP)
-    for _ in range(200):  # This is more than the queues and the kernel's buffers hold.
-        client.rival(f"emit 50 {key} 2000")
-    client.process.send_signal(signal.SIGCONT)
+    with client.frozen():
+        for _ in range(200):  # This is more than the queues and the kernel's buffers hold.
+            client.rival(f"emit 50 {key} 2000")
     client.rival(f"emit 1 {key}")
     events(watch, 2, 10002, may_report_gap=True)
 

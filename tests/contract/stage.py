@@ -28,6 +28,11 @@ CLIENTS = {"C++": [DRIVER, "client"],
            "AsyncClient": [sys.executable, "-B", HERE / "python_driver.py", "asyncio"]}
 
 
+def freeze(process):
+    process.send_signal(signal.SIGSTOP)
+    os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WNOWAIT)
+
+
 class Group:
     def __init__(self, folder):
         self.folder = folder
@@ -53,8 +58,7 @@ class Group:
         self.kill(member, signal.SIGTERM)
 
     def freeze(self, member):
-        self.members[member].send_signal(signal.SIGSTOP)
-        os.waitid(os.P_PID, self.members[member].pid, os.WSTOPPED | os.WNOWAIT)
+        freeze(self.members[member])
 
     def isolate(self, member):
         self.members[member].send_signal(signal.SIGUSR1)
@@ -136,6 +140,12 @@ class Driver:
     def watch(self, topic, start):
         """`start` is a position, or a log index alone."""
         return self.send("watch", topic, *start)
+
+    @contextlib.contextmanager
+    def frozen(self):
+        freeze(self.process)
+        yield
+        self.process.send_signal(signal.SIGCONT)
 
     def close(self):
         with self.process:

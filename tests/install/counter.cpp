@@ -11,7 +11,7 @@
 #include "client/library/client.hpp"
 #include "common/group/host.hpp"
 #include "common/keys/key_file.hpp"
-#include "partition.hpp"
+#include "tests/install/partition.hpp"
 
 namespace {
 

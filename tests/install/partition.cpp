@@ -1,4 +1,4 @@
-#include "partition.hpp"
+#include "tests/install/partition.hpp"
 
 #include <netinet/in.h>
 #include <sys/socket.h>

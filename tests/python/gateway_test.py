@@ -91,7 +91,7 @@ class GatewayTest(unittest.TestCase):
         self.assertNotIn(b"named", [fields[-1] for fields in self.gateway.received(codec.CALL)])
 
     def test_the_label_is_the_programs_own_or_its_name_and_a_short_id(self):
-        for program, options, variable, expected in (("/home/ann/bot.py", {}, "", "bot-{}"), ("-c", {}, "", "python-{}"),
+        for program, options, variable, expected in (("bots/bot.py", {}, "", "bot-{}"), ("-c", {}, "", "python-{}"),
                                                      ("shop/__main__.py", {}, "", "shop-{}"), ("é" * 20, {}, "", "é" * 13 + "-{}"),
                                                      ("bot.py", {}, "blue", "blue"), ("bot.py", {"label": "red"}, "blue", "red")):
             with patch("sys.argv", [program]), patch.dict(os.environ, GAVEL_LABEL=variable):

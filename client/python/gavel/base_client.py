@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Generic, TypeVar
 
 from .calls import Call
-from .codec import COMMAND, LEVEL, METADATA_GROUP, QUERY, pack, printable
+from .codec import COMMAND, LEVEL, QUERY, pack
 from .discovery import Cluster
 from .engine import Engine
 from .errors import Error, NotAuthorized, Refused
@@ -22,7 +22,6 @@ from .watches import Subscription
 
 T = TypeVar("T")
 R = TypeVar("R", bound="Runner")
-_OPEN_STANDING, _STANDING_OPENED, _SESSION_NOW, _SIGN_IN = 114, 115, 377, 5001
 
 
 def deadline_after(timeout: float | None) -> float:
@@ -102,14 +101,14 @@ class BaseClient(Shortcuts, Generic[R]):
     @operation
     def log_in(self, name: str, password: str, code: str = "", remember: bool = False) -> Steps[None]:
         """Logs in for this client only. `code` is the second factor. With `remember`, the login lasts 30 days, not 5 minutes."""
-        kind, fields = (yield Command(METADATA_GROUP, [_OPEN_STANDING, ["shop/customers"]])).message
-        if kind != _STANDING_OPENED:
-            raise Refused(printable(fields[1]))
-        token = secrets.token_bytes(32)
-        kind, fields = (yield Command(fields[0][2], [_SIGN_IN, [name, [password], [token], remember, "Python client", [code]]])).message
-        if kind != _SESSION_NOW:
-            raise NotAuthorized(printable(fields[1]), printable(b"".join(fields[2:3])))
-        self.set_token(fields[0].decode(), token)
+        from .messages import shop  # It is large, and few programs need it.
+        group, token = (yield from self._find_group("shop/customers", None)), secrets.token_bytes(32)
+        reply = yield Command(group, shop.SignIn(name, shop.Password(password.encode()), shop.SessionKey(token), remember,
+                                                 "Python client", shop.Password(code.encode())))
+        try:
+            self.set_token(reply.value.account, token)
+        except Refused as refusal:
+            raise NotAuthorized(str(refusal), refusal.code) from None
 
     def _prepare(self) -> None:
         """The constructor's last step."""
