@@ -1,4 +1,4 @@
-"""Takes the README's picture of the lab after a bid, a failover and a refused bid.   screens_picture.py FILE.svg"""
+"""Takes the README's picture of the lab after a bid, a failover, a refused bid and the bot's start.   screens_picture.py FILE.svg"""
 
 import html
 import pathlib
@@ -67,6 +67,8 @@ def capture_screens(directory: str) -> str:
         lab.wait_for(r"Leader n\d took over")
         lab.wait_for("frozen, down")
         lab.wait_for(r"(?s)ann +bid 25.00.*replaces.*python +bid 2.00[^\n]*refused.*the minimum bid")
+        lab.type("client/python/bot.py\r")
+        lab.wait_for(r"bid .* accepted .* bot-[0-9a-f]{4}")
         capture = lab.text(styles=True)
         lab.press("F9")
         lab.wait_for_exit()

@@ -5,7 +5,7 @@ import re
 import signal
 import subprocess
 
-from harness import ClusterTest, no_faults
+from harness import ROOT, ClusterTest, no_faults
 import faults
 import metrics
 import stranded_bid
@@ -101,7 +101,7 @@ class Views(ScreenTest):
         replay.wait_for(f"election of {auction}, won by {new}")
 
     def test_one_client(self):
-        """one key follows a labelled client through a failover, and no name of a user reaches the tap"""
+        """the sniffer labels the Python bot, one key follows a labelled client through a failover, and no name of a user reaches the tap"""
         auction = self.auction()
         recording = self.directory / "client.gsniff"
         screen = self.open_screen("--record", recording)
@@ -109,6 +109,10 @@ class Views(ScreenTest):
         watcher = self.enterContext(subprocess.Popen(self.client.command("--label", "my-bot", "--as", "private-name", "watch", "-f", auction),
                                                      stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL))
         self.addCleanup(watcher.kill)
+        bot = self.enterContext(subprocess.Popen([ROOT / "client/python/bot.py"], stdout=subprocess.DEVNULL,
+                                                 env={**os.environ, **self.cluster.environment(), "XDG_STATE_HOME": str(self.directory)}))
+        self.addCleanup(bot.kill)
+        self.expect(screen, r"bot +bid 1.00 .* accepted .* bot-[0-9a-f]{4}$")
         screen.resize(80, 60)
         screen.type("r/label=my-bot\rh")
         screen.wait_for(rf"watch +{auction} .*my-bot", PATIENCE)
@@ -116,7 +120,7 @@ class Views(ScreenTest):
         screen.wait_for("filter: client=[0-9a-f]{8}[\\s\\S]*Following my-bot")
         self.client.ask("bid", auction, 25, "--as", "ann")
         text = self.expect(screen, rf"connect [\s\S]*read [\s\S]*event NewHighest +{auction} +n\d +\d+ +sent")
-        self.assertNotIn("bid 25", text)
+        self.assertNotRegex(text, "bid 25|bot-[0-9a-f]{4}")
         gateway = re.findall(r"NewHighest +\S+ +(n\d)", text)[-1]
         self.kill(self.cluster.node(gateway))
         self.expect(screen, rf"fail over from {gateway} .*connected[\s\S]*watch +{auction}")

@@ -37,7 +37,8 @@ class LogsDrawing {
     })};
     for (const auto& [voter, log] : voters_) lines.push_back(voter_row(*voter, log));
     const Slot commit = logs_.commit();
-    lines.push_back(row(std::format("committed up to {}", commit.value), Ink::good, [&](Slot index) {
+    const std::string committed = std::format("committed up to {}", commit.value);
+    lines.push_back(row(committed.size() < left_width() ? committed : "committed", Ink::good, [&](Slot index) {
       return screen::Span{index > commit ? "" : index == commit ? "===|" : std::string(cell_width_, '='), Ink::good};
     }));
     add_notes(lines);

@@ -1,6 +1,7 @@
 #include "tools/sniffer/screen/state.hpp"
 
 #include <algorithm>
+#include <format>
 
 #include "common/wire/services/kinds.hpp"
 #include "tools/sniffer/message/shown.hpp"
@@ -212,7 +213,8 @@ void ScreenState::follow_client() {
     return;
   }
   resume();
-  set_filter("client=" + shown_client(client));
+  // Eight digits identify a random ID, but a hand-written client may have chosen a small one.
+  set_filter("client=" + (client.value > UINT32_MAX ? shown_client(client) : std::format("{:016x}", client.value)));
   choices_.with_routine = !lists_messages();
   apply_filter();
   const std::string label = names_.label(client);

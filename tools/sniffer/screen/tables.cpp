@@ -161,6 +161,12 @@ std::vector<std::string> take_long_explanations(std::vector<RowCells>& table, st
   return explanations;
 }
 
+/// The members of a library's group are named by their addresses, which differ at the end.
+std::string fit_name(std::string_view name, std::size_t columns) {
+  if (!name.contains(':') || screen::width_of(name) <= columns) return screen::fit(name, columns);
+  return screen::fit("…" + screen::tail(name, columns - 1), columns);
+}
+
 screen::Line gap_line(const RequestRow& gap) {
   return screen::line(shown_second(gap.at), Ink::faint).add(" --- gap: " + gap.summary->text + " ---", Ink::warning);
 }
@@ -286,7 +292,9 @@ ScreenLines request_table(const ScreenState& state, screen::Size room) {
     screen::Line& line = table.emplace_back();
     for (std::size_t column = 0; column < widths.size(); ++column) {
       if (widths[column] == 0) continue;
-      const auto fit = row_column::is_numeric(column) ? screen::fit_right : screen::fit;
+      const auto fit = row_column::is_numeric(column)                           ? screen::fit_right
+                       : column == row_column::who || column == row_column::via ? fit_name
+                                                                                : screen::fit;
       line.add(std::string(line.spans.empty() ? 0 : gap, ' ') + fit(cells[i][column], widths[column]),
                i == 0 ? Ink::strong : ink_of_cell(*rows[first + i - 1], column));
     }

@@ -75,11 +75,12 @@ TEST_CASE_METHOD(Traffic, "a row shows who bid what, and the verdict") {
         "TIME      WHO      REQUEST         GROUP   VIA  INDEX  RESULT               TOOK\n"
         "22:13:20  ann      bid 25.00       lot-1   n1      29  accepted             2 ms\n"
         "22:13:20  python   bid 2.00        lot-1   n1      30  refused (too low)    2 ms\n");
-  CHECK(printed({.jsonl = true, .most = 1}) ==
-        R"({"time":"2023-11-14T22:13:20.000000Z","kind":"command","who":"ann","request":"bid 25.00","group":"lot-1",)"
-        R"("via":"n1","index":29,"result":"accepted","took_us":2000,"type":"auction.Bid","client":"4d","session":21,)"
-        R"("number":1,"attempts":1,"term":null})"
-        "\n");
+  CHECK(
+      printed({.jsonl = true, .most = 1}) ==
+      R"({"time":"2023-11-14T22:13:20.000000Z","kind":"command","who":"ann","request":"bid 25.00","group":"lot-1",)"
+      R"("via":"n1","index":29,"result":"accepted","took_us":2000,"type":"auction.Bid","client":"4d","label":null,"session":21,)"
+      R"("number":1,"attempts":1,"term":null})"
+      "\n");
 }
 
 TEST_CASE_METHOD(Traffic, "a forwarded request is one row, whenever and however its batch arrives") {

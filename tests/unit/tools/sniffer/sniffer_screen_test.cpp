@@ -125,8 +125,9 @@ TEST_CASE_METHOD(Screen, "following a client lists each connection and watch onc
   for (int renewal = 0; renewal < 3; ++renewal) frame(1, wire::Watch::kKind, true);
   bid(1, "ann", 2, "too low");
   frame(1, wire::Pushed::kKind, false, auction::NewHighest::kKind);
-  CHECK_THAT(text(), Contains("refused (too low)") && Contains("bot-1") && !Contains("connect"));
-  CHECK_THAT(type("c"), Contains("Following bot-1") && Contains("event NewHighest"));
+  CHECK_THAT(text(), Contains("refused (too low)") && Contains("bot?-1") && !Contains("connect"));
+  CHECK_THAT(type("c"),
+             Contains("Following bot?-1") && Contains("client=000000000000004d") && Contains("event NewHighest"));
   CHECK(listener.rows().size() == 4);
   leader = term(2, 4);
   run(100ms);
@@ -148,6 +149,12 @@ TEST_CASE_METHOD(Screen, "a gap is one row that no filter hides, and another clu
   run(10s);
   listener.on_gap(1, now);
   CHECK_THAT(text(), Contains("missed 42 messages") && Contains("missed 1 message ") && !Contains("another cluster"));
+}
+
+TEST_CASE_METHOD(Screen, "a narrow list keeps the end of a member's address") {
+  names.learn_node(Uid{1}, "queue.staging.example.org:7501");
+  bid(1, "ann", 25);
+  CHECK_THAT(type("r"), Contains("…") && Contains("org:7501 "));
 }
 
 TEST_CASE("a saved recording has the newest captures, and the names from those that were dropped") {
@@ -246,7 +253,7 @@ TEST_CASE_METHOD(Screen, "e opens the last failover, and not a later transfer or
     listener.tick(now = now + 5s);
   };
   size = {80, 11};
-  CHECK_THAT(text(), Contains("m messages  e election"));
+  CHECK_THAT(text(), Contains("e election  l logs  m messages"));
   elect(kLot, term(2, 3), true);
   CHECK_THAT(type("e"), Contains("won by n3 for term 2.n3"));
   elect(kLot, term(3, 2), false);
