@@ -46,12 +46,16 @@ class StrandedBid:
 
 
 @contextlib.contextmanager
-def prepare(node: Node, preferred: str | None) -> Iterator[StrandedBid | None]:
-    """Yields None unless the node leads a running single auction with a quorum and a price above 0. `preferred` comes first."""
+def prepare(node: Node, named: str | None, preferred: str | None) -> Iterator[StrandedBid | None]:
+    """Yields None unless the node leads a running single auction with a quorum and a price above 0.
+
+    Only the `named` auction counts, if there is one. Otherwise, `preferred` comes first.
+    """
     client = node.cluster.client([node])
     led = {row["group"] for row in client.partial_status()["groups"] if (row["node"], row["role"]) == (node.name, "leader")}
     listed = client.try_ask("--timeout", PATIENCE, "auction", "list") if led else None
     auctions = [row for row in listed or [] if row["state"] == "running" and row["id"] in led and row.get("current_price_minor")]
+    auctions = [row for row in auctions if not named or row["id"] == named]
     with contextlib.ExitStack() as stack:
         bid = None
         if auctions:
