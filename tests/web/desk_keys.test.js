@@ -88,7 +88,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await call('next');
     await floorBid(2);
     await read(other, '#have', '€100');
-    await pressOn('#sold', '€200', 'c');
+    await pressOn('#call', 'Sold', 'c');
     await other.keyboard.type('h');
     await other.locator('dialog [name=paddle]').pressSequentially('12\n');
     await read(desk, '#notice', /Not recorded The lot has just changed.*Sale of lot 2/);

@@ -41,7 +41,11 @@ export function stateCheck(seen, describe) {
  * @template Seen, Reply @param {(seen?: Seen) => Promise<Reply>} send @param {Seen | undefined} seen
  */
 export const withSeen = (send, seen) =>
-  send(seen).catch(error => (['needs_upgrade', 'malformed'].includes(error.code) ? send() : Promise.reject(error)));
+  send(seen).catch(error => {
+    // An older gateway forbids a clerk's request that it cannot decode.
+    const mayBeTooNew = ['needs_upgrade', 'malformed'].includes(error.code) || error.verdict === 'forbidden';
+    return mayBeTooNew ? send() : Promise.reject(error);
+  });
 
 /** Lists the labels and values of the controls in an element. @param {Element} element */
 export function wordsIn(element) {
