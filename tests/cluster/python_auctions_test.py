@@ -55,6 +55,11 @@ class OneNode(python_client_test.ClientTest):
                 assert client.bid(vase, "500", "ann").price == gavel.Money(500, "JPY")
                 summary = client.show_auction("vase")
                 assert (summary.terms.title, str(summary.enough), summary.end) == ("Eine Väse", "510 JPY", vase.terms.end), summary
+                lamp = client.start_auction("A lamp", 1, 600, seller="sue")
+                late = client.follow_auction(lamp)
+                for amount in 1, 2, 3:
+                    client.bid(lamp, amount, "ann")
+                assert [late.get(60).bid.ordinal for _ in range(3)] == [1, 2, 3]
                 assert "vase" in [one.id for one in client.list_auctions()]
                 assert "vase" not in [one.id for one in client.list_auctions(directory.Which.ENDED)]
 

@@ -11,6 +11,8 @@ import os
 import random
 import signal
 import socket
+import subprocess
+import sys
 import threading
 import time
 import unittest
@@ -103,9 +105,31 @@ class PythonTest(GroupTest):
             lambda _: nested.set_result((self.emit(), self.client.submit_query(1, self.key).result().body)))
         self.assertEqual(nested.result(PATIENCE), (2, b"2"))
 
+    def test_a_blocked_callback_delays_no_other_thread(self):
+        lock, entered = threading.Lock(), threading.Event()
+        with lock:
+            self.group.freeze(0)
+            self.client.submit_query(1, self.key).add_done_callback(lambda _: entered.set() or lock.acquire(timeout=2 * PATIENCE))
+            self.group.heal()
+            self.assertTrue(entered.wait(PATIENCE))
+            self.assertEqual(self.pool.submit(self.emit).result(PATIENCE), 1)
+
+    def test_a_worker_can_submit_after_the_main_thread_has_returned(self):
+        program = f"""import gavel, threading
+client = gavel.Client("group", [{self.group.addresses[0]!r}])
+threading.Thread(target=lambda: (threading.main_thread().join(), print(client.submit_command(1, "add late").result().body))).start()"""
+        done = subprocess.run([sys.executable, "-B", "-c", program], capture_output=True, text=True, timeout=PATIENCE)
+        self.assertEqual(done.stdout + done.stderr, "b'1'\n")
+
+    def test_a_backlog_uses_several_sessions_and_keeps_its_order(self):
+        with patch("gavel.engine._PONG_SECONDS", math.inf), patch("gavel.calls._RESPONSE_SECONDS", math.inf):  # Nothing is retried.
+            futures = [self.client.submit_command(1, f"add {self.key}") for _ in range(2000)]
+            self.assertEqual([int(future.result().body) for future in futures], list(range(1, 2001)))
+        self.assertGreater(len(self.client._runner().engine.calls._groups[1].sessions), 1)
+
     def test_pipelined_commands_move_to_a_new_session_once(self):
         self.emit()
-        self.client._runner().engine.calls._sessions[1].id += 1000  # To the group, this looks like an expired session.
+        self.client._runner().engine.calls._groups[1].sessions[0].id += 1000  # To the group, this looks like an expired session.
         futures = [self.client.submit_command(1, f"add {self.key}") for _ in range(100)]
         self.assertEqual(sorted(int(future.result().body) for future in futures), list(range(2, 102)))
 

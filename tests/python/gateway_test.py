@@ -52,7 +52,9 @@ class Gateway:
         if kind == codec.HELLO:
             self.hello_level = level
             yield codec.WELCOME, [1, b"n1", [], self.level, 7]
-        if kind == codec.PING:
+        if kind == codec.WATCH and fields[3] == b"topic":
+            yield codec.PUSHED, [fields[0], 9, 1, b"event", fields[3]]
+        if kind == codec.PING and self.frames[-2][0] != codec.UNWATCH:  # It drops the Pong that follows Unwatch.
             yield codec.PONG, fields
         for call, *_, body in [fields] if kind == codec.CALL else fields[0] if kind == codec.CALLS else []:
             status = int(body[7:]) if body.startswith(b"status ") else codec.OK
@@ -108,6 +110,11 @@ class GatewayTest(unittest.TestCase):
             with patch("gavel.calls.Call.retry_at", property(lambda _: float("inf"), lambda *_: None)):  # No attempt is in flight.
                 self.assertRaisesRegex(error, "the cause", client.command, 1, f"status {status}", 2)
         self.assertRaisesRegex(gavel.NotAuthorized, "the cause", client.command, 1, f"status {codec.FORBIDDEN}")
+
+    def test_a_second_watch_starts_although_a_pong_was_dropped(self):
+        client = self.connect(10)
+        with patch("gavel.engine._PING_FOR_WATCHES", 1000), patch("gavel.engine._KEEP_ALIVE_SECONDS", 1000):  # As with other traffic
+            self.assertEqual([client.watch(1, 5, "topic").get(20).body for _ in range(2)], [b"event"] * 2)
 
     def test_a_command_that_never_left_is_unavailable(self):
         with socket.socket() as unused:

@@ -133,7 +133,7 @@ class Following(unittest.TestCase):
                         emitted.append(item)
                     case _:
                         result = Mock()
-        self.assertEqual(emitted, [*new[1:5], auctions.PutOff("lamp", later), *new[5:], auctions.Closed("lamp", outcome)])
+        self.assertEqual(emitted, [None, *new[1:5], auctions.PutOff("lamp", later), *new[5:], auctions.Closed("lamp", outcome)])
 
 
 class Amounts(unittest.TestCase):

@@ -22,6 +22,7 @@ async function serverBehindRelay(t) {
   const server = createSecureServer({ key: pem, cert: pem, allowHTTP1: true }, async (request, response) => {
     const { method, url, httpVersion, headers } = request;
     if (url === '/api/lost') return request.socket.destroy();
+    if (url === '/api/silent') return;
     response.statusCode = url === '/api/missing' ? 404 : 200;
     response.end(JSON.stringify({ verdict: 'not_found', method, url, httpVersion, login: headers.authorization, body: await text(request) }));
   });
@@ -57,13 +58,14 @@ test('after a timeout, each kind of request uses a new connection', async t => {
   assert.equal((await new Gavel(url, { patience: 0 }).get('/api/sales')).url, '/api/sales');
 });
 
-test('the client returns to fetch if its own connection fails, because only fetch may know the proxy', async t => {
-  const { url, cut } = await serverBehindRelay(t);
-  const gavel = new Gavel(url, { patience: 0 });
-  await gavel.get('/api/sales');
-  cut();
-  await assert.rejects(gavel.post('/api/once', {}, 200));
-  await assert.rejects(gavel.post('/api/lost', {}));
-  t.mock.method(globalThis, 'fetch', async () => Response.json({ through: 'fetch' }));
-  assert.equal((await gavel.get('/api/sales')).through, 'fetch');
-});
+for (const fate of ['lost', 'silent'])
+  test(`the client returns to fetch if its own connection is ${fate}, because only fetch may know the proxy`, async t => {
+    const { url, cut } = await serverBehindRelay(t);
+    const gavel = new Gavel(url, { patience: 0 });
+    await gavel.get('/api/sales');
+    cut();
+    await assert.rejects(gavel.post('/api/once', {}, 200));
+    await assert.rejects(gavel.post(`/api/${fate}`, {}, fate === 'silent' ? 200 : undefined));
+    t.mock.method(globalThis, 'fetch', async () => Response.json({ through: 'fetch' }));
+    assert.equal((await gavel.get('/api/sales')).through, 'fetch');
+  });

@@ -37,9 +37,9 @@ const https = globalThis.process?.getBuiltinModule?.('node:https');
 /**
  * The origins at which `fetch` has timed out on Node.js. It keeps using an HTTP/2 connection that has gone silent, and has
  * no public way to close one. These origins get HTTP/1.1 instead, where a timeout closes the connection.
- * @type {Set<string>}
+ * @type {Map<string, boolean>} whether HTTP/1.1 has worked
  */
-const silentOrigins = new Set();
+const silentOrigins = new Map();
 
 /** @param {URL} url @param {RequestInit} request @returns {Promise<{status: number, json: () => Promise<any>}>} */
 async function fetchOverHttp1(url, { body, ...options }) {
@@ -56,11 +56,13 @@ async function exchange(url, request) {
   const usesHttp1 = silentOrigins.has(url.origin);
   try {
     const response = await (usesHttp1 ? fetchOverHttp1(url, request) : fetch(url, request));
+    if (usesHttp1) silentOrigins.set(url.origin, true);
     return { status: response.status, body: await response.json() };
   } catch (error) {
-    if (request.signal?.aborted && https && url.protocol === 'https:') silentOrigins.add(url.origin);
+    const timedOut = request.signal?.aborted;
+    if (timedOut && !usesHttp1 && https && url.protocol === 'https:') silentOrigins.set(url.origin, false);
     // The program may have configured a proxy or a certificate only for `fetch`. An error page is no sign of that.
-    else if (usesHttp1 && !(error instanceof SyntaxError)) silentOrigins.delete(url.origin);
+    else if (usesHttp1 && (timedOut ? !silentOrigins.get(url.origin) : !(error instanceof SyntaxError))) silentOrigins.delete(url.origin);
     return { status: 0, body: null };
   }
 }

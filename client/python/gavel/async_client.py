@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import math
 import os
 from collections.abc import AsyncIterator, Callable
 from typing import Any, TypeVar, cast
@@ -11,18 +12,24 @@ from .calls import Call
 from .codec import COMMAND, QUERY, Body, Reply, Request
 from .errors import WatchEnded
 from .loop_runner import LoopRunner
-from .operations import Steps
+from .operations import STARTED, Steps
 
 T = TypeVar("T")
 
 
 class AsyncWatch(BaseWatch[LoopRunner], AsyncIterator[T]):
-    """An asynchronous iterator, and a context manager for `with` and `async with`."""
+    """An asynchronous iterator and context manager."""
+    _is_started = True
 
     async def get(self, timeout: float | None = None) -> T | None:
         """Returns the next item, or None after `timeout` seconds. Cancelling it loses no item."""
         self._runner.check_process()
-        return self._item(await self._runner.wait(self._source, deadline_after(timeout)))
+        deadline = deadline_after(timeout)
+        await self._start(deadline)
+        return self._item(await self._runner.wait(self._source, deadline)) if self._is_started else None
+
+    async def _start(self, deadline: float) -> None:
+        self._is_started = self._is_started or await self._runner.wait(self._source, deadline) is STARTED
 
     async def __anext__(self) -> T:
         try:
@@ -30,13 +37,8 @@ class AsyncWatch(BaseWatch[LoopRunner], AsyncIterator[T]):
         except WatchEnded:
             raise StopAsyncIteration from None
 
-    def __enter__(self) -> "AsyncWatch[T]":
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self.close()
-
     async def __aenter__(self) -> "AsyncWatch[T]":
+        await self._start(math.inf)
         return self
 
     async def __aexit__(self, *_: object) -> None:
@@ -91,4 +93,6 @@ class AsyncClient(BaseClient[LoopRunner]):
             return BaseWatch._item(await self._runner().wait(task))
 
     def _stream(self, steps: Steps[Any]) -> AsyncWatch[Any]:
-        return AsyncWatch(self._task(steps, is_stream=True), self._runner(), self)
+        watch: AsyncWatch[Any] = AsyncWatch(self._task(steps, is_stream=True), self._runner(), self)
+        watch._is_started = False
+        return watch

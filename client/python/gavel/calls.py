@@ -1,5 +1,6 @@
 """The requests of a client: their sessions, numbers, retries and deadlines."""
 
+import bisect
 import collections
 import itertools
 import math
@@ -18,8 +19,8 @@ UNKNOWN_GROUP_SECONDS = 1.0  # Gateways learn of a new group at different times.
 _LONGEST_BODY = 64 * 1024
 _FULL_FRAME = 32 * 1024
 _WINDOW = 32  # A session remembers its last 64 replies, and a retry must find its own.
-_MOST_IN_FLIGHT = 256
-_RESPONSE_SECONDS, _SLOW_DISK_SECONDS = 2.0, 15.0
+_MOST_SESSIONS, _MOST_IN_FLIGHT = 8, 256
+_RESPONSE_SECONDS, _SLOW_DISK_SECONDS, _SPARE_SESSION_SECONDS = 2.0, 15.0, 60.0
 _SCAN_SECONDS = 0.01  # The least time between two scans of all calls
 _UNAVAILABLE = b"\xabunavailable"  # The MessagePack string "unavailable", with its first byte
 
@@ -60,10 +61,18 @@ class Call(Source[Reply[T]]):
 
 
 class _Session:
-    def __init__(self) -> None:
-        self.id = self.last_number = 0
-        self.opening: Call[Any] | None = None
+    def __init__(self, session_id: int) -> None:
+        self.id, self.last_number, self.used_at = session_id, 0, time.monotonic()
         self.unsettled: dict[int, None] = {}  # Numbers, in ascending order
+
+
+class _Group:
+    """A backlog opens more sessions. A group orders commands by their connection, so that changes no order."""
+
+    def __init__(self) -> None:
+        self.sessions: list[_Session] = []
+        self.most_sessions = _MOST_SESSIONS
+        self.opening: Call[Any] | None = None
         self.waiting: collections.deque[Call[Any]] = collections.deque()  # Commands without a number
 
 
@@ -76,7 +85,7 @@ class Calls:
         self.due = math.inf
         self._finished, self._complain = finished, complain
         self._ready: collections.deque[Call[Any]] = collections.deque()
-        self._sessions: dict[int, _Session] = collections.defaultdict(_Session)
+        self._groups: dict[int, _Group] = collections.defaultdict(_Group)
         self._causes: dict[int, str] = {}  # By group. A gateway's own words explain more than another one's silence.
         self._ids = itertools.count(1)
 
@@ -86,9 +95,8 @@ class Calls:
         if call.deadline < self.due:
             self.due = call.deadline
         if call.kind == COMMAND:
-            session = self._sessions[call.group]
-            session.waiting.append(call)
-            self._admit(session, call)
+            self._groups[call.group].waiting.append(call)
+            self._admit(call.group)
         else:
             self._ready.append(call)
 
@@ -129,9 +137,7 @@ class Calls:
             return self._on_failure(call, gateway, *answer[1:8])
         self._causes.pop(call.group, None)
         if call.kind == OPEN:
-            session = self._sessions[call.group]
-            session.id, session.opening = answer[4], None
-            self._admit(session, call)
+            self._groups[call.group].sessions.append(_Session(answer[4]))
         elif call.kind == COMMAND and answer[7:8] == [b"too_large"]:  # It has run, but its reply does not fit a frame.
             call.error = OutcomeUnknown(printable(answer[6]), "too_large")
         else:
@@ -166,57 +172,61 @@ class Calls:
                 call.respond_by = math.inf
             if not call.is_done:
                 self.due = min(self.due, call.deadline, call.retry_at, call.respond_by if call.id in self.in_flight else math.inf)
+        for group in self._groups.values():
+            if group.opening and all(call.is_done for call in group.waiting):
+                group.waiting.clear()
+                self._finish(group.opening)
         self.due = max(self.due, now + _SCAN_SECONDS)
 
     def fail(self, calls: list[Call[Any]], error: Exception) -> None:
-        for call in calls:
+        for call in sorted(calls, key=lambda call: (call.kind == OPEN, bool(call.session))):  # No waiting one must move up.
             self._fail(call, error)
 
     def renew_sessions(self) -> None:
         """After a login. A session's ID is public, so it would link the two names."""
-        for group, session in list(self._sessions.items()):
-            if session.id:
-                self._replace(group, session)
+        for number, group in self._groups.items():
+            group.sessions.clear()
+            self._admit(number)
 
     def _explain(self, call: Call[Any], problem: str) -> str:
         cause = self._causes.get(call.group, "")
         return problem if cause in problem else f"{problem}. The last response was from {cause}"
 
-    def _admit(self, session: _Session, cause: Call[Any]) -> None:
-        """Numbers the waiting commands that fit the window, or opens the session for `cause`."""
-        waiting, unsettled = session.waiting, session.unsettled
-        if session.id:
+    def _admit(self, number: int) -> None:
+        """Numbers the group's waiting commands that fit a session's window, and opens a session for the rest."""
+        group = self._groups[number]
+        waiting = group.waiting
+        for index, session in enumerate(group.sessions):
+            if index:  # If only some sessions had expired, their commands would be overtaken.
+                if time.monotonic() > session.used_at + _SPARE_SESSION_SECONDS:
+                    del group.sessions[index:]
+                    break
+                session.used_at = time.monotonic()
+            unsettled = session.unsettled
             while waiting and (not unsettled or session.last_number + 1 < next(iter(unsettled)) + _WINDOW):
                 if not (call := waiting.popleft()).is_done:
                     session.last_number += 1
                     call.session, call.number, unsettled[session.last_number] = session, session.last_number, None
                     self._ready.append(call)
-        elif session.opening:
-            session.opening.deadline = max(session.opening.deadline, cause.deadline)
-        else:
-            session.opening = Call(OPEN, cause.group, b"", cause.timeout, cause.level)
-            self.add(session.opening)
-
-    def _replace(self, group: int, old: _Session) -> None:
-        """Moves the waiting commands to the group's current session, which is a new one if that was `old`."""
-        if self._sessions[group] is old:
-            del self._sessions[group]
-        session = self._sessions[group]
-        session.waiting = collections.deque(sorted([*old.waiting, *session.waiting], key=lambda call: call.order))
-        old.waiting.clear()
-        if session.waiting:
-            self._admit(session, max(session.waiting, key=lambda call: call.deadline))
+            if not waiting:
+                return
+        if waiting and not group.opening and len(group.sessions) < group.most_sessions:
+            group.opening = Call(OPEN, number, b"", math.inf, waiting[0].level)
+            self.add(group.opening)
 
     def _on_failure(self, call: Call[Any], gateway: str, status: int, _slot: int, body: bytes, _session: int, retry_after: int,
                     raw_message: bytes, raw_code: bytes = b"") -> None:
         now, message, code = time.monotonic(), printable(raw_message), printable(raw_code)
         call.unaccounted -= status != codec.LOST
         if status in (codec.EXPIRED, codec.STALE) and (session := call.session):
-            if not call.unaccounted:  # It was certainly not executed, so a new number is safe.
-                call.session, call.number = None, 0
-                session.waiting.append(call)
-            self._replace(call.group, session)
-            return self._fail(call, Refused("the session has expired")) if call.unaccounted else None
+            group = self._groups[call.group]
+            if session in group.sessions:
+                group.sessions.clear()  # The others were idle for longer.
+            if call.unaccounted:
+                return self._fail(call, Refused("the session has expired"))
+            call.session, call.number = None, 0  # It was certainly not executed, so a new number is safe.
+            bisect.insort(group.waiting, call, key=lambda one: one.order)
+            return self._admit(call.group)
         if status == codec.UNKNOWN_GROUP:
             if code or now > call.unknown_since + UNKNOWN_GROUP_SECONDS:
                 return self._fail(call, NotFound(message if code else f"group {call.group} was not found on any node", code))
@@ -238,16 +248,21 @@ class Calls:
         if call.kind == COMMAND and call.unaccounted:
             call.error = OutcomeUnknown(f"the command may or may not have been executed: {error}")
             call.error.__cause__ = error
-        self.in_flight.pop(call.id, None)
+        if call.kind == OPEN and (group := self._groups[call.group]).sessions:
+            group.most_sessions = len(group.sessions)
+        elif call.kind == OPEN:
+            self.fail(list(group.waiting), error)
+            group.waiting.clear()
         self._finish(call)
-        if call.kind == OPEN:
-            self.fail(list(self._sessions.pop(call.group).waiting), error)
 
     def _finish(self, call: Call[Any]) -> None:
         self._finished.append(call)
         del self.pending[call]
+        self.in_flight.pop(call.id, None)
         call.is_done = True
-        if session := call.session:
-            del session.unsettled[call.number]
-            if session.waiting:
-                self._admit(session, call)
+        if call.session:
+            del call.session.unsettled[call.number]
+        if call.kind == OPEN:
+            self._groups[call.group].opening = None
+        if (call.session or call.kind == OPEN) and self._groups[call.group].waiting:
+            self._admit(call.group)

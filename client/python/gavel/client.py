@@ -50,7 +50,7 @@ class Client(BaseClient[ThreadRunner]):
         """Waits for the submitted requests, unless the block has raised an exception."""
         try:
             if exception is None and not self._is_closed:
-                self._runner().wait_for_futures()
+                self._runner().futures.close()
         finally:
             self.close()
 
@@ -68,11 +68,11 @@ class Client(BaseClient[ThreadRunner]):
 
     def submit_query(self, group: int, body: Body | Request[T], timeout: float | None = None) -> Future[Reply[T]]:
         """Starts query() without waiting."""
-        return self._runner().submit(self._new_call(QUERY, group, body, timeout), self)
+        return self._runner().futures.submit(self._new_call(QUERY, group, body, timeout), self)
 
     def submit_command(self, group: int, body: Body | Request[T], timeout: float | None = None) -> Future[Reply[T]]:
         """Starts command() without waiting. A group executes commands in the order of these calls, except for retries."""
-        return self._runner().submit(self._new_call(COMMAND, group, body, timeout), self)
+        return self._runner().futures.submit(self._new_call(COMMAND, group, body, timeout), self)
 
     def watch(self, group: int, slot: int | tuple[int, int] | None, topic: bytes | str = b"", *,
               decode: Callable[[bytes], T] | None = None) -> Watch[Reply[T]]:
@@ -99,4 +99,6 @@ class Client(BaseClient[ThreadRunner]):
             return BaseWatch._item(self._runner().wait(task))
 
     def _stream(self, steps: Steps[Any]) -> Watch[Any]:
-        return Watch(self._task(steps, is_stream=True), self._runner(), self)
+        watch: Watch[Any] = Watch(self._task(steps, is_stream=True), self._runner(), self)
+        watch.get()  # This is STARTED.
+        return watch

@@ -60,6 +60,7 @@ class Emit(Generic[T]):
         self.item = item
 
 
+STARTED: Emit[Any] = Emit(None)  # A stream yields this first, as soon as it has fixed where it starts.
 Steps = Generator[Query | Subscribe | Next | Sleep | Emit[Any], Any, T]
 Items = Generator[Query | Subscribe | Next | Sleep | Emit[T], Any, None]
 

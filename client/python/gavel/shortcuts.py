@@ -2,6 +2,7 @@
 
 import dataclasses
 import functools
+import math
 from datetime import timedelta
 from typing import TypeVar
 
@@ -9,7 +10,7 @@ from .codec import METADATA_GROUP
 from .errors import EventsMissed, NotFound
 from .messages import auctions, base, directory
 from .money import Amount, Money
-from .operations import Command, Emit, Items, Next, Operations, Query, Sleep, Steps, Subscribe, operation, stream
+from .operations import STARTED, Command, Emit, Items, Next, Operations, Query, Sleep, Steps, Subscribe, operation, stream
 
 R = TypeVar("R")
 
@@ -88,13 +89,13 @@ class Shortcuts(Operations):
         It starts with the current high bid, or with the bid whose `ordinal` is `first_bid`.
         """
         found = yield from self._find_auction(auction, None)
-        next_bid, end = first_bid, found.terms.end
-        while True:
-            state = yield Query(found.group, _SHOW)
+        state = yield Query(found.group, _SHOW)
+        next_bid, end = max(state.value.bids if first_bid is None else first_bid, 1), found.terms.end
+        yield STARTED
+        while True:  # From here on, it waits out any outage, as a watch does.
             summary: auctions.Summary = state.value
-            next_bid = max(summary.bids if next_bid is None else next_bid, 1)
             while next_bid <= summary.bids:
-                page = yield from self._call_named(auctions.AskHistory(next_bid), found.group, None)
+                page = yield from self._call_named(auctions.AskHistory(next_bid), found.group, math.inf)
                 for bid in page.bids:
                     yield Emit(auctions.NewHighest(found.id, bid))
                 next_bid += len(page.bids)
@@ -122,6 +123,7 @@ class Shortcuts(Operations):
                 yield Sleep(0.1)
             finally:
                 events.close()
+            state = yield Query(found.group, _SHOW, math.inf)
 
     def _call_named(self, request: base.Request[R], group: int | None, timeout: float | None) -> Steps[R]:
         if group is None and request.GROUP in ("auction", "sale"):

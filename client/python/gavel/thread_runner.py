@@ -1,5 +1,6 @@
 """Runs the engine for Client. A waiting thread steps it for all threads, so a lone request needs no second thread."""
 
+import collections
 import concurrent.futures
 import contextlib
 import functools
@@ -9,7 +10,6 @@ import queue
 import select
 import threading
 import time
-from collections.abc import Callable
 from typing import Any, TypeVar
 
 import zmq  # type: ignore[import]
@@ -25,43 +25,95 @@ T = TypeVar("T")
 _LONGEST_WAIT = 60.0
 
 
-class _Until(Source[bool]):
-    def __init__(self, condition: Callable[[], bool]) -> None:
-        super().__init__()
-        self._condition = condition
-
-    def poll(self) -> bool | None:
-        return self._condition() or None
-
-    def close(self) -> None:
-        pass
-
-
 class _Future(concurrent.futures.Future[Reply[T]]):
-    def __init__(self, runner: "ThreadRunner", client: object) -> None:
+    def __init__(self, futures: "Futures", client: object) -> None:
         super().__init__()
-        self._runner, self._client = runner, client  # An unreferenced client closes.
+        self._futures, self._client = futures, client  # An unreferenced client closes.
         self.set_running_or_notify_cancel()
 
     def result(self, timeout: float | None = None) -> Reply[T]:
-        return super().result(self._runner.prepare_to_block(self, timeout))
+        return super().result(self._futures.prepare_to_block(self, timeout))
 
     def exception(self, timeout: float | None = None) -> BaseException | None:
-        return super().exception(self._runner.prepare_to_block(self, timeout))
+        return super().exception(self._futures.prepare_to_block(self, timeout))
+
+
+class Futures(Source[Call[Any]]):
+    """While futures are pending, a thread waits for their calls and completes them. Their callbacks never block the engine."""
+
+    def __init__(self, runner: "ThreadRunner") -> None:
+        super().__init__()
+        self._runner = runner
+        self._pending: dict[Call[Any], _Future[Any]] = {}
+        self._finished: collections.deque[Call[Any]] = collections.deque()
+        self._has_thread = threading.Lock()
+        self._thread: threading.Thread | None = None
+
+    def submit(self, call: Call[T], client: object) -> concurrent.futures.Future[Reply[T]]:
+        future = self._pending[call] = _Future(self, client)
+        call.listeners.append(functools.partial(self._on_finished, call))
+        self._runner.start(call)
+        self._runner.engine.wake()
+        if self._has_thread.acquire(blocking=False):
+            try:
+                threading.Thread(target=self._run, name="gavel-futures", daemon=False).start()
+            except RuntimeError:  # The interpreter is exiting, or has too many threads.
+                self._run()
+        return future
+
+    def poll(self) -> Call[Any] | None:
+        return self._finished.popleft() if self._finished else None
+
+    def close(self) -> None:
+        """Waits until every future is complete."""
+        while (self._pending or self._has_thread.locked()) and self._thread is not threading.current_thread():
+            time.sleep(0.001)
+
+    def prepare_to_block(self, future: _Future[Any], timeout: float | None) -> float | None:
+        """Returns the timeout that remains. In a callback, no other thread could complete the future."""
+        if self._thread is threading.current_thread():
+            deadline = deadline_after(timeout)
+            while not future.done() and self._complete_one(deadline):
+                pass
+            return 0
+        if self._runner.engine.pid != os.getpid() and not future.done():
+            self._runner.check_process()
+        return timeout
+
+    def _on_finished(self, call: Call[Any]) -> None:
+        call.listeners.clear()
+        self._finished.append(call)
+        self.signal()
+
+    def _complete_one(self, deadline: float = math.inf) -> bool:
+        if call := self.poll() or self._runner.wait(self, deadline):
+            future = self._pending.pop(call)
+            future.set_exception(call.error) if call.reply is None else future.set_result(call.reply)
+        return bool(call)
+
+    def _run(self) -> None:
+        while True:
+            self._thread = threading.current_thread()
+            try:
+                while self._pending:
+                    with contextlib.suppress(SystemExit, Error):  # From a callback, or from a close() during submit()
+                        self._complete_one()
+            finally:
+                self._thread = None
+                self._has_thread.release()
+            if not (self._pending and self._has_thread.acquire(blocking=False)):  # One may have come before the release.
+                return
 
 
 class ThreadRunner(Runner):
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings)
         self._watch_descriptors([self.engine.wakeup])
-        self._turn = threading.RLock()  # Its owner steps the engine. A callback or a signal handler may enter again.
+        self._turn = threading.RLock()  # Its owner steps the engine. A signal handler may enter again.
         self._driver: int | None = None
         self._is_stepping = False
         self._sleepers: dict[queue.SimpleQueue[None], None] = {}
-        self._futures: set[_Future[Any]] = set()
-        self._all_done = _Until(lambda: not self._futures)
-        self._background = concurrent.futures.ThreadPoolExecutor(1, "gavel")  # Its thread starts with the first future.
-        self._has_background_task = False
+        self.futures = Futures(self)
 
     def wait(self, source: Source[T], deadline: float = math.inf) -> T | None:
         """Returns the source's next result, or None at the deadline."""
@@ -79,29 +131,6 @@ class ThreadRunner(Runner):
             if self._sleepers and self._driver is None:  # One of them must take over.
                 for sleeper in tuple(self._sleepers)[:1]:
                     sleeper.put(None)
-
-    def submit(self, call: Call[T], client: object) -> concurrent.futures.Future[Reply[T]]:
-        future: _Future[T] = _Future(self, client)
-        call.listeners.append(functools.partial(self._resolve, future, call))
-        self._futures.add(future)
-        self.start(call)
-        self.engine.wake()
-        if not self._has_background_task:
-            self._has_background_task = True
-            self._background.submit(self._finish_futures)
-        return future
-
-    def wait_for_futures(self) -> None:
-        self.wait(self._all_done)
-
-    def prepare_to_block(self, future: _Future[Any], timeout: float | None) -> float | None:
-        """Returns the timeout that remains. In a callback, no other thread could complete the future."""
-        if future in self._futures:
-            self.check_process()
-            if self._driver == threading.get_ident():
-                self.wait(_Until(future.done), deadline_after(timeout))
-                return 0
-        return timeout
 
     def close(self) -> None:
         if self.engine.pid != os.getpid():
@@ -168,22 +197,3 @@ class ThreadRunner(Runner):
         finally:
             source.listeners.remove(wake)
             del self._sleepers[sleeper]
-
-    def _resolve(self, future: _Future[T], call: Call[T]) -> None:
-        call.listeners.clear()
-        if call.reply is None:
-            future.set_exception(call.error)
-        else:
-            future.set_result(call.reply)
-        self._futures.discard(future)
-        if not self._futures:
-            self._all_done.signal()
-
-    def _finish_futures(self) -> None:
-        """Futures must make progress while the program does something else."""
-        try:
-            self.wait_for_futures()
-        finally:
-            self._has_background_task = False
-        while self._futures:  # These came before the flag was cleared.
-            self.wait_for_futures()

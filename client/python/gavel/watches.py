@@ -70,7 +70,7 @@ class _Feed:
         self.is_stale = False  # The gateway's watch is for other subscriptions, and must end.
         self.fence = 0  # Frames before the Pong with this ID are from a watch that has ended.
         self.first_ping = 0  # The Ping after the first Watch, or 0 if the gateway has no watch
-        self.ask_at = 0.0
+        self.ask_at = self.ping_at = 0.0
         self.unknown_since = math.inf
 
 
@@ -98,8 +98,12 @@ class Watches:
         for (group, topic), feed in list(self.feeds.items()):
             if feed.is_stale:
                 link.send(codec.UNWATCH, [group, topic])
-                feed.is_stale, feed.first_ping, feed.fence = False, 0, ping()
+                feed.is_stale, feed.first_ping, feed.fence, feed.ping_at = False, 0, ping(), now + _REFRESH_SECONDS
             if feed.fence > self._last_pong:
+                if now >= feed.ping_at:  # A gateway of 2.0.0 can drop a Pong.
+                    ping()
+                    feed.ping_at = now + _REFRESH_SECONDS
+                self.due = min(self.due, feed.ping_at)
                 continue
             if not feed.subscriptions:
                 del self.feeds[group, topic]
