@@ -895,6 +895,8 @@ void Client::on(TimePoint now, const wire::WatchStalled& stalled) {
 
 void Client::on(TimePoint now, const wire::WatchRefused& refused) {
   const bool is_unknown = refused.status == wire::AnswerStatus::unknown_group;
+  // Progress to the very beginning only forgets the earlier refusals, so that each `forbidden` is reported.
+  if (!is_unknown) watches_.accept(wire::WatchProgress{refused.group, {}, 0, refused.topic});
   if (!watches_.accept(now, refused, is_unknown ? options_.unknown_group_patience : Duration{})) return;
   effects_.emplace_back(Resync{.group = refused.group,
                                .slot = watches_.seen({refused.group, refused.topic}).next(),

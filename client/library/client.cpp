@@ -162,12 +162,20 @@ class Client::Impl final : private bus::ClientSink {
 
   /// Drops the events that a former watch of the topic has not got yet.
   void forget_events(const Bytes& topic) {
+    refusals_.erase(topic);
     carry_out();
     std::erase_if(ready_, [&topic](const client::Effect& effect) {
       const auto* event = std::get_if<client::Event>(&effect);
       const auto* gap = std::get_if<client::Resync>(&effect);
       return (event != nullptr && event->topic == topic) || (gap != nullptr && gap->topic == topic);
     });
+  }
+
+  std::string trouble() const {
+    const TimePoint now = bus::steady_now();
+    for (const auto& [topic, refusal] : refusals_)
+      if (now < refusal.valid_until) return "the service forbids a watch: " + refusal.message;
+    return core.outage(now);
   }
 
   client::Client core;
@@ -230,13 +238,17 @@ class Client::Impl final : private bus::ClientSink {
       if (auto then = pending_.extract(completed->call))
         then.mapped()(reply_from(std::move(completed->outcome), has_key_));
     } else if (auto* event = std::get_if<client::Event>(&effect)) {
+      refusals_.erase(event->topic);
       std::shared_ptr(watchers.at(event->topic))
           ->on_event(
               {.slot = event->slot, .body = std::move(event->body), .position = Position{event->slot, event->index}});
     } else if (const auto* gap = std::get_if<client::Resync>(&effect)) {
       const std::shared_ptr watcher = watchers.at(gap->topic);
-      if (gap->refusal) unwatch(gap->topic);
-      if (!gap->refusal || !watcher->on_error) return watcher->on_gap();
+      if (!gap->refusal) return watcher->on_gap();
+      // The core repeats the watch each second, so a refusal that does not come again is over.
+      refusals_[gap->topic] = {gap->refusal->message, bus::steady_now() + client::Options().outage_after};
+      if (!watcher->on_error) return;
+      unwatch(gap->topic);
       watcher->on_error(fail("forbidden"_code, gap->refusal->message).value());
     }
   }
@@ -250,6 +262,11 @@ class Client::Impl final : private bus::ClientSink {
   std::optional<bus::Resolver> resolver_;
   std::map<client::CallId, Then> pending_;
   std::deque<client::Effect> ready_;
+  struct Refusal {
+    std::string message;
+    TimePoint valid_until;
+  };
+  std::map<Bytes, Refusal> refusals_;  ///< By topic.
   TimePoint polled_at_ = bus::steady_now();
   bool in_callback_ = false;
   /// ZeroMQ's descriptor signals again only after a read has found nothing, with no other use of the socket since.
@@ -317,6 +334,6 @@ void Client::unwatch(const Bytes& topic) { impl_->unwatch(topic); }
 
 void Client::poll(Duration at_most) { impl_->turn(bus::steady_now() + bounded(at_most)); }
 int Client::fd() const { return impl_->fd(); }
-std::string Client::trouble() const { return impl_->core.outage(bus::steady_now()); }
+std::string Client::trouble() const { return impl_->trouble(); }
 
 }  // namespace gavel::group

@@ -57,7 +57,8 @@ struct Watcher {
   std::function<void(const Reply& event)> on_event;
   /// The member no longer has some events, so read the state again. Later events still arrive.
   std::function<void()> on_gap;
-  /// The service has forbidden the watch, which has ended. If this is not set, on_gap is called instead.
+  /// The service has forbidden the watch, which has ended. If this is not set, the watch waits until the service allows
+  /// it, and trouble() gives the reason.
   std::function<void(const Error& error)> on_error = {};
 };
 

@@ -143,7 +143,6 @@ wire::Answer SaleLists::response_with(std::uint64_t call, Bytes body) const {
   wire::Answer response;
   response.id = call;
   if (const auto* metadata = replicas_.find(kDirectoryGroup)) response.slot = metadata->replica->commit();
-  response.index = wire::kWholeSlot;
   response.body = std::move(body);
   return response;
 }

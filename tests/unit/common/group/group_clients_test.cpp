@@ -527,6 +527,14 @@ TEST_CASE("a service checks the account and token of commands, queries and watch
   members.ask(0, "private");
   REQUIRE(members.poll_until(*client, [&seen] { return seen != "own;b;"; }));
   CHECK(seen == "own;b;log in;");
+
+  seen.clear();
+  REQUIRE(client->watch({}, {.on_event = watcher.on_event, .on_gap = watcher.on_gap}));
+  REQUIRE(members.poll_until(*client, [&client] { return client->trouble().contains("log in"); }));
+  REQUIRE(client->set_login("ann", "s3cret"));
+  REQUIRE(members.poll_until(*client, [&seen] { return seen.ends_with("private;"); }));
+  CHECK(seen == "own;b;private;");
+  CHECK_THAT(client->trouble(), !Contains("log in"));
   CHECK_THAT(log, !Contains("s3cret"));
   CHECK_FALSE(client->set_login("ann", Bytes(wire::kMaxTokenBytes + 1, 't')));
 }
