@@ -91,8 +91,14 @@ class Photographs(PhotographTest):
         self.assertEqual(widths(), [[21, 23], [22, 24]])
         self.assertIn("0 added, 1 replaced, 0 unchanged", self.typed("sale photos winter new"))
         self.assertNotIn("kept", self.typed("sale photos winter b"))
-        self.assertIn("0 added, 1 replaced, 1 unchanged", self.typed("sale photos winter b --replace-photos"))
-        self.assertEqual(widths(), [[25, 23], [24]])
+        self.assertNotIn("replaced", self.typed("sale photos winter b --replace-photos"))
+        self.assertEqual(widths(), [[25, 23], [22, 24]])
+        self.typed("lot add winter/3 --title Cup --start 10")
+        for width, folder in ((26, "c"), (27, "d")):
+            self.picture(f"{folder}/3.jpg", width)
+            said = self.typed(f"sale photos winter {folder} --replace-photos")
+        self.assertIn("0 added, 1 replaced", said)
+        self.assertEqual([width for _, width in self.photos("winter/3")], [27])
 
     def test_import(self) -> None:
         """photographs come from columns and file names, a broken file is named while the rest continue, and an import resumes"""

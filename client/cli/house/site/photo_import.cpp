@@ -253,7 +253,7 @@ class PhotoImport {
     std::size_t choices = 0;
     for (UnclearLot& one : unclear_) {
       for (const Pair& pair : one.merge.unclear) {
-        if (!replaces && !one.is_new(pair)) continue;
+        if (!one.is_new(pair)) continue;
         const bool is_single = std::ranges::count(one.merge.unclear, pair.later, &Pair::later) == 1 &&
                                std::ranges::count(one.merge.unclear, pair.earlier, &Pair::earlier) == 1;
         const auto earlier = std::ranges::find(one.merge.photos, pair.earlier.hash, &Photo::hash);
@@ -266,13 +266,15 @@ class PhotoImport {
     }
     if (choices == 0) return;
     const std::string those = plural(choices, "earlier photograph");
-    if (!replaces && !(somebody_is_there(context) && agrees(context, "replace " + those + " of the same name?")))
-      return progress_.warn("kept " + those + ". To replace them, run the command again with --replace-photos");
+    if (!replaces && !(needs_confirmation(context) && agrees(context, "replace " + those + " of the same name?")))
+      return progress_.warn(
+          "kept " + those +
+          ". To remove one, use gavel lot photos. To replace by name in a later import, add --replace-photos");
     for (const UnclearLot& one : unclear_) {
       sale::LotEntry saved = *one.lot;
       saved.photos = one.merge.photos;
       if (save(saved, one.id, office::merged_photos(saved, one.named, one.chosen), {}))
-        for (const Pair& pair : one.chosen) --(one.is_new(pair) ? counts_.added : counts_.unchanged);
+        counts_.added -= one.chosen.size();
     }
   }
 

@@ -76,7 +76,12 @@ PhotoOrigin compare_origins(const sale::LotTerms& lot, const Photo& one, const P
   const PhotoFolders of_one = folders_in_row(lot, one);
   const PhotoFolders of_other = folders_in_row(lot, other);
   if (of_one.empty() || of_other.empty()) return PhotoOrigin::unclear;
-  return of_one == of_other ? PhotoOrigin::same : PhotoOrigin::different;
+  if (of_one != of_other) return PhotoOrigin::different;
+  // Only the folder that staff chose, which is the first, may differ.
+  const auto [in_one, in_other] =
+      std::mismatch(one.folders.rbegin(), one.folders.rend() - 1, other.folders.rbegin(), other.folders.rend() - 1);
+  return in_one == one.folders.rend() - 1 || in_other == other.folders.rend() - 1 ? PhotoOrigin::same
+                                                                                  : PhotoOrigin::unclear;
 }
 
 }  // namespace

@@ -54,10 +54,11 @@ export function voluntaryFields(details) {
 /** The request replaces all details, so those that the dialog lacks are read again first. @param {Record<string, string>} values */
 async function replaceDetails(values) {
   const text = (/** @type {string} */ name) => values[name].replaceAll('\r', '').trim();
+  /** @type {Partial<NonNullable<Details>>} */
   const stored = (await readPerson())?.details ?? {};
   const details = {
     ...stored,
-    language: ('language' in stored && stored.language) || language,
+    language: stored.language || language,
     ...('email' in values && { email: text('email') }),
     ...('full_name' in values && { name: text('full_name'), billing: addressIn('billing', text) }),
   };

@@ -62,7 +62,12 @@ export async function missingFor() {
     rules.email &&
       email &&
       !person?.email_verified &&
-      el('li', t('Verify your e-mail address with the link in our e-mail to {0}.', email), ' ', resendButton(email)),
+      el(
+        'li',
+        t('We have sent an e-mail to {0}. Open its link to verify your address or to log in.', email),
+        ' ',
+        resendButton(email),
+      ),
     rules.address && !name && !company && el('li', settings(t('Add your name'))),
     rules.address &&
       !(billing?.street && billing.city && billing.country) &&

@@ -263,6 +263,7 @@ const reasonField = (/** @type {string} */ label, required = true) =>
  */
 function askAnother(view) {
   const mayLower = isStaff() && view.bids === 0;
+  const seen = steps.view.step?.id;
   return ask(
     t('Set the asking price'),
     [
@@ -272,6 +273,7 @@ function askAnother(view) {
     t('Confirm'),
     async ({ typed, reason }) => {
       const price = priceIn(typed, currency);
+      if (steps.view.step?.kind === 'asking_price' && steps.view.step.id !== seen) throw new Outdated();
       if (view.bids && price.minor <= view.price.minor)
         throw new Error(t('The asking price must be above the highest bid, {0}.', amount(view.price.minor)));
       await checkBid({ terms: board.lots[view.number], view }, price.minor, board.sale.terms.factor);

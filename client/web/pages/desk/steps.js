@@ -29,7 +29,7 @@ export class Steps {
   areNamed = true;
   /** How often a bid without a paddle has replaced another one of the same amount. */
   swaps = 0;
-  /** Online bids do not change it, so they never hold up an Undo. */
+  /** An online bid changes it only by ending a call or an asking price. */
   display = new Display();
   /** Resolves when the desk has read the result of the clerk's latest request. */
   settled = Promise.resolve();

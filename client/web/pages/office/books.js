@@ -105,7 +105,7 @@ function cardActions(card) {
       { amount: amount(t('Amount'), 0, card.amount.currency) },
       (values, book) => {
         if (!values.amount) throw new Error(t('Enter an amount above zero.'));
-        return refundToCard(payment, values.amount, money({ ...card.amount, minor: values.amount }, true), book);
+        return refundToCard(payment, values.amount, book);
       },
       {
         action: t('Refund'),

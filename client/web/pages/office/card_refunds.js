@@ -28,11 +28,12 @@ export const refundableByCard = async one =>
   Math.max(0, ...(mayHaveCardPayment(one) ? await readCardPayments(one.number) : []).map(leftOnCard));
 
 /**
- * @param {string} payment a key or an invoice number @param {number} amount @param {string} shown the amount as text
+ * @param {string} payment a key or an invoice number @param {number} amount
  * @param {import('./booking.js').Book} book
  */
-export async function refundToCard(payment, amount, shown, book) {
-  await book('/api/ledger/refunds', { payment, amount });
+export async function refundToCard(payment, amount, book) {
+  const { payment: card, refund } = await book('/api/ledger/refunds', { payment, amount });
+  const shown = money({ ...card.amount, minor: card.refunds.find(one => one.key === refund)?.amount ?? amount }, true);
   notice('lead', t('Refund requested'), t('{0} is booked when the payment service accepts it.', shown));
 }
 

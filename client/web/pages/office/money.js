@@ -149,9 +149,9 @@ async function recordPayment(one, title, refund, chosenDay = 0, answers) {
     async ({ amount, method, reference, ...rest }, book) => {
       if (!amount) throw new Error(t('Enter an amount above zero.'));
       const shown = asText(amount);
-      if (method === 'service') return refundToCard(one.number, amount, shown, book);
       // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
-      if (refund && amount === -one.balance.minor) amount = 0;
+      if (refund && amount === -one.balance.minor && (method !== 'service' || amount <= onCard)) amount = 0;
+      if (method === 'service') return refundToCard(one.number, amount, book);
       await book('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
       showBooked(shown, new Map(methods).get(method), one.number, one.recipient);
     },

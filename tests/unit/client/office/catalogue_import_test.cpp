@@ -132,6 +132,9 @@ TEST_CASE("a changed file replaces only the photograph of its path, or the one t
     lot.photos = {front, back};
     check(from("all/front/", "new"), {from("all/front/", "new"), back}, 0);
   }
+  lot.terms.picture_files = Names{"large/1.jpg"};
+  lot.photos = {from("shoot/front/large/", "front")};
+  check(from("shoot/back/large/", "back"), {lot.photos[0], from("shoot/back/large/", "back")}, 1);
   lot.terms.picture_files = {"front/large/1.jpg", "back/large/1.jpg"};
   lot.photos = {from("front/large/", "front")};
   check(from("back/large/", "back"), {lot.photos[0], from("back/large/", "back")}, 0);
