@@ -37,7 +37,8 @@ void ClusterChecks::stepped(Uid uid, Incarnation life, const host::Node& node, c
     throw Violation(Invariant::boundedness, show(uid) + " holds too many " + queue);
   for (const auto& [ticket, operation] : effects.writes) {
     kept.writes(uid, operation, node.directory());
-    if (operation.kind == store::Operation::Kind::retire) archived(uid, operation.group, *operation.bytes.joined());
+    if (operation.kind == store::Operation::Kind::retire && operation.group != kept.replaced)
+      archived(uid, operation.group, *operation.bytes.joined());
   }
 }
 

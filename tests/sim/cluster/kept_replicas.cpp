@@ -30,7 +30,8 @@ void KeptReplicas::writes(Uid uid, const store::Operation& operation, const Dire
     const auto* auction = directory == nullptr ? nullptr : directory->auction_of(group);
     const auto* sale = directory == nullptr ? nullptr : sale_of(directory->state(), group);
     const bool is_over = (auction != nullptr && auction->outcome) || (sale != nullptr && sale->archived);
-    if (keeps(uid, group) && !is_over) wrong(uid, group, "forgets what it promised and acknowledged in");
+    if (keeps(uid, group) && !is_over && group != replaced)
+      wrong(uid, group, "forgets what it promised and acknowledged in");
     kept_[uid].erase(group);
     waiting_.erase({uid, group});
     return;

@@ -24,6 +24,8 @@ class KeptReplicas {
   void waits(Uid uid, GroupId group) { waiting_.insert({uid, group}); }
   bool keeps(Uid uid, GroupId group) const;
 
+  GroupId replaced;  ///< An operator restores this group from a backup, so its replicas go before its end.
+
  private:
   void founds(Uid uid, GroupId group, const DirectoryService* directory);
 

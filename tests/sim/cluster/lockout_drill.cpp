@@ -188,6 +188,7 @@ class LockoutDrill {
     const SharedBytes backup = share(wire::encode(leader->node->replica(group_)->snapshot()));
     bid(90000);
     world_.run_until(std::max(now(), end_ + any_time(-4s, 3s)));
+    world_.checks.kept.replaced = group_;
     const wire::RestorePiece piece{0, group_, true, backup->size(), 0, digest_of(*backup), backup};
     const auto outcome =
         call(staff(), [&](client::Client& core, TimePoint at) { return core.restore(at, piece, kTimeout); });
