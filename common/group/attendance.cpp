@@ -48,9 +48,17 @@ hosting::MajorityClock::Peers Attendance::clock_peers(TimePoint now) const {
   hosting::MajorityClock::Peers peers;
   for (const auto& [uid, link] : linked_)
     if (now < link.heard + Seat::kGone)
-      peers.push_back(
-          {.uid = uid, .tells_time = link.shares_clock, .uses_own_clock = !link.shares_clock, .heard = link.heard});
+      peers.push_back({.uid = uid,
+                       .tells_time = link.level >= kSharesClock,
+                       .uses_own_clock = link.level < kSharesClock,
+                       .heard = link.heard});
   return peers;
+}
+
+Level Attendance::common_level() const {
+  Level level = kLevel;
+  for (const auto& [uid, link] : linked_) level = std::min(level, link.level);
+  return level;
 }
 
 void Attendance::set_seats(Seats seats) {
@@ -144,7 +152,7 @@ Result<void> Attendance::hear(const wire::Beacon& beacon, const order::Replica* 
   }
   if (knows({beacon.uid, beacon.incarnation})) {
     Link& link = linked_.at(beacon.uid);
-    link.shares_clock = other.level >= kSharesClock;
+    link.level = other.level;
     link.has_data = beacon.member;
     link.newest_version = newest_version_in(beacon);
     link.heard = bus::steady_now();

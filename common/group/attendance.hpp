@@ -78,6 +78,8 @@ class Attendance {
   /// Whether that member's program lacks the group's version. Gavel 2.0.0 would not notice that, and would apply the
   /// log under the old rules, so the others ignore such a member.
   bool is_too_old(Uid uid, const order::Replica* replica) const;
+  /// The highest feature level that the programs of all known members have.
+  Level common_level() const;
   /// The other members that have responded lately.
   hosting::MajorityClock::Peers clock_peers(TimePoint now) const;
   /// Why this member takes no part yet, or who doubts that it should; empty: it does, and nobody objects.
@@ -92,7 +94,7 @@ class Attendance {
     std::string address;
     std::string peer;
     bool sessions_differ = false;
-    bool shares_clock = false;
+    Level level = kFirstLevel;
     bool has_data = false;
     order::ServiceVersion newest_version = 1;
     TimePoint heard = kLongAgo;

@@ -297,7 +297,8 @@ void Host::Impl::found() {
   const auto version = std::max(common_version(status()), implemented_.oldest);
   machine_->on_service_version(version);
   // The genesis has no time, because this member's clock may be wrong, and the log's time never goes back.
-  recovered.snapshot = order::genesis({{self_.uid}, {}}, *machine_, kLevel, WallTime{}, settings_.order, version);
+  recovered.snapshot =
+      order::genesis({{self_.uid}, {}}, *machine_, attendance_.common_level(), WallTime{}, settings_.order, version);
   unwritten_.push_back(hosting::operation_for_genesis(attendance_.group(), *recovered.snapshot));
   begin(std::move(recovered), false);
   say("bootstrapping the group", LogLevel::info);

@@ -90,7 +90,11 @@ void Applier::keep(std::map<Slot, Digest>& marks, Slot slot) {
   // Without a timer the digest is computed again, which finds corruption in an idle replica's memory.
   const auto& known = marks_.contains(slot) ? marks_ : asked_marks_;
   const bool reuses = digest_timer_.enabled() && known.contains(slot);
-  marks[slot] = reuses ? known.at(slot) : digest_timer_.measure([this] { return digest(); });
+  const auto measure = [this] { return digest_timer_.measure([this] { return digest(); }); };
+  const Duration plausible = marks_.empty() ? Duration::max() : 4 * digest_timer_.pause() + options_.suspicion;
+  marks[slot] = reuses ? known.at(slot) : measure();
+  // The machine may have been paused during the digest, and that must not slow down later failovers.
+  if (digest_timer_.pause() > plausible) measure();
   if (marks.size() > kMarksKept) marks.erase(marks.begin());
 }
 

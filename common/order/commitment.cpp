@@ -129,7 +129,8 @@ bool Commitment::lost_file() {
 }
 
 bool Commitment::compares_by_time() const {
-  return core_.options.digest_period > Duration{} && core_.applier.level() >= 3;
+  return core_.options.digest_period > Duration{} &&
+         (core_.applier.level() >= 3 || core_.applier.digest_timer().enabled());
 }
 
 void Commitment::mark_if_idle() {

@@ -28,7 +28,7 @@ int Signals::take(Logger& log) const {
   if (::read(fd_, &info, sizeof info) != sizeof info) return 0;
   if (info.ssi_signo != SIGUSR1 && info.ssi_signo != SIGUSR2) return static_cast<int>(info.ssi_signo);
   log.warn(std::string("ignored ") + (info.ssi_signo == SIGUSR1 ? "SIGUSR1" : "SIGUSR2") +
-           "; to stop the node, send SIGTERM");
+           "; to stop the process, send SIGTERM");
   return 0;
 }
 

@@ -1,7 +1,7 @@
 // A complete program for any state machine: it runs a member, and has the operator's commands. Link gavel::server.
 //
 //   int main(int argc, char** argv) {
-//     return gavel::server::main(argc, argv, {.name = "jobs", .machine = [] { return std::make_unique<Jobs>(); }});
+//     return gavel::server::main(argc, argv, {.name = "jobqueue", .machine = [] { return std::make_unique<Jobs>(); }});
 //   }
 #pragma once
 

@@ -145,6 +145,16 @@ class VersionsTest(MembersTest):
             self.assertEqual(send(client, "append list 0,"), "ok +")
         self.assertEqual(self.read("a"), restored + "0,+")
 
+    def test_the_old_release_reads_a_group_that_the_new_release_has_bootstrapped_with_it(self):
+        first, *others = sorted(self.addresses, key=self.addresses.get)
+        self.start(first, NEW)
+        for name in others:
+            self.start(name, OLD)
+        with self.client(first) as client:
+            self.assertEqual(send(client, "append list 0,"), "ok")
+        self.members[first].end()
+        self.offline(OLD, "backup", first, "old.backup")
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -147,7 +147,7 @@ struct LibraryGroup {
     Machine(LibraryGroup& owner, std::uint64_t own_uid) : group(owner), uid(own_uid) {}
     Digest digest() const override {
       ++group.digests[uid];
-      group.pipe[uid].busy_until = group.time_at(uid) + group.cost[uid];
+      group.pipe[uid].busy_until = group.time_at(uid) + group.cost[uid] + std::exchange(group.suspension, {});
       return ListMachine::digest();
     }
     Result<void> restore(BytesView snapshot) override {
@@ -160,13 +160,14 @@ struct LibraryGroup {
     std::uint64_t uid;
   };
 
-  explicit LibraryGroup(Policy policy = Policy::sequencer, Duration each = {}) : cost{{1, each}, {2, each}, {3, each}} {
+  explicit LibraryGroup(Policy policy = Policy::sequencer, Duration each = {}, Level level = kLevel)
+      : cost{{1, each}, {2, each}, {3, each}} {
     pipe.adjust = [this](Setup& setup) {
       starting = setup.self.uid.value;
       setup.stopwatch = [this, uid = starting] { return time_at(uid); };
       setup.restore_pause = 1s;
     };
-    pipe.found({1, 2, 3}, policy, kLevel);
+    pipe.found({1, 2, 3}, policy, level);
     REQUIRE(pipe.propose(1, "a"));
   }
   TimePoint time_at(std::uint64_t uid) { return std::max(pipe.now().at, pipe[uid].busy_until); }
@@ -179,6 +180,7 @@ struct LibraryGroup {
 
   std::map<std::uint64_t, Duration> cost;
   std::map<std::uint64_t, int> digests;
+  Duration suspension{};  ///< Delays only the next digest.
   std::uint64_t starting = 0;
   bool refuses = false;
   int refusals = 0;
@@ -224,8 +226,8 @@ TEST_CASE("level 10 reads a snapshot until the service's version rises") {
   CHECK(pipe.at(1).level() == 10);
 }
 
-TEST_CASE("a quiet group computes one digest for its last index") {
-  LibraryGroup group;
+TEST_CASE("a quiet group computes one digest for its last index, at any feature level") {
+  LibraryGroup group(Policy::sequencer, {}, GENERATE(kFirstLevel, kLevel));
   group.pipe.run(2s);
   REQUIRE(group.pipe.at(1).status(group.pipe.now().at).digest_slot == group.pipe.at(1).commit());
   const auto before = group.digests;
@@ -258,6 +260,25 @@ TEST_CASE("a digest that takes longer than an outage does not depose the leader"
   REQUIRE(group.pipe.ask(1, {RequestKind::mark, {}, {}, {}}));
   group.serve(10s);
   CHECK(group.pipe.at(1).promised() == term);
+}
+
+TEST_CASE("a pause of the machine during a digest does not delay a later failover") {
+  LibraryGroup group;
+  group.serve(2s);
+  group.pipe.run(2s);
+  const std::uint64_t leader = group.pipe.leader().value();
+  group.suspension = 10s;
+  REQUIRE(group.pipe.ask(leader, {RequestKind::mark, {}, {}, {}}, 20s));
+  group.pipe.run(15s);
+  REQUIRE(group.suspension == Duration{});
+  Duration longest_rest{};
+  group.pipe.watch([&](std::uint64_t /*to*/, const wire::OrderMessage& message) {
+    if (const auto* beat = std::get_if<wire::Beat>(&message)) longest_rest = std::max(longest_rest, beat->rest);
+  });
+  group.pipe.run(1s);
+  CHECK(longest_rest == Duration{});
+  group.pipe.crash(group.pipe.leader().value());
+  CHECK(group.pipe.until([&] { return group.pipe.has_leader(); }, 2s));
 }
 
 TEST_CASE("a replay does not compute a digest for each second of the log") {
