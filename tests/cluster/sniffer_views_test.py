@@ -23,7 +23,8 @@ class ScreenTest(ClusterTest):
     LANE = "patient"
 
     def open_screen(self, *arguments):
-        command = ["env", "-C", self.directory, programs_directory().resolve() / "gavel-sniff", "--screen", "--timeout", PATIENCE, *arguments]
+        program = programs_directory().resolve() / "gavel-sniff"
+        command = ["env", "-C", self.directory, program, "--screen", "--timeout", PATIENCE, *arguments]
         screen = Tmux(command, {**self.cluster.environment(), "NO_COLOR": "1"})
         self.addCleanup(screen.close)
         return screen
@@ -101,16 +102,16 @@ class Views(ScreenTest):
         replay.wait_for(f"election of {auction}, won by {new}")
 
     def test_one_client(self):
-        """the sniffer labels the Python bot, one key follows a labelled client through a failover, and no name of a user reaches the tap"""
+        """the sniffer labels the Python bot, one key follows a client through a failover, and no user's name reaches the tap"""
         auction = self.auction()
         recording = self.directory / "client.gsniff"
         screen = self.open_screen("--record", recording)
         screen.wait_for("OK: no faults in 4 nodes", PATIENCE)
-        watcher = self.enterContext(subprocess.Popen(self.client.command("--label", "my-bot", "--as", "private-name", "watch", "-f", auction),
-                                                     stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL))
+        watch = self.client.command("--label", "my-bot", "--as", "private-name", "watch", "-f", auction)
+        watcher = self.enterContext(subprocess.Popen(watch, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL))
         self.addCleanup(watcher.kill)
-        bot = self.enterContext(subprocess.Popen([ROOT / "client/python/bot.py"], stdout=subprocess.DEVNULL,
-                                                 env={**os.environ, **self.cluster.environment(), "XDG_STATE_HOME": str(self.directory)}))
+        environment = {**os.environ, **self.cluster.environment(), "XDG_STATE_HOME": str(self.directory)}
+        bot = self.enterContext(subprocess.Popen([ROOT / "client/python/bot.py"], stdout=subprocess.DEVNULL, env=environment))
         self.addCleanup(bot.kill)
         self.expect(screen, r"bot +bid 1.00 .* accepted .* bot-[0-9a-f]{4}$")
         screen.resize(80, 60)
