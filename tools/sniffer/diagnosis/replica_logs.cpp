@@ -122,6 +122,18 @@ ReplicaLogs::Entry ReplicaLogs::entry(const Replica& replica, Slot index) const 
   return {.term = term, .was_seen = std::ranges::any_of(run.seen, has_index)};
 }
 
+Slot ReplicaLogs::first_conflict(const Replica& replica) const {
+  const Slot end = std::min({replica.last, commit(), replica.commit + kMostUncommitted});
+  if (is_committed(replica, end)) return {};
+  for (Slot index = replica.commit.next(); index <= end; ++index) {
+    const wire::Term own = entry(replica, index).term;
+    for (const auto& [uid, other] : replicas_)
+      if (const wire::Term theirs = entry(other, index).term; index <= other.commit && own && theirs && own != theirs)
+        return index;
+  }
+  return {};
+}
+
 bool ReplicaLogs::is_committed(const Replica& replica, Slot index) const {
   if (index <= replica.commit) return true;
   const wire::Term term = entry(replica, index).term;

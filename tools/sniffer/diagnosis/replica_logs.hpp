@@ -42,9 +42,11 @@ class ReplicaLogs {
   const std::map<Uid, Replica>& replicas() const { return replicas_; }
   /// The highest index that any replica knows to be committed.
   Slot commit() const;
-  /// These two require an index that the replica has.
+  /// These two require an index that the replica has. An entry counts as committed only if the messages prove it.
   Entry entry(const Replica& replica, Slot index) const;
   bool is_committed(const Replica& replica, Slot index) const;
+  /// The replica's first entry at whose index the group has provably committed another one, or 0.
+  Slot first_conflict(const Replica& replica) const;
   /// The last few, oldest first.
   const std::deque<Replacement>& replacements() const { return replacements_; }
 

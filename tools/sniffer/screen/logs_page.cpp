@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <format>
-#include <ranges>
 
 #include "common/wire/describe.hpp"
 #include "tools/sniffer/message/shown.hpp"
@@ -19,7 +18,7 @@ class LogsDrawing {
     for (const ReplicaState& voter : group.replicas) {
       const Replica* log = logs.replicas().contains(voter.uid) ? &logs.replicas().at(voter.uid) : nullptr;
       // A group soon removes a voter that is cut off. Its conflicting entries stay in view.
-      if (!voter.voter && !(log && first_stale(*log))) continue;
+      if (!voter.voter && !(log && logs_.first_conflict(*log))) continue;
       voters_.emplace_back(&voter, log);
       name_width_ = std::max(name_width_, screen::width_of(voter.node));
       if (log == nullptr) continue;
@@ -50,6 +49,8 @@ class LogsDrawing {
         lines,
         "? known only from a heartbeat   * replaced" + (terms.empty() ? "" : "   Terms: " + cli::joined(terms, " ")),
         columns_, Ink::faint);
+    if (has_doubtful_entry_)
+      append_wrapped(lines, "{2} stored, but the sniffer cannot tell whether it is committed", columns_, Ink::faint);
     return lines;
   }
 
@@ -66,15 +67,6 @@ class LogsDrawing {
   }
   std::size_t left_width() const { return screen::width_of(left("", "", "", "")); }
 
-  /// The first of a replica's entries that the group has passed without committing it, or 0.
-  Slot first_stale(const Replica& log) const {
-    const Slot end = std::min(log.last, logs_.commit());
-    if (end <= log.commit || logs_.is_committed(log, end)) return {};
-    const auto indexes = std::views::iota(log.commit.value + 1, end.value + 1);
-    return Slot{
-        *std::ranges::partition_point(indexes, [&](auto index) { return logs_.is_committed(log, Slot{index}); })};
-  }
-
   /// The newest entries would soon push a conflict out of view, so conflicts and the ends of the logs come first.
   void choose_indexes() {
     const auto add = [this](Slot index) {
@@ -88,7 +80,7 @@ class LogsDrawing {
     add(newest_);
     std::vector<Slot> conflicts;
     for (const auto& [voter, log] : voters_)
-      if (const Slot stale = log ? first_stale(*log) : Slot{}) conflicts.push_back(stale);
+      if (const Slot stale = log ? logs_.first_conflict(*log) : Slot{}) conflicts.push_back(stale);
     if (!logs_.replacements().empty()) conflicts.push_back(logs_.replacements().back().indexes.first);
     for (const Slot index : conflicts) add(index);
     for (const auto& [voter, log] : voters_)
@@ -132,8 +124,11 @@ class LogsDrawing {
                                                                                      : is_replaced   ? "*"
                                                                                                      : "");
     if (index > log.stored) return {"<" + text + ">", Ink::faint};
-    if (!logs_.is_committed(log, index)) return {"(" + text + ")", Ink::warning};
-    return {"[" + text + "]", is_replaced ? Ink::strong : Ink::plain};
+    if (logs_.is_committed(log, index)) return {"[" + text + "]", is_replaced ? Ink::strong : Ink::plain};
+    const Slot conflict = logs_.first_conflict(log);
+    if (index > logs_.commit() || (conflict && index >= conflict)) return {"(" + text + ")", Ink::warning};
+    has_doubtful_entry_ = true;
+    return {"{" + text + "}", Ink::faint};
   }
 
   void add_notes(ScreenLines& lines) const {
@@ -141,7 +136,7 @@ class LogsDrawing {
       return (indexes.first == indexes.last ? "entry " : "entries ") + shown_slots(indexes);
     };
     for (const auto& [voter, log] : voters_)
-      if (const Slot stale = log ? first_stale(*log) : Slot{}; stale && logs_.entry(*log, stale).term)
+      if (const Slot stale = log ? logs_.first_conflict(*log) : Slot{})
         append_wrapped(lines,
                        std::format("{} has {} of term {}, which the group has not committed.", voter->node,
                                    entries({stale, log->last}), shown_term(logs_.entry(*log, stale).term, names_)),
@@ -165,6 +160,7 @@ class LogsDrawing {
   std::size_t name_width_ = std::string_view("NODE").size();
   std::size_t number_width_ = std::string_view("STORED").size();
   std::size_t cell_width_ = 0;
+  bool has_doubtful_entry_ = false;
 };
 
 }  // namespace

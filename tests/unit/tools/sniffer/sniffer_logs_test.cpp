@@ -96,6 +96,12 @@ TEST_CASE_METHOD(Logs, "the logs mark what only heartbeats show, and guess no te
   CHECK_THAT(text(), Contains("n1 follower 3 3 [?] [?] [2] <2>\n") && Contains("n3 leader 4 3 [?] [?] [2] (2)\n"));
 }
 
+TEST_CASE_METHOD(Logs, "the logs claim no conflict with an entry whose term is unknown") {
+  beat(3, kOld, 11, 11, 10);
+  for (const std::uint64_t node : {1U, 2U}) beat(node, kNew, 13, 13, 13);
+  CHECK_THAT(text(), Contains("[?] {2?}\n") && Contains("cannot tell") && !Contains("has not committed"));
+}
+
 TEST_CASE_METHOD(Logs, "an entry that the next leader keeps is committed, and not replaced") {
   append(kOld, 11, kOld);
   beat(3, kOld, 11, 11, 10);
