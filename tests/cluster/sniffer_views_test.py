@@ -69,7 +69,7 @@ class Views(ScreenTest):
         self.assertRegex(self.expect(screen, f"LOGS of {auction}"), r"\[\d*\?\]")
         old = self.leader(auction)
         old_round = self.client.members(auction)[old.name]["term"].partition("/")[0]
-        with stranded_bid.prepare(old, auction) as bid:
+        with stranded_bid.prepare(old, auction, None) as bid:
             faults.partition(self.cluster, ([old], [node for node in self.cluster.nodes if node is not old]), then=bid.send)
         new = self.client.wait_for_leader(auction, PATIENCE, other_than=(old.name,))
         self.cluster.client([self.cluster.node(new)]).ask("bid", auction, 30, "--as", "ben")
