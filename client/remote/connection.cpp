@@ -1,7 +1,9 @@
 #include "client/remote/connection.hpp"
 
 #include <atomic>
+#include <cerrno>
 #include <csignal>
+#include <format>
 #include <iostream>
 #include <utility>
 
@@ -62,6 +64,9 @@ client::Options options_without_gateways(const Settings& settings) {
   options.id = ClientId{bus::random_seed() | 1U};
   options.secret = bus::random_bytes(wire::kLeastSecret);
   options.name = settings.as;
+  options.label = settings.label.empty()
+                      ? std::format("{:.27}-{:04x}", program_invocation_short_name, options.id.value >> 48U)
+                      : settings.label;
   options.stays = settings.stays;
   options.round_trip = measured_round_trip();
   options.for_visitors = settings.for_visitors;

@@ -351,6 +351,7 @@ std::string Node::leaderless(Now now) const {
 wire::ClientList Node::clients(Now now) const { return parts_->gateway.list(now); }
 
 gateway::Guard& Node::guard() { return parts_->gateway.guard(); }
+std::string_view Node::client_label(BytesView routing_id) const { return parts_->gateway.label_of(routing_id); }
 
 std::string Node::overfull() const {
   for (const auto& [group, hosted] : parts_->replicas.all())

@@ -105,6 +105,8 @@ class Node {
   const NodeSetup& setup() const;
   /// Lets a test check a request without carrying it out.
   gateway::Guard& guard();
+  /// The public label of a connected client, or an empty text.
+  std::string_view client_label(BytesView routing_id) const;
   /// The groups that live here, observed ones included, ascending.
   std::vector<GroupId> groups() const;
   /// Null if the group does not live here. Not to be kept across events.
