@@ -58,7 +58,7 @@ void add_global_options(args::Command& app, Settings& settings) {
       ->envname("GAVEL_AS")
       ->check(given)
       ->type_name("NAME");
-  app.add_option("--label", settings.label, "Public name of this client in gavel-sniff")
+  app.add_option("--label", settings.label, "Public name in gavel-sniff")
       ->envname("GAVEL_LABEL")
       ->check([](const std::string& text) {
         return is_plain_text(text, 1, wire::Label::kLongest) ? "" : "use 1 to 32 bytes of text on one line";
@@ -75,7 +75,7 @@ void add_global_options(args::Command& app, Settings& settings) {
       ->check(args::Range(1, 65535).description(""))
       ->capture_default_str()
       ->type_name("PORT");
-  app.add_option("--beacon-address", settings.beacon_address, "Broadcast or multicast address for discovery")
+  app.add_option("--beacon-address", settings.beacon_address, "Discovery address")
       ->envname("GAVEL_BEACON_ADDRESS")
       ->type_name("ADDRESS");
   app.add_option("--beacon-interface", settings.beacon_interface, "Interface or address for discovery")
