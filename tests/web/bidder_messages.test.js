@@ -98,7 +98,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.context().clearCookies();
     await page.goto(`${url}/account`);
     await page.click('#create');
-    await submit(page, { 'E-mail': email, Password: password });
+    await submit(page, { 'E-mail': email, Password: 'another long password' });
     return (await page.textContent('#notice')).replace(email, '');
   }
 
@@ -136,7 +136,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(second, 'h1', 'Your address is verified');
   });
 
-  await claim('a second sign-up looks like any other, but its e-mail leads to the first account', async () => {
+  await claim('a second sign-up with another password looks like any other, but its e-mail leads to the first account', async () => {
     assert.equal(await signUp(first, 'new@example.org'), await signUp(first, 'kim@example.org'));
     const mail = await nextMail('kim@example.org', /already have an account/);
     assert.doesNotMatch(mail.text, /token/);

@@ -198,7 +198,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
           opening: ['open', ' '], floor_bid: ['bid', ' '], telephone_bid: ['bid', 't'], going: ['call', 'g'],
           knock_down: ['high', 'h'], sale: ['high', 'h'], pass: ['high', 'p'],
         }[kind];
-        recorded.push({ ...step, text, key, shown: before.texts[text], isOwn: authors[text] === clerk });
+        // A bid records the amount that its key showed, even if a colleague has just undone the bid before it.
+        const shown = text === 'bid' ? `${lot} Floor bid €${state.step.amount / 100}` : before.texts[text];
+        recorded.push({ ...step, text, key, shown, isOwn: authors[text] === clerk });
         if (text !== 'step' && kind === 'sale') sales[lot] = { clerk, at: Date.now() };
         for (const name of Object.keys(state.texts))
           if (name === 'step' || state.texts[name] !== before.texts[name] || (name === 'call' && !state.lot?.calls))
