@@ -21,4 +21,4 @@ with gavel.Client() as client:
                 if bid.bidder != "bot" and (amount := bid.amount + auction.terms.increment) <= limit:
                     client.bid(auction, amount, "bot")  # If a rival is faster, that bid is the next event.
             case Closed(outcome=outcome):
-                print(f"{outcome.winner} wins at {outcome.price}")
+                print(f"{outcome.winner} wins at {outcome.price}" if outcome.winner else "the lamp is not sold")

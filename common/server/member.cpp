@@ -81,6 +81,10 @@ class OperatorCommands {
   /// The command writes the file, because a confined service may not reach the operator's directories.
   Result<Response> back_up(Duration timeout) {
     return call<group::Backup>(host_, [&](const auto& then) { host_.backup_within(timeout, then); })
+        .map_error([](Error error) {
+          error.message += ". If the group has lost its quorum, stop this member and back it up again";
+          return error;
+        })
         .transform([](const group::Backup& backup) {
           return Response{
               .fields = {{"name", backup.name}, {"group", backup.group.value}, {"made", backup.made.micros}},
@@ -148,6 +152,9 @@ Result<void> run_member(const Service& service, group::Settings settings, const 
   const auto opened = open_host(service, settings, signals, log);
   if (!opened) return fail(opened.error());
   group::Host& host = **opened;
+  // An empty list means only this member, which would remove the others once it leads.
+  if (settings.members.empty() && host.status().members.size() > 1)
+    return fail(settings.data + " belongs to a group with other members; list all of them with --members");
   if (endpoint)
     host.watch_fd(endpoint->asked_fd(), [&] {
       if (!endpoint->take_question()) return;

@@ -152,7 +152,7 @@ void declare_run(args::Command& run, Arguments& given) {
   add_setting(run, "address", given.address, "HOST:PORT", "Set the address at which others reach this member")
       ->required();
   add_setting(run, "members", given.members, "HOST:PORT,...",
-              "List all members, including this one (default: only this one)")
+              "List all members, including this one (default: a new group of one)")
       ->delimiter(',');
   add_setting(run, "listen", given.listen, "IP:PORT", "Listen here instead of at --address");
   auto* key = add_setting(run, "key", given.key, "FILE", "Encrypt and authenticate all traffic with the group's key");

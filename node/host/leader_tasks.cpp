@@ -97,7 +97,10 @@ directory::Life LeaderTasks::life_of(Now now, const directory::NodeRecord& node)
   if (broken(Mistake::never_lost)) return silent > patience ? directory::Life::down : node.life;
   if (node.life == directory::Life::lost) return node.life;
   if (silent <= patience) return node.life;
-  if (setup_.keep_isolated && faults_.blocks(node.uid)) return directory::Life::down;
+  // After the fault has ended, the node needs some time to be heard again.
+  if (setup_.keep_isolated && faults_.blocks(node.uid)) kept_until_[node.uid] = now.at + setup_.replace_after;
+  if (const auto kept = kept_until_.find(node.uid); kept != kept_until_.end() && now.at < kept->second)
+    return directory::Life::down;
   // Counted in the directory's time, so that a new manager does not begin anew.
   const bool long_down = node.down_since.micros && now.wall - node.down_since > setup_.replace_after;
   return long_down ? directory::Life::lost : directory::Life::down;

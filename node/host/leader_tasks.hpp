@@ -3,6 +3,8 @@
 // leads and that the group has ended. Each is said again until the state shows it.
 #pragma once
 
+#include <map>
+
 #include "node/host/faults.hpp"
 #include "node/host/mesh.hpp"
 #include "node/host/placement.hpp"
@@ -42,6 +44,7 @@ class LeaderTasks {
   /// The directory, with all that was committed before applied; and without standing still.
   TimePoint leading_since_ = kNever;
   TimePoint ran_at_ = kLongAgo;
+  mutable std::map<Uid, TimePoint> kept_until_;  ///< For NodeSetup::keep_isolated.
 };
 
 }  // namespace gavel::host

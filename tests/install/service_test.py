@@ -204,6 +204,8 @@ class ServiceTest(MembersTest):
         self.assertRegex(self.offline("backup", "c", "survivor.backup", "--timeout", "0.2", code=1), "timed out|timeout")
         self.assertFalse((self.folder / "survivor.backup").exists())
         self.assertEqual(self.members["c"].end(signal.SIGTERM), 0)
+        self.assertIn("list all of them with --members",
+                      self.offline("run", "--name", self.group, "--key", "key", "--data", "c", "--address", *self.addresses("c"), code=1))
         for writer in writers:
             writer.result()
         self.assertTrue(any(in_survivor.values()))

@@ -45,7 +45,7 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
     await shows(ines, 'dialog h2', 'Your details');
     await look(ines, 'first-bid-address');
     await submit(ines, address);
-    await shows(ines, 'dialog', 'Verify your e-mail address');
+    await shows(ines, 'dialog', 'Open its link to verify your address');
     await ines.goto(linkIn(await nextMail('ines@example.org', /^Verify/), '/account/verify'));
     await press(ines, 'Verify my address');
     await ines.getByRole('link', { name: 'Continue with your bid on lot 2' }).click();

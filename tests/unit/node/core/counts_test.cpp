@@ -121,7 +121,7 @@ TEST_CASE_METHOD(CountedHouse, "counts: a lone bid costs one round") {
   enter(start_auction(world, 1, 1h).group);
   const auto last = check(1, [](std::int64_t i) { return bid_of(1000 + 100 * i); },
                           {.allocations = 99,
-                           .allocated_bytes = 7800,
+                           .allocated_bytes = 7830,
                            .frames = 6.3,
                            .sent_bytes = 350,
                            .writes = 3,
@@ -134,7 +134,7 @@ TEST_CASE_METHOD(CountedHouse, "counts: 64 bids that come too late share a round
   enter(start_auction(world, 1, 1h).group);
   const auto last = check(64, [](std::int64_t /*i*/) { return bid_of(1000); },
                           {.allocations = 5.7,
-                           .allocated_bytes = 1200,
+                           .allocated_bytes = 1225,
                            .frames = 0.1,
                            .sent_bytes = 79,
                            .writes = 0.05,
@@ -153,7 +153,7 @@ TEST_CASE_METHOD(CountedHouse, "counts: 64 accepted bids share a round, whicheve
   };
   const auto last = check(64, bid,
                           {.allocations = 11.2,
-                           .allocated_bytes = 2200,
+                           .allocated_bytes = 2215,
                            .frames = 0.1,
                            .sent_bytes = 158,
                            .writes = 0.05,

@@ -74,11 +74,17 @@ bool SmallWorld::run_until(const std::function<bool()>& holds, Duration limit) {
 }
 
 void SmallWorld::client_sends(std::uint64_t uid, const std::string& client, const wire::FromClient& message) {
-  client_sends_bytes(uid, client,
-                     wire::seal(wire::Envelope{"gavel", {}, {99}, {gateway::kOldestClientLevel}}, message));
+  const Incarnation level = levels_.try_emplace(client, Incarnation{gateway::kOldestClientLevel}).first->second;
+  const bool greets = std::holds_alternative<wire::Hello>(message);
+  client_sends_bytes(
+      uid, client,
+      wire::seal(wire::Envelope{"gavel", {}, {99}, greets ? Incarnation{gateway::kOldestClientLevel} : level},
+                 message));
 }
 
 void SmallWorld::client_sends_bytes(std::uint64_t uid, const std::string& client, const Bytes& frame) {
+  if (const auto opened = wire::open(frame, "gavel"); opened && opened->kind == wire::Hello::kKind)
+    levels_[client] = opened->envelope.incarnation;
   act(at(uid), [&](Node& n, NodeEffects& e) { n.on_client_frame(now(), client, frame, e); });
 }
 

@@ -125,6 +125,7 @@ class SmallWorld {
   std::map<std::string, Uid> where_;
   std::map<Uid, Bytes> beacon_;
   std::map<std::string, std::vector<wire::ToClient>> inbox_;
+  std::map<std::string, Incarnation> levels_;  ///< What each client announced with its Hello.
   std::uint64_t calls_ = 0;
 };
 
