@@ -113,7 +113,7 @@ RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns
     if (total() > columns && widths[cut] > least)
       widths[cut] = least == 0 ? 0 : widths[cut] - std::min(total() - columns, widths[cut] - least);
   };
-  // The labels appear if the other columns need to give up little more than their padding.
+  // The labels appear if the other columns need to give up little more than their padding and the durations.
   constexpr std::size_t kDefaultLabel = 10;
   constexpr std::size_t kShortRequest = 11;
   const RowWidths usual = widths;
@@ -121,6 +121,7 @@ RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns
     shrink(padded, needed[padded]);
   shrink(column::client, kDefaultLabel);
   shrink(column::request, std::max(kShortRequest, longest_election));
+  shrink(column::took, 0);
   if (needed[column::client] > 0 && total() <= columns) return widths;
   widths = usual;
   widths[column::client] = 0;

@@ -1,29 +1,16 @@
-// The dialogs for logging in and creating an account.
+// The dialogs for logging in.
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { config } from './config.js';
-import { button, checkbox, el, field, fill, link, set } from './dom.js';
-import { readPerson } from './person.js';
-import {
-  account,
-  ask,
-  become,
-  complain,
-  gavel,
-  hasLogin,
-  isStaff,
-  notice,
-  tellLinkSent,
-  tellNotLoaded,
-  verdictOf,
-} from './site.js';
+import { button, checkbox, el, field, link, set } from './dom.js';
+import { account, ask, become, complain, gavel, hasLogin, isStaff, tellNotLoaded, verdictOf } from './site.js';
 import { isGenerated } from './user_names.js';
-import { language, t } from './words.js';
+import { t } from './words.js';
 
 /** @import { Body, Exact, PostPath } from './api.js' */
 
 /** @typedef {'login' | 'create' | 'forgot'} Step */
 
-const verbatim = { autocapitalize: 'none', spellcheck: 'false' };
+export const verbatim = { autocapitalize: 'none', spellcheck: 'false' };
 export const emailField = (/** @type {boolean} */ required, value = '') =>
   field(t('E-mail address'), {
     name: 'email',
@@ -34,7 +21,7 @@ export const emailField = (/** @type {boolean} */ required, value = '') =>
     ...verbatim,
     required: required && '',
   });
-const rememberBox = () => checkbox(t('Stay logged in for 30 days'), { name: 'remember', checked: '' });
+export const rememberBox = () => checkbox(t('Stay logged in for 30 days'), { name: 'remember', checked: '' });
 
 export const passwordField = (label = t('Password')) =>
   field(label, { name: 'password', type: 'password', autocomplete: 'current-password' });
@@ -149,7 +136,7 @@ export async function commandWithRecentLogin(path, fields) {
 }
 
 /** @param {HTMLElement} place @param {unknown} error */
-function showCodeIfNeeded(place, error) {
+export function showCodeIfNeeded(place, error) {
   if (verdictOf(error) !== 'code_needed' || !place.hidden) return;
   set(place, { hidden: false }).append(codeField());
   place.querySelector('input')?.focus();
@@ -273,81 +260,6 @@ export async function logInByLink(token) {
   return refusal ? Promise.reject(refusal) : isDone;
 }
 
-/** @param {(label: string, step: Step) => HTMLElement} goTo */
-function askForAccount(goTo) {
-  /** The password of the account, once it exists. */
-  let saved = '';
-  let isNew = false;
-  const nameField = field(t('User name (optional)'), {
-    name: 'name',
-    autocomplete: 'username',
-    ...verbatim,
-    required: false,
-  });
-  const progress = set(el('p.small'), { role: 'status', hidden: '' });
-  const secondFactor = set(el('div'), { hidden: '' });
-  /** When many guests sign up at once, they wait their turn. @template T @param {Promise<T>} request */
-  const withProgress = request => {
-    const timer = setTimeout(
-      () =>
-        fill(
-          set(progress, { hidden: false }),
-          t('Creating your account. This can take up to a minute, so keep this page open.'),
-        ),
-      2000,
-    );
-    return request.finally(() => {
-      clearTimeout(timer);
-      progress.hidden = true;
-    });
-  };
-  return ask(
-    t('Create an account'),
-    [
-      emailField(false),
-      nameField,
-      newPasswordField(t('Password'), 'password'),
-      secondFactor,
-      rememberBox(),
-      el('p', goTo(t('I already have an account'), 'login')),
-      progress,
-    ],
-    t('Sign up'),
-    async values => {
-      const [name, email, { password }] = [values.name.trim(), values.email.trim(), values];
-      if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.'));
-      const fields = {
-        name,
-        email,
-        password,
-        code: values.code?.trim(),
-        remember: Boolean(values.remember),
-        device: device(),
-      };
-      // If the address cannot be saved, the next attempt must not create a second account.
-      if (!saved)
-        await become(
-          await withProgress(gavel.signUp(fields)).catch(error => {
-            showCodeIfNeeded(secondFactor, error);
-            throw error;
-          }),
-        );
-      saved ||= password;
-      // The sign-up may have logged in to an existing account, whose password and details must stay.
-      if (!isNew && (await readPerson())?.details.email)
-        return notice('lead', t('You already have an account'), t('You are logged in to it.'));
-      isNew = true;
-      if (password !== saved) await gavel.command('/api/account/password', { password: saved, next: password });
-      saved = password;
-      nameField.querySelector('input')?.toggleAttribute('readonly', true);
-      if (!email) return;
-      await gavel.command('/api/person', { details: { email, language } });
-      tellLinkSent(email);
-      await account.onchange();
-    },
-  );
-}
-
 /**
  * @param {boolean} [creates] an account first
  * @param {string} [name]
@@ -363,7 +275,9 @@ export async function logIn(creates = false, name = '') {
     return control;
   };
   const otherSteps = el('p.spread', goTo(t('Create an account'), 'create'), goTo(t('Forgot your password?'), 'forgot'));
-  await (creates ? askForAccount(goTo) : askForLogin(otherSteps, name));
+  await (creates
+    ? import('./sign_up.js').then(signUp => signUp.askForAccount(goTo), tellNotLoaded)
+    : askForLogin(otherSteps, name));
   if (next === 'forgot')
     await import('./login_link.js').then(links => links.askForReset().then(links.keepThisPage), tellNotLoaded);
   else if (next) return logIn(next === 'create');
