@@ -130,6 +130,7 @@ def a_watch_reports_lost_events_and_recovers_after_a_large_entry(client, key, to
     live = client.watch(key, start)
     reply(client.command(f"emit 6000 {key}"))
     events(live, 1, 6000, may_report_gap=True)
+    together(lambda group: None)  # Another client's large entry would push the next event out of the history.
     watch = client.watch(key, reply(client.query(key)).position)
     reply(client.command(f"emit 1 {key}"))
     events(watch, 6001, 6001)
