@@ -145,7 +145,7 @@ struct OpenAccount {
   shop::Likeness likeness = {};
   std::string place = {};
   NewLogin login = {};
-  bool first_admin = false;  ///< The gateway has checked the setup token.
+  bool first_admin = false;            ///< The gateway has checked the setup token.
   std::optional<Proof> existing = {};  ///< If it is accepted, the login is to that account, and none is created.
   GAVEL_FIELDS(name, password, likeness, place, login, first_admin, existing);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sign_up_logins) ? 7 : 6; }
