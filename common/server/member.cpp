@@ -94,8 +94,15 @@ class OperatorCommands {
 
   Result<Response> set_members(const Addresses& members) {
     const std::lock_guard lock(members_mutex_);
-    if (const auto set = call<void>(host_, [&](const auto& then) { then(host_.set_members(members)); }); !set)
-      return fail(set.error());
+    const auto change = [&]() -> Result<void> {
+      const auto before = host_.status().members;
+      const auto kept =
+          std::ranges::count_if(before, [&](const auto& one) { return std::ranges::contains(members, one.address); });
+      if (kept > 0 && 2 * kept < std::ssize(before))
+        return fail("this list removes most of the members at once; remove at most half of them in each step");
+      return host_.set_members(members);
+    };
+    if (const auto set = call<void>(host_, [&](const auto& then) { then(change()); }); !set) return fail(set.error());
     std::string text;
     for (const auto& member : members) text += member + "\n";
     if (const auto stored = store::replace_file(settings_.data, kMembersFile, text); !stored)

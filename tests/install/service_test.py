@@ -196,6 +196,7 @@ class ServiceTest(MembersTest):
         serve()
         in_backup = acknowledged()
         self.assertNotIn("stopped", self.offline("backup", "b", "running.backup"))
+        self.assertIn("removes most of the members", self.offline("members", "b", *self.addresses("b"), code=1))
         serve()
         for name in "ab":
             self.members[name].end()
