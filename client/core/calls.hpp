@@ -75,9 +75,8 @@ class Calls {
   void send_all_again() {
     for (auto& [id, call] : open_) send_again(call);
   }
-  /// Hands each call that is to be sent to `try_to_send`, in their order, those that it adds too; a call for which it
-  /// says true is under way. Of the commands that wait for a number, it tries only the first of each group, and the
-  /// next one if that succeeds.
+  /// Passes each unsent call to `try_to_send` in order, including the calls that it adds. It returns true if it sent
+  /// the call. A group's commands that still need a request number are tried only until one fails.
   template <class TryToSend>
   void send(TryToSend try_to_send) {
     for (auto& [group, commands] : unnumbered_) try_first(commands, 0);

@@ -399,7 +399,7 @@ void Client::check_link(TimePoint now) {
 TimePoint Client::next_ping() const {
   const Duration quiet = watches_.size() > 0 ? options_.ping_watching : options_.ping_idle;
   const TimePoint at = std::max(pinged_, heard_) + (calls_.size() > 0 ? options_.ping_busy : quiet);
-  // The nodes extend lots while they hear no web server, so it also pings while events keep arriving.
+  // A silent web server counts as an outage, so a web server also pings while it receives events.
   return options_.for_visitors ? std::min(at, pinged_ + options_.ping_watching) : at;
 }
 
