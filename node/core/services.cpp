@@ -83,8 +83,9 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
   bool has_unfinished_moves() const override { return service() && sale::has_unfinished_moves(service()->book()); }
   host::Hold hold() const override {
     if (!service() || !service()->book().waits_after_restore()) return host::Hold::none;
-    return service()->book().is_held() || !service()->book().held_lots().empty() ? host::Hold::paused
-                                                                                 : host::Hold::pending;
+    const sale::SaleBook& book = service()->book();
+    return book.is_held() || !book.held_lots().empty() || book.has_held_offer() ? host::Hold::paused
+                                                                                : host::Hold::pending;
   }
   bool needs_web_server() const override {
     return service() && service()->book().record().has_web_bidders && service()->book().next_due();

@@ -141,7 +141,7 @@ Judgement Lot::judge(const Offer& offer) const {
 }
 
 std::optional<WallTime> Lot::due() const {
-  if (record_.offered_to != 0) return record_.until;
+  if (record_.offered_to != 0 && !is_offer_held()) return record_.until;
   if (state() == State::planned && record_.end != WallTime{}) return record_.start;
   if (state() == State::open && !record_.live) return record_.end;
   return {};
@@ -432,7 +432,7 @@ void Lot::offer_to(Paddle next, Amount price, WallTime until) {
   record.state = State::passed;
   record.buyer = 0;
   record.offered_on = true;
-  record.entered = false;
+  record.entered = record.unreleased = false;
   record.offered_to = next;
   record.price = price;
   record.until = until;

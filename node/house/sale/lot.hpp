@@ -128,7 +128,9 @@ class Lot {
   bool is_sealed() const { return reckoning_->is_sealed() && !has_ended(state()); }
   bool is_knocked_down() const { return record_.calls == kKnockedDown; }
   bool has_closing_time() const { return !has_ended(state()) && record_.end != WallTime{}; }
-  bool awaits_release() const { return record_.unreleased && has_closing_time(); }
+  /// A restore or a recovery may have lost the response to this second-chance offer, so the offer does not expire.
+  bool is_offer_held() const { return record_.unreleased && record_.offered_to != 0; }
+  bool awaits_release() const { return is_offer_held() || (record_.unreleased && has_closing_time()); }
   /// False if the house withdrew it, or ended the sale before it opened. The prices of its bids may never have shown.
   bool shows_prices() const { return !record_.unsold || record_.live; }
 

@@ -17,7 +17,7 @@ namespace {
 constexpr Duration kClosingRunGap = std::chrono::minutes(5);
 constexpr const char* kHoldReason = "restored from a backup; later bids may be lost";
 constexpr const char* kLaterHoldReason = "some bids may be lost, so the lot waits for the auction house";
-/// A paused lot has at least this long after its release, unless it was scheduled for less.
+/// An offer has at least this long after its release. So has a paused lot, unless it was scheduled for less.
 constexpr Duration kTimeAfterRelease = std::chrono::minutes(15);
 
 /// When each timed lot or offer ends, earliest first.
@@ -91,7 +91,7 @@ void SaleService::await_release(Slot slot, WallTime now) {
   Events unsent;
   for (LotIndex index = 0; index < book_->size(); ++index) {
     const Lot& lot = book_->lot(index);
-    if (!lot.has_closing_time()) continue;
+    if (!lot.has_closing_time() && lot.record().offered_to == 0) continue;
     book_->change(index, [](Lot& one) { one.set_unreleased(true); });
     if (!book_->is_paused() && lot.state() == State::open && lot.record().end <= now)
       hold_lot({slot, now, {}, {}}, index, record.now, unsent);
@@ -131,6 +131,13 @@ void SaleService::release(const Context& context, const std::vector<Release>& lo
     book_->change(one.index, [](Lot& lot) { lot.set_unreleased(false); });
     const LotRecord& lot = book_->lot(one.index).record();
     if (lot.state == State::paused || broken(Mistake::releases_without_time)) continue;
+    if (lot.offered_to != 0) {
+      const Duration missing = context.time + kTimeAfterRelease - lot.until;
+      if (missing <= Duration{}) continue;
+      book_->change(one.index, [missing](Lot& offered) { offered.shift(missing); });
+      tell(context, one.index, events);
+      continue;
+    }
     WallTime end = std::max(lot.end, context.time + one.least);
     // Lots that close one after another keep their order and their intervals.
     if (previous != nullptr && one.end <= previous->end + kClosingRunGap)

@@ -61,8 +61,12 @@ struct DeskStep {
   std::optional<Amount> old_ask = {};      ///< LotRecord::ask before the clerk changed it.
   std::optional<Amount> old_reserve = {};  ///< The reserve before the hammer lowered it.
   Amount cleared_ask = 0;                  ///< The asking price that a bid, a hammer or a pass has ended.
-  GAVEL_FIELDS(call, lot, offers, old_ask, old_reserve, cleared_ask);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::named_steps) ? 6 : 3; }
+  bool was_shown = false;                  ///< It was the latest step when a bid came, and still is (keep_shown_step).
+  GAVEL_FIELDS(call, lot, offers, old_ask, old_reserve, cleared_ask, was_shown);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::lasting_steps)) return 7;
+    return has(level, Feature::named_steps) ? 6 : 3;
+  }
 };
 
 /// What waits for staff after a restore from a backup, or after a recovery that may have lost requests.
@@ -156,6 +160,7 @@ class SaleBook {
   std::vector<LotIndex> held_lots() const;
   /// Whether a lot had not ended by then. It is false once the sale is archived.
   bool was_unfinished_at(WallTime time) const;
+  bool has_held_offer() const { return std::ranges::any_of(lots_, &Lot::is_offer_held); }
   bool waits_after_restore() const {
     return is_held() || !held_lots().empty() || std::ranges::any_of(lots_, &Lot::awaits_release);
   }

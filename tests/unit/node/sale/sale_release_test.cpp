@@ -121,6 +121,26 @@ TEST_CASE_METHOD(ThreeLots, "ending the sale ends the hold, and a reopened lot c
   CHECK(view("1").state == State::sold);
 }
 
+TEST_CASE_METHOD(ThreeLots, "a second-chance offer does not expire before its sale's release") {
+  REQUIRE(bid("1", "bob", 200).verdict == Verdict::accepted);
+  pass(3h);
+  done(Intervene{"1", Action::offer_next, now + 2h, "unpaid"});
+  GENERATE(true, false) ? restore_after(1h) : recover_after(1h);
+  pass(5h);
+  REQUIRE(view("1").offered_to != 0);
+  CHECK(sale.book().has_held_offer());
+  const Respond accept{"1", "ann", true};
+  CHECK(ask(accept).code == "sale_paused");
+  act(Action::resume);
+  CHECK_FALSE(waits());
+  CHECK(left("1") == 15min);
+  const bool responds = GENERATE(true, false);
+  if (responds) done(accept);
+  pass(15min);
+  CHECK(view("1").offered_to == 0);
+  CHECK(view("1").state == (responds ? State::sold : State::passed));
+}
+
 TEST_CASE("a sale that was not scheduled at its restore needs no release") {
   Saleroom room;
   room.done(PutLot{lot_from("1", 100), {}});
