@@ -96,7 +96,8 @@ enum class Feature : Level {
   service_versions = 11,      ///< A library group stores the version of its service's rules.
   recorded_advances = 11,     ///< Staff record an advance to a consignor, and a settlement deducts it.
   photo_folders = 11,         ///< A photograph records the folders that its file came from.
-  seen_results = 11,          ///< A correction or a call names the result or the calls that its clerk saw.
+  seen_results = 11,          ///< A correction, a call or a resumption names the state that its clerk saw.
+  lasting_steps = 11,         ///< An online bid does not prevent a clerk's Undo.
   web_outages = 11,           ///< A sale whose bidders use the web site counts an outage while no web server is up.
   released_lots = 11,         ///< After a restore or a lossy recovery, lots pause instead of closing.
   sign_up_logins = 11,        ///< A sign-up with an account's address and password logs in to that account.

@@ -33,6 +33,7 @@ struct NotedStep {
   /// The asking price that this step has ended, and the steps that had set it.
   Amount ended_ask = 0;
   std::vector<NotedStep> ended_steps = {};
+  bool is_spent = false;  ///< An online bid has ended it, so undoing it changes nothing.
 };
 struct NotedLot {
   State state = State::planned;
@@ -55,7 +56,7 @@ struct Screen {
 class TwoClerks {
  public:
   explicit TwoClerks(std::uint64_t seed) : random_(seed) {
-    if (seed % 3 == 0) room_.level = level_of(Feature::named_steps) - 1;
+    if (seed % 3 != 2) room_.level = level_of(Feature::named_steps) - (seed % 3 == 0 ? 1 : 0);
     for (std::size_t lot = 0; lot < kLots; ++lot) {
       LotTerms terms = lot_from(number(lot), kStart / 100);
       terms.reserve = kReserve;
@@ -97,6 +98,7 @@ class TwoClerks {
  private:
   static std::string number(std::size_t lot) { return std::to_string(lot + 1); }
   bool names_steps() const { return has(room_.level, Feature::named_steps); }
+  bool steps_last() const { return has(room_.level, Feature::lasting_steps); }
   NotedLot& live() { return lots_[live_.value()]; }
   int latest() const { return steps_.empty() ? 0 : steps_.back().serial; }
 
@@ -104,17 +106,18 @@ class TwoClerks {
     screen = {room_.question<DeskView>(AskDesk{}), latest(), live_ ? live().top().serial : 0, clerks_actions_};
   }
   void note(StepKind kind, Amount before = 0) {
+    if (kind != StepKind::knock_down) std::erase_if(steps_, [](const NotedStep& step) { return step.is_spent; });
     steps_.push_back({++serial_, kind, *live_, before});
     ++clerks_actions_;
   }
   /// These steps have no effect left that could be undone.
   void strike(StepKind kind) {
-    std::erase_if(steps_, [kind](const NotedStep& step) { return step.kind == kind; });
+    std::erase_if(steps_, [kind](const NotedStep& step) { return step.kind == kind && !step.is_spent; });
   }
   /// Returns what an Undo of the current step brings back.
   std::pair<Amount, std::vector<NotedStep>> reset_calls_and_ask() {
     std::vector<NotedStep> asks = steps_;
-    std::erase_if(asks, [](const NotedStep& step) { return step.kind != StepKind::asking_price; });
+    std::erase_if(asks, [](const NotedStep& step) { return step.kind != StepKind::asking_price || step.is_spent; });
     live().calls = 0;
     strike(StepKind::going);
     strike(StepKind::asking_price);
@@ -136,6 +139,8 @@ class TwoClerks {
     const Amount amount = live().enough();
     const Bid bid{number(*live_), via == Via::online ? "ann" : "", {amount, {}}, false, true, via};
     REQUIRE(std::get<BidReply>(room_.apply(bid)).verdict == Verdict::accepted);
+    if (via == Via::online && steps_last() && !steps_.empty())
+      steps_.back().is_spent = steps_.back().kind == StepKind::going || steps_.back().kind == StepKind::asking_price;
     const auto ended = reset_calls_and_ask();
     via == Via::online ? void(++serial_) : note(via == Via::floor ? StepKind::floor_bid : StepKind::telephone_bid);
     if (via != Via::online) std::tie(steps_.back().ended_ask, steps_.back().ended_steps) = ended;
@@ -211,10 +216,11 @@ class TwoClerks {
     NotedLot& lot = lots_[step.lot];
     // The sale may refuse if a colleague has taken a step and undone it, but never because of online bids.
     if (reply.code == "undo_outdated" && screen.clerks_actions != clerks_actions_) return;
-    REQUIRE(reply.code == (step.kind == StepKind::opening && !lot.bids.empty() ? "lot_has_bids" : ""));
+    REQUIRE(reply.code == (step.kind == StepKind::opening && !lot.bids.empty() && !steps_last() ? "lot_has_bids" : ""));
     if (!reply.code.empty()) return;
     steps_.pop_back();
     ++clerks_actions_;
+    if (step.is_spent) return;
     live_ = step.lot;
     lot.state = State::open;
     if (step.ended_ask != 0 && lot.top().serial <= step.serial) {
@@ -252,8 +258,10 @@ class TwoClerks {
       const NotedLot& lot = lots_[index];
       const LotView view = room_.view(number(index));
       const Amount reserve = room_.sale.book().lot(static_cast<LotIndex>(index)).terms().reserve;
+      const bool shows_bids = lot.state != State::planned;
       REQUIRE(std::tuple(view.state, view.price.minor, view.bids, reserve) ==
-              std::tuple(lot.state, lot.top().amount, std::uint64_t{lot.bids.size()}, lot.reserve));
+              std::tuple(lot.state, shows_bids ? lot.top().amount : kStart,
+                         std::uint64_t{shows_bids ? lot.bids.size() : 0}, lot.reserve));
       if (lot.state == State::open) REQUIRE(std::pair(view.enough, view.calls) == std::pair(lot.enough(), lot.calls));
     }
   }

@@ -124,6 +124,25 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await until(async () => (await viewOf(3)).state === 'open');
   });
 
+  await claim('a delayed Resume leaves a colleague’s later pause', async () => {
+    const intervene = action => office.command(`${api}/intervene`, { lot: '3', action, reason: 'dispute' });
+    await intervene('pause');
+    await read(desk, '#main', 'Resume');
+    await desk.route('**/intervene', route => intervene('resume').then(() => intervene('pause')).then(() => route.continue()), { times: 1 });
+    const [response] = await Promise.all([desk.waitForResponse('**/intervene'), desk.keyboard.press(' ')]);
+    assert.deepEqual([(await response.json()).code, (await viewOf(3)).state], ['edit_conflict', 'paused']);
+    await intervene('resume');
+  });
+
+  await claim('an online bid that ends a call does not refuse its Undo', async () => {
+    await call('going');
+    await read(desk, '#step', 'Call on lot 3');
+    await pressOn('#have', '€120', 'u');
+    await ann.command(`${api}/lots/3/bids`, { amount: eur(120) });
+    await shows(desk, '#notice', 'Undone Call on lot 3');
+    assert.equal((await viewOf(3)).price.minor, 12000);
+  });
+
   await claim('a refusal is in view on a phone, and goes when the lot is sold', async () => {
     await desk.setViewportSize({ width: 360, height: 640 });
     await desk.evaluate(() => scrollTo(0, document.body.scrollHeight));

@@ -46,7 +46,9 @@ struct DeskView {
   std::optional<LotView> lot = {};     ///< The lot on the desk.
   std::uint64_t leading = 0;           ///< The number of its high bid, or 0 if it has none.
   std::optional<ClerkStep> step = {};  ///< The step that Call::undo would reverse.
-  GAVEL_FIELDS(lot, leading, step);
+  WallTime paused = {};                ///< When the pause of the sale, or else of that lot, began.
+  GAVEL_FIELDS(lot, leading, step, paused);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::seen_results) ? 4 : 3; }
 };
 
 }  // namespace gavel::sale

@@ -189,8 +189,11 @@ struct Intervene {
   std::string reason;
   std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID (see Catalogue).
   bool timed_only = false;  ///< Ending the sale then ends only the lots that have a closing time.
-  GAVEL_FIELDS(lot, action, until, reason, lot_id, timed_only);
+  /// If set, Action::resume fails unless the pause began at this time (see DeskView). It then never undoes a hammer.
+  std::optional<WallTime> paused = {};
+  GAVEL_FIELDS(lot, action, until, reason, lot_id, timed_only, paused);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::seen_results)) return 7;
     if (has(level, Feature::gala_corrections)) return 6;
     return has(level, Feature::checked_edits) ? 5 : 4;
   }

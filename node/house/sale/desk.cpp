@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <string>
 #include <utility>
 
@@ -25,6 +26,10 @@ bool still_stands(const SaleBook& book, const DeskStep& step) {
   return step.call != Call::ask || !lot.is_voided(step.offers);
 }
 
+bool can_undo(const SaleBook& book, const DeskStep& step) {
+  return still_stands(book, step) || (step.was_shown && book.record().live == step.lot);
+}
+
 /// A step's ID comes from the state, so steps from before Feature::named_steps have one too. A bid's number is unique.
 /// Any other step recurs only after it was undone, which adds a note to its lot, or while it is still in the list.
 std::optional<ClerkStep> latest_step(const SaleBook& book) {
@@ -42,7 +47,7 @@ std::optional<ClerkStep> latest_step(const SaleBook& book) {
                     std::to_string(lot.record().notes.size()));
   }
   const auto step =
-      std::find_if(steps.rbegin(), steps.rend(), [&book](const DeskStep& one) { return still_stands(book, one); });
+      std::find_if(steps.rbegin(), steps.rend(), [&book](const DeskStep& one) { return can_undo(book, one); });
   if (step == steps.rend()) return {};
   const Lot& lot = book.lot(step->lot);
   const auto position = static_cast<std::size_t>(steps.rend() - step);
@@ -57,7 +62,8 @@ std::optional<ClerkStep> latest_step(const SaleBook& book) {
     return one.call == step->call && one.lot == step->lot && one.offers == step->offers;
   });
   key += '/' + std::to_string(lot.record().notes.size()) + '/' + std::to_string(repeats);
-  if (step->old_ask) return describe(StepKind::asking_price, lot, lot.record().ask, position, key);
+  const Amount ask = lot.record().ask != 0 ? lot.record().ask : step->cleared_ask;
+  if (step->old_ask) return describe(StepKind::asking_price, lot, ask, position, key);
   if (step->call == Call::hammer) return describe(StepKind::sale, lot, lot.record().price, position, key);
   if (step->call == Call::pass) return describe(StepKind::pass, lot, 0, position, key);
   return describe(step->call == Call::going ? StepKind::going : StepKind::opening, lot, 0, position, key);
@@ -117,12 +123,21 @@ Result<void> check_as_seen(const Lot& lot, WallTime now, const Request& request)
 }  // namespace
 
 DeskView desk_view(const SaleBook& book) {
-  DeskView view{.step = latest_step(book)};
+  DeskView view{.step = latest_step(book), .paused = book.record().paused};
   if (const auto live = book.record().live) {
     view.lot = book.lot(*live).view(book.now());
     view.leading = book.lot(*live).standing().offer;
+    if (!book.is_paused()) view.paused = book.lot(*live).record().paused;
   }
   return view;
+}
+
+void keep_shown_step(SaleBook& book) {
+  auto steps = book.record().steps | std::views::reverse;
+  const auto step = std::ranges::find_if(steps, [&book](const DeskStep& one) { return can_undo(book, one); });
+  if (step == steps.end() || step->was_shown || (step->call != Call::going && !step->old_ask)) return;
+  step->was_shown = true;
+  step->cleared_ask = book.lot(step->lot).record().ask;
 }
 
 std::string last_live_lot(const SaleBook& book) {
@@ -164,7 +179,7 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
     undone = "hammer";
     book_->change(*lot, [&](Lot& one) { one.resume(context.time); });
   } else if (desk.call == Call::undo) {
-    while (!record.steps.empty() && !still_stands(*book_, record.steps.back())) record.steps.pop_back();
+    while (!record.steps.empty() && !can_undo(*book_, record.steps.back())) record.steps.pop_back();
     if (record.steps.empty()) return refused("nothing_to_undo"_code, "there is nothing to undo");
     lot = record.steps.back().lot;
     if (desk.by_clerk && has(context.level, Feature::sale_day))
@@ -342,6 +357,7 @@ Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, 
 DeskStep& SaleService::remember(Call call, LotIndex lot) {
   auto& steps = book_->record().steps;
   if (steps.size() == kMaxUndo) steps.erase(steps.begin());
+  for (DeskStep& step : steps) step.was_shown = false;
   return steps.emplace_back(DeskStep{.call = call, .lot = lot, .offers = book_->lot(lot).record().offers});
 }
 
@@ -361,11 +377,12 @@ Result<void> SaleService::undo(const Context& context, const DeskStep& step, Eve
   };
   switch (step.call) {
     case Call::going:
-      book_->change(step.lot, [&](Lot& one) { one.set_calls(lot.record().calls - 1); });
+      if (still_stands(*book_, step)) book_->change(step.lot, [&](Lot& one) { one.set_calls(lot.record().calls - 1); });
       return {};
     case Call::next:
       if (!on_desk) return fail("undo_outdated"_code, changed_since_step());
-      if (has_bid_after(lot, step.offers))
+      // The online bids stay valid. Like absentee bids, they compete when the lot opens again.
+      if (has_bid_after(lot, step.offers) && !has(context.level, Feature::lasting_steps))
         return fail("lot_has_bids"_code, worded(released::kUndoAfterBids,
                                                 "cannot undo the opening: the lot has received bids; void them first"));
       book_->change(step.lot, [](Lot& one) { one.back_to_planned(); });
@@ -383,7 +400,7 @@ Result<void> SaleService::undo(const Context& context, const DeskStep& step, Eve
       return {};
     case Call::ask: {
       if (step.old_ask) {
-        book_->change(step.lot, [&](Lot& one) { one.ask(*step.old_ask); });
+        if (still_stands(*book_, step)) book_->change(step.lot, [&](Lot& one) { one.ask(*step.old_ask); });
         return {};
       }
       const bool had_ended = has_ended(lot.state());

@@ -6,6 +6,9 @@
 namespace gavel::sale {
 
 DeskView desk_view(const SaleBook& book);
+/// Call this before a bid on the live lot, which may end the call or the asking price that Undo shows. Undo then only
+/// removes that step. So the bid neither refuses the clerk's key, nor directs it at an earlier step.
+void keep_shown_step(SaleBook& book);
 
 /// The number of the lot that a clerk sold or passed last, or an empty string.
 std::string last_live_lot(const SaleBook& book);

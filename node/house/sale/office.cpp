@@ -39,6 +39,13 @@ std::string what_happens(Action action) {
   return std::string(kWhat[static_cast<std::size_t>(action)]);
 }
 
+bool is_seen_pause(const SaleBook& book, const Intervene& resume) {
+  if (resume.lot.empty()) return book.is_paused() && book.record().paused == resume.paused;
+  const auto index = book.find(resume.lot);
+  return index && book.lot(*index).state() == State::paused && !book.lot(*index).is_knocked_down() &&
+         book.lot(*index).record().paused == resume.paused;
+}
+
 /// Registers a bidder, or updates a registration, which `change` then completes. A person keeps their paddle when their
 /// name changes, as it does when they get an account. `wanted` is the paddle that staff chose, or 0.
 template <class Change>
@@ -207,6 +214,8 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
 
 Reply SaleService::on(const Context& context, const Intervene& intervene, Events& events) {
   if (!is_reason(intervene.reason)) return refused("reason_required"_code, reason_required());
+  if (intervene.paused && !is_seen_pause(*book_, intervene))
+    return refused("edit_conflict"_code, "that pause has just ended; check the lot and try again");
   if (intervene.timed_only) return end_timed_lots(context, intervene, events);
   if (intervene.lot.empty()) return intervene_in_sale(context, intervene, events);
   const auto index = book_->find(intervene.lot);
@@ -390,7 +399,7 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   if (named == 0 || !is_same_bidder(*book_, named, lot.offered_to, context.level))
     return refused("not_offered"_code, "the lot is not offered to " + gavel::quoted(response.bidder));
   // The offer may have expired since the backup, and the lot may have another buyer.
-  if (book_->is_held())
+  if (book_->is_held() || (book_->lot(*index).is_offer_held() && lot.until <= book_->now()))
     return refused("sale_paused"_code, "the sale is paused; respond when the auction house resumes it");
   const Participant buyer(*book_, lot.offered_to, context.level);
   if (response.takes && buyer.is_blocked())

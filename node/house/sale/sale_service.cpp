@@ -12,6 +12,7 @@
 #include "common/text/wording.hpp"
 #include "common/wire/sale/bid_codec.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/house/sale/desk.hpp"
 #include "node/house/sale/legacy/own_rival.hpp"
 #include "node/house/sale/legacy/released_words.hpp"
 #include "node/house/sale/participant.hpp"
@@ -325,6 +326,7 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
   }
   const LotView before = lot.view(book_->now());
   const Amount ask = has(context.level, Feature::named_steps) ? lot.record().ask : 0;
+  if (lot.record().live && has(context.level, Feature::lasting_steps)) keep_shown_step(*book_);
   reply.lot = book_->take(*index, offer, before);
   reply.ordinal = lot.record().offers;
   reply.chain = lot.record().chain;

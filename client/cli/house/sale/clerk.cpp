@@ -336,15 +336,15 @@ class ClerksDesk {
     if (key == 'n') return take_step(sale::StepKind::opening, sale::Desk{sale::Call::next, entry});
     if (key == 'u') return undo();
     if (key == 'y' && doubted) return enter_bid(*doubted);
-    if (key == 'r' && opened_.view.paused != WallTime{})
-      return call(sale::Intervene{{}, sale::Action::resume, {}, "resumed by the clerk"});
+    if (key == 'r' && opened_.view.paused != WallTime{}) return resume({}, opened_.view.paused);
     if (std::string_view("ftaghpr").find(key) == std::string_view::npos)
       fail_with(Exit::usage, "unknown key; use n, f, t, a, g, h, p, u, r or q");
     if (!lot_ || opened_.view.live.empty()) fail_with(Exit::rejected, "no lot is open; press n to open the next one");
     const sale::LotView& lot = lot_->view;
     if (entry_lot_ != opened_.view.live)
       fail_with(Exit::rejected, "lot " + lot.number + " opened while you typed, so nothing was recorded");
-    if (key == 'r') return call(sale::Intervene{lot.number, sale::Action::resume, {}, "resumed by the clerk"});
+    if (key == 'r' && lot.state != sale::State::paused) fail_with(Exit::rejected, "the lot is not paused");
+    if (key == 'r') return awaits_paddle() ? undo() : resume(lot.number, desk_ ? desk_->paused : WallTime{});
     if (key == 'g' || key == 'p' || (key == 'h' && !hammer)) require_seen(standing_seen_at_);
     if ((key == 'f' || key == 't' || key == 'a') && entry.empty()) require_seen(asking_seen_at_);
     const auto as_seen = [&](sale::Call call) {
@@ -370,6 +370,12 @@ class ClerksDesk {
 
   void call(RequestFor<sale::Done> command) {
     if (const auto lot = need(opened_.sale.call(command)).lot) number_ = lot->number;
+  }
+
+  void resume(const std::string& lot, WallTime paused) {
+    sale::Intervene request{lot, sale::Action::resume, {}, "resumed by the clerk"};
+    if (has(need(context_.cluster().level()), Feature::seen_results)) request.paused = paused;
+    call(request);
   }
 
   void take_step(sale::StepKind kind, RequestFor<sale::Done> command) {

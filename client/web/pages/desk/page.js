@@ -245,6 +245,13 @@ async function undo() {
   } else if (step) notice('lead', t('Undone'), stepInWords(step));
 }
 
+/** @param {string | undefined} lot empty for the whole sale */
+const resume = lot =>
+  withSeen(
+    paused => tell(`${api}/intervene`, { lot, action: 'resume', reason: 'resumed by the clerk', paused }),
+    board.sale.paused || steps.view.paused,
+  );
+
 /** @param {Api['Offer']['via']} via @param {Api['LotView']} view */
 const bidFrom = (via, view) =>
   tell(
@@ -378,12 +385,7 @@ function actions() {
   if (!isClerk()) return {};
   if (isPaused(live))
     return {
-      resume: () =>
-        tell(`${api}/intervene`, {
-          lot: board.sale.paused ? '' : live?.number,
-          action: 'resume',
-          reason: 'resumed by the clerk',
-        }),
+      resume: () => resume(board.sale.paused ? '' : live?.number),
     };
   const correct = last?.state === 'sold' && (() => correctResult(api, last));
   if (!live)
@@ -485,7 +487,7 @@ function draw() {
   $('hammer').classList.toggle('due', Boolean(live?.calls && live.bids));
   fill($('step'), steps.view.step && stepInWords(steps.view.step));
   states.price.show(live ? summaryOf(live) : next.at(0)?.number, board.sale.paused > 0, steps.swaps);
-  states.lot.show(live?.number, isPaused(live), board.sale.paused);
+  states.lot.show(live?.number, isPaused(live), board.sale.paused, isPaused(live) && steps.view.paused);
   states.calls.show(live?.number, live?.calls);
   states.result.show(last?.number, last?.state, last?.leader, last?.price.minor);
   refusal.update();

@@ -24,12 +24,12 @@ export const stepInWords = step =>
 
 export class Steps {
   /** @type {Api['DeskView']} */
-  view = { lot: null, leading: 0, step: null };
+  view = { lot: null, leading: 0, step: null, paused: 0 };
   /** False until all nodes have feature level 10. */
   areNamed = true;
   /** How often a bid without a paddle has replaced another one of the same amount. */
   swaps = 0;
-  /** An online bid changes it only by ending a call or an asking price. */
+  /** An online bid does not change it. */
   display = new Display();
   /** Resolves when the desk has read the result of the clerk's latest request. */
   settled = Promise.resolve();

@@ -45,14 +45,52 @@ TEST_CASE("desk: online bids do not block an undo, and the same undo works only 
   CHECK(room.view("1").bids == 3);
 }
 
-TEST_CASE("desk: undoing a call that an online bid has reset does not void the bid before it") {
-  OpenDesk room;
+TEST_CASE("desk: undoing a step that an online bid has ended succeeds once, and keeps every bid") {
+  const bool lasts = GENERATE(true, false);
+  OpenDesk room(level_of(Feature::lasting_steps) - (lasts ? 0 : 1));
   room.bid("1", "", 100);
-  room.done(clerk(Call::going));
+  room.done(GENERATE(clerk(Call::going), clerk(Call::ask, {}, euros(105).minor)));
+  const ClerkStep shown = room.desk().step.value();
   const Desk undo = room.undo_as_seen();
   room.bid("1", "ann", 110);
+  room.bid("1", "bob", 120);
+  CHECK((room.desk().step == shown) == lasts);
+  CHECK(room.ask(undo).code == (lasts ? "" : "undo_outdated"));
   CHECK(room.ask(undo).code == "undo_outdated");
-  CHECK(room.view("1").bids == 2);
+  CHECK(room.desk().step.value().kind == StepKind::floor_bid);
+  CHECK(room.view("1").bids == 3);
+  CHECK(room.view("1").enough == euros(130).minor);
+}
+
+TEST_CASE("desk: an online bid waits for its lot after the opening is undone") {
+  const bool lasts = GENERATE(true, false);
+  OpenDesk room(level_of(Feature::lasting_steps) - (lasts ? 0 : 1));
+  const Desk undo = room.undo_as_seen();
+  room.bid("1", "ann", 300);
+  CHECK(room.ask(undo).code == (lasts ? "" : "lot_has_bids"));
+  CHECK(room.view("1").state == (lasts ? State::planned : State::open));
+  if (lasts) room.done(clerk(Call::next));
+  room.done(room.hammer_as_seen());
+  CHECK(room.lead("1") == Lead{"ann", 300});
+}
+
+TEST_CASE("desk: a delayed Resume ends neither a later pause nor a colleague's hammer") {
+  OpenDesk room;
+  const std::string lot = GENERATE("", "1");
+  const auto pause = [&] {
+    room.pass(std::chrono::seconds(1));
+    room.done(Intervene{lot, Action::pause, {}, "a dispute"});
+    return Intervene{.lot = lot, .action = Action::resume, .until = {}, .reason = "go", .paused = room.desk().paused};
+  };
+  room.bid("1", "", 300);
+  const Intervene first = pause();
+  room.done(first);
+  const Intervene second = pause();
+  CHECK(room.ask(first).code == "edit_conflict");
+  room.done(second);
+  room.done(KnockDown{.lot = "1"});
+  CHECK(room.ask(second).code == "edit_conflict");
+  CHECK(room.desk().step.value().kind == StepKind::knock_down);
 }
 
 TEST_CASE("desk: two clerks' calls count once, and a correction fails after a colleague's") {
