@@ -10,7 +10,7 @@ from patient_cluster import PATIENCE
 from processes import plain_environment, wait_until
 from upgrade_test import MixedCluster, released
 
-PAGE = ROOT / "tools/docs/CHANGELOG.md"
+PAGE = ROOT / "tools/docs/how-to/check-old-data.md"
 PRELUDE = """
 as() { XDG_STATE_HOME=$HOME/$1 command gavel --timeout 30 "${@:2}" <<< "correct horse battery"; }
 gavel() { as office "$@"; }
@@ -69,7 +69,7 @@ printf 'Customer No,Name,E-mail\nC-17,Greta Gold,greta@example.org\n' > people.c
 
 def steps() -> list[tuple[str, str]]:
     """Returns each command of the page with its output. A command continues on the indented lines below it."""
-    section = PAGE.read_text().split("\n### Check the data that 1.1.0 wrote\n")[1].split("\n## ")[0]
+    section = PAGE.read_text().split("\n## Data that 1.1.0 wrote\n")[1].split("\n## ")[0]
     blocks = re.findall(r"(?s)```console\n(.*?)```", section)
     return [step for block in blocks for step in re.findall(r"(?m)^\$ (.*\n(?:    .*\n)*)((?:(?!\$ ).*\n)*)", block)]
 
