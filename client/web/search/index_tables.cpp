@@ -18,15 +18,16 @@ namespace {
 
 // FTS5 returns matches in the order of their row IDs. Each sort order therefore has a table whose row IDs begin with
 // the sort key and end with the lot's ID. A query stops after a page, however many lots contain its words.
-// The tables hold every ending of each word, so a prefix query finds a part. FTS5's trigrams are larger and slower.
+// The tables hold every ending of each word, so a prefix query finds a part. FTS5's trigrams are slower.
+// A prefix query reads all of its matches before it returns the first, unless its length has an index.
 constexpr const char* kIndexTables = R"(
   CREATE TABLE sales (id INTEGER PRIMARY KEY, sale TEXT NOT NULL UNIQUE, version TEXT NOT NULL);
   CREATE TABLE lots (id INTEGER PRIMARY KEY, shown BLOB, checksum INTEGER, date_key INTEGER, price_key INTEGER,
                      tags TEXT, words TEXT);
-  CREATE VIRTUAL TABLE by_date USING fts5(words, content='', detail=none, columnsize=0, prefix=3,
-                                          tokenize="ascii tokenchars '_'");
-  CREATE VIRTUAL TABLE by_price USING fts5(words, content='', detail=none, columnsize=0, prefix=3,
-                                           tokenize="ascii tokenchars '_'");
+  CREATE VIRTUAL TABLE by_date USING fts5(words, content='', detail=none, columnsize=0,
+                                          prefix='3 4 5 6 7 8 9 10 11 12', tokenize="ascii tokenchars '_'");
+  CREATE VIRTUAL TABLE by_price USING fts5(words, content='', detail=none, columnsize=0,
+                                           prefix='3 4 5 6 7 8 9 10 11 12', tokenize="ascii tokenchars '_'");
 )";
 constexpr std::int64_t kIdsPerSale = 8'192;
 static_assert(sale::kMaxLots <= kIdsPerSale);
