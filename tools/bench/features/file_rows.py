@@ -7,7 +7,7 @@ from collections.abc import Callable
 import sale_rows
 from awkward_bucket import REGION
 from house import OPERATOR, PATIENCE
-from inputs import Size
+from inputs import CAMERA_PHOTO, Size
 from sale_rows import SALE
 from scenario import CLI, HTTP, Bench, Row, Scenario, expect
 
@@ -60,22 +60,31 @@ def photographs_of(bench: Bench, sale: str) -> list[str]:
     return [photo["hash"] for lot in lots for photo in lot["photos"]]
 
 
+def upload(bench: Bench, sale: str, files: list[pathlib.Path]) -> None:
+    sale_rows.add_sale(bench.house, sale)
+    bench.house.run(f"sale import {sale} {bench.inputs.lots(len(files))} --yes")
+    bench.house.run(f"sale publish {sale}")
+    with bench.measure(len(files)) as cost:
+        if bench.via == CLI:
+            bench.house.run(f"sale photos {sale} {files[0].parent}")
+        else:
+            for file in files:
+                bench.house.admin.request(f"sales/{sale}/lots/{file.stem}/photos?name={file.name}", file.read_bytes(),
+                                          {"Content-Type": "application/octet-stream"})
+    cost.file_megabytes = sum(file.stat().st_size for file in files) / 1e6
+    expect("photographs", len(photographs_of(bench, sale)), len(files))
+
+
 def add_photographs(sale: str) -> Callable[[Bench], None]:
     """Scaling is slow, so only the first sale gets more than the usual number. The others add theirs to a store that has grown."""
     def action(bench: Bench) -> None:
-        files = bench.inputs.photographs(sale, bench.size.photographs if sale == SALE else min(bench.size.photographs, Size().photographs))
-        sale_rows.add_sale(bench.house, sale)
-        bench.house.run(f"sale import {sale} {bench.inputs.lots(len(files))} --yes")
-        bench.house.run(f"sale publish {sale}")
-        with bench.measure(len(files)):
-            if bench.via == CLI:
-                bench.house.run(f"sale photos {sale} {files[0].parent}")
-            else:
-                for file in files:
-                    bench.house.admin.request(f"sales/{sale}/lots/{file.stem}/photos?name={file.name}", file.read_bytes(),
-                                              {"Content-Type": "application/octet-stream"})
-        expect("photographs", len(photographs_of(bench, sale)), len(files))
+        count = bench.size.photographs if sale == SALE else min(bench.size.photographs, Size().photographs)
+        upload(bench, sale, bench.inputs.photographs(sale, count))
     return action
+
+
+def add_camera_photographs(bench: Bench) -> None:
+    upload(bench, bench.via, bench.inputs.photographs(bench.via, max(1, bench.size.photographs // 10), CAMERA_PHOTO))
 
 
 def move_to_s3(bench: Bench) -> None:
@@ -109,4 +118,4 @@ SCENARIOS = [Scenario(lambda bench: None, [
     Row("S3: download photographs", HTTP, download_photographs),
     Row("S3: back up", CLI, back_up_s3),
     Row("S3: add photographs", CLI, add_photographs("summer")),
-])]
+]), Scenario(lambda bench: None, [Row("large: add 24-megapixel photographs", via, add_camera_photographs) for via in (CLI, HTTP)])]

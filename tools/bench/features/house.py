@@ -29,17 +29,17 @@ S3_KEYS = {"AWS_ACCESS_KEY_ID": "bench", "AWS_SECRET_ACCESS_KEY": "bench"}
 class Machine(ServedMachine):
     """It has the default settings, except for its ports, its metrics, its number of auctions, mail and card payments."""
 
-    def __init__(self, folder: pathlib.Path, *options: str) -> None:
+    def __init__(self, folder: pathlib.Path, node_options: str, *options: str) -> None:
         super().__init__(folder, own_ports(SITE_OFFSET + 2))
         self.site, metrics = f"http://127.0.0.1:{self.port + SITE_OFFSET}", f"127.0.0.1:{self.port + SITE_OFFSET + 1}"
         self.metrics_url = f"http://{metrics}/metrics"
-        self.launch(f"--set 'machine.options=--metrics {metrics} --slots 1000' --set 'mail.options=--cluster unused' "
+        self.launch(f"--set 'machine.options=--metrics {metrics} --slots 1000 {node_options}' --set 'mail.options=--cluster unused' "
                     f"--set payment.provider=simulator {shlex.join(options)}", S3_KEYS)
 
 
 class House:
-    def __init__(self, folder: pathlib.Path, cleanup: contextlib.ExitStack) -> None:
-        self.folder, self.cleanup = folder, cleanup
+    def __init__(self, folder: pathlib.Path, cleanup: contextlib.ExitStack, node_options: str) -> None:
+        self.folder, self.cleanup, self.node_options = folder, cleanup, node_options
         self.machines: list[Machine] = []
         self.host = "127.0.0.1"  # Where the CLI connects
         self.client_megabytes = 0.0  # The largest peak of any command since this was last set to 0
@@ -71,7 +71,7 @@ class House:
         self.log_in(ADMIN)
 
     def add_machine(self, *options: str) -> Any:
-        machine = Machine(self.folder / f"n{len(self.machines) + 1}", *options)
+        machine = Machine(self.folder / f"n{len(self.machines) + 1}", self.node_options, *options)
         self.machines.append(machine)
         self.cleanup.callback(machine.process.end, PATIENCE)
         machine.wait_for_announcement(self.seconds_left())
@@ -90,10 +90,9 @@ class House:
     def log_in(self, name: str) -> None:
         self.run(f"login {name}", name, PASSWORD + "\n")
 
-    def start_mail(self) -> Process:
+    def start_mail(self, *options: object) -> Process:
         """The house's own gavel-mail looks for another cluster, so that its work does not count for other features."""
-        first = self.machines[0]
-        return Process.start([programs_directory() / "gavel-mail", "--site", first.site, "--folder", self.folder / "mail"],
+        return Process.start([programs_directory() / "gavel-mail", "--site", self.machines[0].site, *options],
                              self.folder / "mail.log", tied=True, env=self.environment(OPERATOR))
 
     def restart(self, program: str) -> None:

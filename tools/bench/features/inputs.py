@@ -13,7 +13,7 @@ FIRST_NAMES = "Ada Bruno Cora Dario Edith Farid Gwen Hugo Ines Jurek Kira Leon M
 SYLLABLES = "al ben cor dal ek fen gar hol im jor kas lun mar nes ol per rud sel tor vik".split()
 MATERIALS = "brass oak silver walnut porcelain bronze glass mahogany pewter marble".split()
 THINGS = "chair table clock vase lamp mirror bowl chest figure print ring globe".split()
-PHOTO_SIDE = 800  # pixels
+SMALL_PHOTO, CAMERA_PHOTO = (800, 800), (6000, 4000)  # pixels
 
 
 @dataclasses.dataclass(frozen=True)
@@ -28,6 +28,10 @@ class Size:
     sales: int = 2
     auctions: int = 30
     items: int = 100  # Shop items, and also the bids that the sniffer records
+    bids: int = 100_000
+    watchers: int = 100
+    archived_sales: int = 10
+    messages: int = 30
 
     @classmethod
     def scaled(cls, scale: float) -> "Size":
@@ -102,14 +106,15 @@ class Inputs:
         return self.table("statement.csv", "Date Amount Currency Name Text",
                           ([today, f"{cents / 100:.2f}", "EUR", self.new_name(), text] for cents, text in credits))
 
-    def photographs(self, name: str, count: int) -> list[pathlib.Path]:
+    def photographs(self, name: str, count: int, pixels: tuple[int, int] = SMALL_PHOTO) -> list[pathlib.Path]:
         """Each is named after a lot. Enlarged noise compresses about as well as a photograph."""
         (self.folder / name).mkdir()
         files = [self.folder / name / f"{lot}.jpg" for lot in range(1, count + 1)]
         noise = [file.with_suffix(".ppm") for file in files]
+        width, height = (side // 8 for side in pixels)
         for file in noise:
-            file.write_bytes(b"P6 100 100 255\n" + self.random.randbytes(3 * 100 * 100))
-        subprocess.run(["vipsthumbnail", *noise, "--size", str(PHOTO_SIDE), "-o", "%s.jpg"], check=True, capture_output=True)
+            file.write_bytes(f"P6 {width} {height} 255\n".encode() + self.random.randbytes(3 * width * height))
+        subprocess.run(["vipsthumbnail", *noise, "--size", str(max(pixels)), "-o", "%s.jpg"], check=True, capture_output=True)
         for file in noise:
             file.unlink()
         return files

@@ -19,7 +19,10 @@ sys.path.append(str(HERE.parents[2] / "tools/cluster"))
 sys.dont_write_bytecode = True
 
 import bidding_rows  # noqa: E402
+import bulk_rows  # noqa: E402
+import crowd_rows  # noqa: E402
 import file_rows  # noqa: E402
+import history_rows  # noqa: E402
 import market_rows  # noqa: E402
 import office_scenarios  # noqa: E402
 import report  # noqa: E402
@@ -29,7 +32,8 @@ from local_cluster import ROOT, programs_directory  # noqa: E402
 from processes import Failure  # noqa: E402
 from scenario import Row, Scenario  # noqa: E402
 
-SCENARIOS = [one for module in (office_scenarios, bidding_rows, file_rows, market_rows, sniffer_rows) for one in module.SCENARIOS]
+MODULES = (office_scenarios, bidding_rows, file_rows, market_rows, sniffer_rows, history_rows, crowd_rows, bulk_rows)
+SCENARIOS = [one for module in MODULES for one in module.SCENARIOS]
 SMALLEST_SCALE, LARGEST_SCALE = 0.04, 10  # A sale has at most 5,000 lots.
 
 
@@ -75,7 +79,7 @@ def main() -> int:
             for scale in sorted(set(options.scale)):
                 house = folder / f"house{number}-x{scale:g}"
                 for row, outcome in scenario.run(rows, house, Size.scaled(scale), options.seed, options.limit):
-                    results.setdefault(row, report.Result(row.feature, row.via)).outcomes[scale] = outcome
+                    results.setdefault(row, report.Result(row.feature, row.via, row.targets)).outcomes[scale] = outcome
                     said = f"{outcome.cost.wall_seconds:.2f} s" if outcome.cost and not outcome.error else f"FAILED: {outcome.error}"
                     print(f"{label(row)} at scale {scale:g}: {said}", file=sys.stderr, flush=True)
     except KeyboardInterrupt:

@@ -23,6 +23,11 @@ class Cost:
     file_megabytes: float = 0
     requests: int = 0
     limited: int = 0
+    figures: dict[str, float] = dataclasses.field(default_factory=dict)  # What only this row reports, by name
+
+    @property
+    def all_cpu_seconds(self) -> float:
+        return sum(self.cpu_seconds.values())
 
 
 class Meter:

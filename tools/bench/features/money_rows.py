@@ -153,15 +153,21 @@ def report(name: str) -> Callable[[Bench], None]:
     return action
 
 
+def queued_mail(bench: Bench) -> int:
+    return int(bench.house.admin.get("people/mail")["waiting"])
+
+
+def wait_for_queued_mail(bench: Bench, count: int) -> None:
+    wait_until(f"{count} messages are queued", lambda: queued_mail(bench) == count, bench.house.seconds_left(), 0.1)
+
+
 def send_mail(bench: Bench) -> None:
     """Sends all that the earlier rows have queued. The client is gavel-mail."""
-    def waiting() -> int:
-        return int(bench.house.admin.get("people/mail")["waiting"])
-    with contextlib.ExitStack() as cleanup, bench.measure(waiting()) as cost:
-        mail = bench.house.start_mail()
+    with contextlib.ExitStack() as cleanup, bench.measure(queued_mail(bench)) as cost:
+        mail = bench.house.start_mail("--folder", bench.house.folder / "mail")
         cleanup.callback(mail.end, PATIENCE)
         bench.meter.clients = [mail.pid]
-        wait_until("all mail is sent", lambda: waiting() == 0, bench.house.seconds_left(), 0.1)
+        wait_for_queued_mail(bench, 0)
     cost.count = max(1, len(list((bench.house.folder / "mail").glob("*.eml"))))
     expect("failed messages", bench.house.admin.get("people/mail")["failed"], 0)
     expect("each buyer has a message", cost.count >= bench.size.buyers, True)

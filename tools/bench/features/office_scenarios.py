@@ -7,6 +7,7 @@ import file_rows
 import money_rows as money
 import sale_rows as sale
 from inputs import Size
+from report import CPU_GROWTH
 from sale_rows import SALE
 from scenario import BROWSER, CLI, HTTP, Bench, Row, Scenario
 
@@ -63,7 +64,7 @@ def office_rows(via: str) -> list[Row]:
         *change(f"settle{pdfs}", money.settle),
         *read("look for missing PDFs", money.check_pdfs, CLI),
         *read("list due payouts", money.list_payouts),
-        *in_browser(page("the office's payouts", "books/payouts", "tbody tr", f"{SALE}-S")),
+        *in_browser(dataclasses.replace(page("the office's payouts", "books/payouts", "tbody tr", f"{SALE}-S"), targets={CPU_GROWTH: 1.5})),
         *read("create a payout run", money.create_payout_run),
         *read("report tax", money.report("tax")),
         *read("export the journal", money.export_journal),

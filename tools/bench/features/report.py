@@ -1,7 +1,7 @@
 """Turns the outcomes into a table or JSON, with the worst growth first."""
 
 import dataclasses
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from meter import Cost
@@ -10,9 +10,10 @@ from scenario import Outcome
 NOISE_SECONDS = 0.005  # A smaller total is mostly the idle programs' background work.
 MEASURES: dict[str, Callable[[Cost], float]] = {
     "wall": lambda cost: cost.wall_seconds,
-    "cpu": lambda cost: sum(cost.cpu_seconds.values()),
+    "cpu": lambda cost: cost.all_cpu_seconds,
     "node_cpu": lambda cost: cost.cpu_seconds["node"],
 }
+CPU_GROWTH = "growth of the CPU time"
 HEADINGS = [
     ["", "", "", "WALL", "CPU s", "", "", "", "ms EACH", "", "", "", "PEAK MB", "", "", "WEB", "FILE", "GROWTH", "", ""],
     ["FEATURE", "VIA", "COUNT", "s", "CLIENT", "NODE", "WEB", "OTHER", "CPU", "NODE", "REQUESTS", "LIMITED", "CLIENT", "NODE", "WEB", "+MB",
@@ -24,6 +25,7 @@ HEADINGS = [
 class Result:
     feature: str
     via: str
+    targets: Mapping[str, float]
     outcomes: dict[float, Outcome] = dataclasses.field(default_factory=dict)  # By scale
 
     def failed(self) -> bool:
@@ -38,6 +40,16 @@ class Result:
         return {name: (measure(large) / large.count) / (max(measure(small), NOISE_SECONDS) / small.count)
                 for name, measure in MEASURES.items()}
 
+    def figures(self) -> dict[str, dict[float, float]]:
+        """The row's own figures, by name and scale."""
+        figures: dict[str, dict[float, float]] = {}
+        for scale, outcome in sorted(self.outcomes.items()):
+            for name, value in (outcome.cost.figures if outcome.cost and not outcome.error else {}).items():
+                figures.setdefault(name, {})[scale] = value
+        if CPU_GROWTH in self.targets and (growth := self.growth()):
+            figures[CPU_GROWTH] = {max(self.outcomes): growth["cpu"]}
+        return figures
+
 
 def worst_first(results: Sequence[Result]) -> list[Result]:
     return sorted(results, key=lambda result: (result.failed(), max(result.growth().values(), default=0)), reverse=True)
@@ -45,7 +57,7 @@ def worst_first(results: Sequence[Result]) -> list[Result]:
 
 def as_json(results: Sequence[Result], seed: int) -> dict[str, Any]:
     return {"seed": seed, "rows": [
-        {"feature": result.feature, "via": result.via, "growth": result.growth() or None,
+        {"feature": result.feature, "via": result.via, "growth": result.growth() or None, "targets": dict(result.targets),
          "runs": [{"scale": scale, "error": outcome.error or None, **(dataclasses.asdict(outcome.cost) if outcome.cost else {})}
                   for scale, outcome in sorted(result.outcomes.items())]} for result in worst_first(results)]}
 
@@ -61,6 +73,27 @@ def _cells(cost: Cost) -> list[str]:
             _figure(cost.file_megabytes, 2)]
 
 
+def _aligned(lines: Sequence[Sequence[str]], texts: int) -> list[str]:
+    """The first `texts` columns are aligned to the left."""
+    widths = [max(len(line[column]) for line in lines if column < len(line)) for column in range(len(lines[0]))]
+    return [" ".join(cell.ljust(width) if column < texts else cell.rjust(width)
+                     for column, (cell, width) in enumerate(zip(line, widths))).rstrip() for line in lines]
+
+
+def _figures_table(results: Sequence[Result]) -> list[str]:
+    """A target is compared with the figure at the largest scale."""
+    scales = sorted({scale for result in results for scale in result.outcomes})
+    lines = [["FEATURE", "VIA", "FIGURE", *(f"AT {scale:g}x" for scale in scales), "TARGET", ""]]
+    for result in results:
+        for number, (name, values) in enumerate(result.figures().items()):
+            line = [*(["", ""] if number else [result.feature, result.via]), name]
+            line += [f"{values[scale]:.2f}" if scale in values else "-" for scale in scales]
+            if name in result.targets:
+                line += [f"{result.targets[name]:g}", "met" if values[max(values)] <= result.targets[name] else "MISSED"]
+            lines.append(line)
+    return [*_aligned(lines, 3), ""] if lines[1:] else []
+
+
 def as_table(results: Sequence[Result], seed: int) -> str:
     """Each feature has one line for each scale."""
     lines, errors = list(HEADINGS), []
@@ -72,7 +105,4 @@ def as_table(results: Sequence[Result], seed: int) -> str:
             if outcome.error:
                 errors.append(f"{result.feature} ({result.via}) failed at scale {scale:g}: {outcome.error}")
         lines[-1] += [f"{ratio:.1f}" for ratio in result.growth().values()]
-    widths = [max(len(line[column]) for line in lines if column < len(line)) for column in range(len(HEADINGS[0]))]
-    text = [" ".join(cell.ljust(width) if column < 2 else cell.rjust(width) for column, (cell, width) in enumerate(zip(line, widths)))
-            for line in lines]
-    return "\n".join([*map(str.rstrip, text), "", *errors, f"Seed: {seed}"])
+    return "\n".join([*_aligned(lines, 2), "", *_figures_table(results), *errors, f"Seed: {seed}"])

@@ -6,7 +6,7 @@ import pathlib
 import shutil
 import sys
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from browser import Browser
 from house import ADMIN, House
@@ -15,7 +15,7 @@ from meter import Cost, Meter
 from ports import release_ports
 from processes import Failure
 
-CLI, HTTP, BROWSER, SCREEN = "cli", "http", "browser", "screen"
+CLI, HTTP, BROWSER, SCREEN, ZEROMQ = "cli", "http", "browser", "screen", "zeromq"
 SET_UP_SECONDS = 300
 RATE, BURST_SECONDS = 200, 5  # A node's default limit for each client
 
@@ -66,6 +66,7 @@ class Row:
     via: str
     action: Callable[[Bench], None]  # It calls Bench.measure once, and then checks the result.
     needed: bool = False  # Later rows depend on its changes, so it also runs if only they are selected.
+    targets: Mapping[str, float] = dataclasses.field(default_factory=dict, compare=False)  # The most for each figure, at the largest size
 
 
 @dataclasses.dataclass
@@ -79,6 +80,7 @@ class Scenario:
     prepare: Callable[[Bench], None]
     rows: Sequence[Row]
     machines: int = 1
+    node_options: str = ""
 
     def run(self, selected: Sequence[Row], folder: pathlib.Path, size: Size, seed: int, limit: float) -> Iterator[tuple[Row, Outcome]]:
         """Yields an outcome for each selected row, whatever fails. Keeps the folder only after a failure."""
@@ -86,7 +88,7 @@ class Scenario:
         failed = False
         with contextlib.ExitStack() as cleanup:
             cleanup.callback(release_ports)
-            bench = Bench(House(folder, cleanup), size, seed)
+            bench = Bench(House(folder, cleanup, self.node_options), size, seed)
             set_up = _attempt(bench, self._set_up, SET_UP_SECONDS)
             for row in self.rows[:self.rows.index(selected[-1]) + 1]:
                 if row not in selected and not row.needed:
