@@ -40,10 +40,12 @@ std::string what_happens(Action action) {
 }
 
 bool is_seen_pause(const SaleBook& book, const Intervene& resume) {
-  if (resume.lot.empty()) return book.is_paused() && book.record().paused == resume.paused;
+  // The HTTP API has times in milliseconds.
+  const auto is_named = [&resume](WallTime began) { return began.micros / 1000 == resume.paused->micros / 1000; };
+  if (resume.lot.empty()) return book.is_paused() && is_named(book.record().paused);
   const auto index = book.find(resume.lot);
   return index && book.lot(*index).state() == State::paused && !book.lot(*index).is_knocked_down() &&
-         book.lot(*index).record().paused == resume.paused;
+         is_named(book.lot(*index).record().paused);
 }
 
 /// Registers a bidder, or updates a registration, which `change` then completes. A person keeps their paddle when their
