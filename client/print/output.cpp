@@ -78,6 +78,7 @@ std::string cell(const Row& value) {
   if (value.is_null()) return {};
   if (value.is_string()) return harmless(value.get<std::string>());
   if (value.is_boolean()) return value.get<bool>() ? "yes" : "no";
+  if (value.is_number_unsigned()) return std::to_string(value.get<std::uint64_t>());
   if (!value.is_array()) return on_one_line(value);
   std::string all;
   for (const Row& element : value) all += (all.empty() ? "" : ", ") + cell(element);

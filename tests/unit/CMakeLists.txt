@@ -20,7 +20,7 @@ gavel_add_test(unit_pool LABEL unit SOURCES node/host/pool_test.cpp LIBRARIES ga
 gavel_add_test(unit_admission LABEL unit SOURCES node/gateway/admission_test.cpp LIBRARIES gavel_small_world)
 target_compile_definitions(unit_admission PRIVATE GAVEL_VERDICTS="${CMAKE_CURRENT_SOURCE_DIR}/node/gateway/verdicts.txt")
 # A program of its own, for it counts all that is allocated.
-gavel_add_test(unit_counts LABEL unit SOURCES node/core/counts_test.cpp LIBRARIES gavel_small_world)
+gavel_add_test(unit_counts LABEL unit SOURCES node/core/counts_test.cpp LIBRARIES gavel_small_world gavel_books)
 # The node's way to the payment service.
 target_link_libraries(unit_payment PRIVATE gavel_process)
 gavel_find_tests(shop_tests shop)

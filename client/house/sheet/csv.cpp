@@ -1,7 +1,8 @@
-// Reads and writes CSV with libcsv.
+// Reads CSV with libcsv, and writes it.
 #include <csv.h>
 
 #include <algorithm>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -95,15 +96,14 @@ Bytes write_csv(const Table& table, char separator, char decimal_mark) {
   for (const Line& line : table.lines) {
     for (const Cell& cell : line.cells) {
       if (&cell != &line.cells.front()) out += separator;
-      std::string text = cell.text;
-      if (cell.is_number) std::ranges::replace(text, '.', decimal_mark);
-      if (cell.is_number || text.empty()) {
-        out += text;
-        continue;
+      const std::size_t start = out.size();
+      if (cell.is_number) {
+        std::ranges::replace(std::span(out += cell.text).subspan(start), '.', decimal_mark);
+      } else if (!cell.text.empty()) {
+        out.append(looks_like_formula(cell.text) ? "\"'" : "\"").append(cell.text);
+        for (auto at = out.find('"', start + 1); at != Bytes::npos; at = out.find('"', at + 2)) out.insert(at, 1, '"');
+        out += '"';
       }
-      if (looks_like_formula(text)) text.insert(0, "'");
-      std::string quoted(2 * text.size() + 2, '\0');
-      out.append(quoted, 0, csv_write(quoted.data(), quoted.size(), text.data(), text.size()));
     }
     out += "\r\n";
   }

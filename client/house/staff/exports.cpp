@@ -54,9 +54,9 @@ ClusterResult<void> make_journal(DocumentSource& source, const office::Period& p
 
 /// A printed list has room for one name, and a user name tells its reader nothing.
 void show_real_names(office::Book& book) {
-  for (cli::Row& row : book.rows)
+  for (office::FlatRow& row : book.rows)
     for (const char* key : {"bidder", "buyer"})
-      if (row.contains(key) && row.contains("real_name")) row[key] = row["real_name"];
+      if (row.contains(key) && row.contains("real_name")) row[key] = row.value("real_name");
 }
 
 /// After a match or a merge, the catalogue names the consignor differently than the settlement does.
@@ -151,12 +151,7 @@ class SaleExporter {
 
   ClusterResult<void> make_bids(const BidderNames& names) {
     if (cli::Cluster* cluster = source_.cluster()) name_bidders(*cluster, records_.bidders, request_.printed);
-    const office::Parts<office::Book> bids = office::bids_in_parts(records_);
-    made_.book = {bids.count, [bids, names](std::size_t index) {
-                    office::Book part = bids.make(index);
-                    names.add_column(part);
-                    return part;
-                  }};
+    made_.book = names.with_column(office::bids_in_parts(records_));
     if (!request_.printed) return {};
     return print_lists(source_, office::printed_bids(records_, now_), made_);
   }
@@ -215,9 +210,9 @@ class SaleExporter {
       auto document = source_.lay_out(one);
       if (!document) return fail(document.error());
       all.push_back(*std::move(document));
-      std::erase_if(unsettled.rows, [&](const cli::Row& row) {
-        return names.contains(office::seller_key(cli::cell(row.at("seller")))) ||
-               std::ranges::count(one.document.lines, cli::cell(row.at("lot")), &ledger::Line::lot) > 0;
+      std::erase_if(unsettled.rows, [&](const office::FlatRow& row) {
+        return names.contains(office::seller_key(row.cell("seller"))) ||
+               std::ranges::count(one.document.lines, row.cell("lot"), &ledger::Line::lot) > 0;
       });
     }
     const auto previews = source_.on_house_paper(office::parts_of(office::documents_of(unsettled, records_, now_)));

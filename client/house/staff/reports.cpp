@@ -69,8 +69,10 @@ cli::ClusterResult<office::Book> read_open_items(cli::Cluster& cluster, const of
   for (auto [column, numbers] : {std::pair("payout_run", runs->paying), std::pair("waits_for_run", runs->blocking)}) {
     if (numbers.empty()) continue;
     book.columns.append(" ").append(column);
-    for (cli::Row& row : book.rows)
-      row.update(office::SaleRow().number(column, numbers[cli::cell(row["document"])]).row);
+    for (office::FlatRow& row : book.rows) {
+      const auto number = numbers[row.cell("document")];
+      row[column] = number == 0 ? cli::Row() : cli::Row(number);
+    }
   }
   return book;
 }

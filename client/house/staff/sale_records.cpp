@@ -68,9 +68,9 @@ cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* 
 void name_people(cli::Cluster& cluster, office::Book& book, bool for_print) {
   if (book.name == "catalogue" || book.name == "settlements" || !book.headers.empty()) return;
   std::map<std::string, std::vector<cli::Row*>> cells;
-  for (cli::Row& row : book.rows)
+  for (office::FlatRow& row : book.rows)
     for (const char* key : {"bidder", "buyer", "seller", "real_name"})
-      if (const std::string name = row.contains(key) ? cli::cell(row[key]) : "";
+      if (const std::string name = row.cell(key);
           people::id_in(name) != 0 || (for_print && name.starts_with("bidder-")))
         cells[name].push_back(&row[key]);
   std::vector<people::PersonRef> refs;
@@ -125,11 +125,21 @@ void BidderNames::add_column(office::Book& book) const {
   const auto& names = lists_documents ? by_name_in_sale_ : by_paddle_;
   // An import would not know whether to read `bidder` or a column called `name` or `bidder_name`.
   book.columns += " real_name";
-  for (cli::Row& row : book.rows) {
-    const auto found = names.find(cli::cell(row.value(lists_documents ? key : "paddle", cli::Row())));
-    cli::Row name = found != names.end() ? cli::Row(found->second) : row.value(key, cli::Row());
-    if (row.contains(key)) row["real_name"] = std::move(name);
+  for (office::FlatRow& row : book.rows) {
+    if (!row.contains(key)) continue;
+    if (const auto found = names.find(row.cell(lists_documents ? key : "paddle")); found != names.end())
+      row.field("real_name") = found->second;
+    else
+      row["real_name"] = row.value(key);
   }
+}
+
+office::Parts<office::Book> BidderNames::with_column(const office::Parts<office::Book>& book) const {
+  return {book.count, [book, *this](std::size_t index) {
+            office::Book part = book.make(index);
+            add_column(part);
+            return part;
+          }};
 }
 
 }  // namespace gavel::staff

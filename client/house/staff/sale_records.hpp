@@ -1,11 +1,12 @@
 // Fetches what a sale's books are made from.
 #pragma once
 
-#include <map>
 #include <string>
+#include <unordered_map>
 
 #include "client/house/files/file_client.hpp"
 #include "client/house/office/books/books.hpp"
+#include "client/house/office/parts.hpp"
 #include "client/remote/house/remote_sale.hpp"
 
 namespace gavel::staff {
@@ -37,10 +38,11 @@ class BidderNames {
   /// Appends the column `real_name` to a book that lists bidders or buyers. Where no name is known, the cell repeats
   /// the name in the sale.
   void add_column(office::Book& book) const;
+  office::Parts<office::Book> with_column(const office::Parts<office::Book>& book) const;
 
  private:
-  std::map<std::string, std::string> by_paddle_;
-  std::map<std::string, std::string> by_name_in_sale_;
+  std::unordered_map<std::string, std::string> by_paddle_;
+  std::unordered_map<std::string, std::string> by_name_in_sale_;
 };
 
 /// Sets each bidder's `person` to the ID of their current record, if the caller may read it.

@@ -113,13 +113,13 @@ ReportTable table_of(TaskCall& call, const staff::ReportRequest& report) {
     std::stable_partition(table.columns.begin(), table.columns.end(), [&book](const std::string& column) {
       return !book.rows.front().contains(column + "_minor");
     });
-  for (const cli::Row& row : book.rows) {
+  for (const office::FlatRow& row : book.rows) {
     ReportRow& shown = (table.rows.size() < rows ? table.rows : table.totals).emplace_back();
     for (const std::string& column : table.columns)
-      if (const auto minor = row.find(column + "_minor"); minor != row.end())
-        shown.amounts.push_back({minor->get<sale::Amount>(), must(Currency::parse(cli::cell(row.at("currency"))))});
+      if (const cli::Row minor = row.value(column + "_minor"); !minor.is_null())
+        shown.amounts.push_back({minor.get<sale::Amount>(), must(Currency::parse(row.cell("currency")))});
       else
-        shown.texts.push_back(cli::cell(row.value(column, cli::Row())));
+        shown.texts.push_back(row.cell(column));
   }
   return table;
 }

@@ -130,7 +130,7 @@ struct OfficeRun : ServedHouse {
   void compare(const staff::Export& made, const office::Book& expected) {
     const office::Book book = made.book.make(0);
     if (!book.rows.empty()) filled.insert(book.name);
-    if (book.columns != expected.columns || book.rows != expected.rows)
+    if (book.columns != expected.columns || cli::Row(book.rows) != cli::Row(expected.rows))
       throw Difference(made.title + ": " + cli::Row(book.rows).dump() + " instead of " +
                        cli::Row(expected.rows).dump());
   }

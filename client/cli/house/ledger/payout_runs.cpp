@@ -132,9 +132,9 @@ void print_payout_run(Context& context, const payouts::PayoutRun& run, const std
                               plural(run.count, "transfer") + ", " + format(run.total) + next);
 }
 
-void print_payout_transfers(Context& context, std::vector<Row> rows) {
+void print_payout_transfers(Context& context, const std::vector<office::FlatRow>& rows) {
   Section section = sale_section("transfers", "transfer holder account amount deducted settlements state");
-  section.rows = std::move(rows);
+  section.rows.assign(rows.begin(), rows.end());
   context.output().list(section);
 }
 

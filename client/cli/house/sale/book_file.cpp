@@ -83,7 +83,7 @@ void BookFile::write(Context& context, const staff::Export& made) const {
   const auto list_part = [&](ListWriter& writer, std::size_t index) {
     office::Book part = book.make(index);
     if (!name_.empty() || !output.for_people()) amounts_as_numbers(part, currency);
-    writer.add(part.rows);
+    writer.add(std::vector<Row>(part.rows.begin(), part.rows.end()));
     if (index + 1 == book.count) writer.finish();
   };
   if (name_.empty()) {
@@ -115,10 +115,14 @@ void BookFile::write(Context& context, const staff::Export& made) const {
   output.record(SaleRow().text("file", name_).count("rows", rows).row, plural(rows, "row") + " written to " + name_);
 }
 
-void list_book(Output output, office::Book book) {
-  Section section = empty_section_for(book);
-  section.rows = std::move(book.rows);
-  output.list(section);
+void list_book(Context& context, const office::Parts<office::Book>& book) {
+  const Section section = empty_section_for(book.make(0));
+  ListWriter writer(*context.out, section, context.settings.format, context.output().coloured());
+  for (std::size_t index = 0; index < book.count; ++index) {
+    const office::Book part = book.make(index);
+    writer.add(std::vector<Row>(part.rows.begin(), part.rows.end()));
+  }
+  writer.finish();
 }
 
 void confirm_replacing(Context& context, const std::string& file) {

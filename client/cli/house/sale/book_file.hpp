@@ -24,7 +24,7 @@ class BookFile {
 };
 
 /// Prints a table. It leaves out the currency, which each amount shows, and text of several lines.
-void list_book(Output output, office::Book book);
+void list_book(Context& context, const office::Parts<office::Book>& book);
 /// On a terminal, asks before an existing file is replaced.
 void confirm_replacing(Context& context, const std::string& file);
 

@@ -31,17 +31,15 @@ void export_book(Context& context, const TypedWords& typed) {
     store_issued_files(context, opened.id());
 }
 
-void list_with_names(Context& context, const char* name, const office::SaleRecords& records) {
-  office::Book book = office::book_type(name).make(records);
-  staff::BidderNames(context.cluster(), records.bidders).add_column(book);
-  list_book(context.output(), std::move(book));
+void list_with_names(Context& context, const office::Parts<office::Book>& book, const office::SaleRecords& records) {
+  list_book(context, staff::BidderNames(context.cluster(), records.bidders).with_column(book));
 }
 
 void list_bidders(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   office::SaleRecords records{opened.view};
   need(opened.sale.more_bidders(records.bidders));
-  list_with_names(context, "bidders", records);
+  list_with_names(context, office::in_one_part(office::book_type("bidders").make(records)), records);
 }
 
 void list_bids_of_lot(Context& context, const TypedWords& typed) {
@@ -50,7 +48,7 @@ void list_bids_of_lot(Context& context, const TypedWords& typed) {
   office::SaleRecords records{opened.view};
   records.bids.push_back({address.lot, need(opened.sale.bids(address.lot, true))});
   need(opened.sale.more_bidders(records.bidders));
-  list_with_names(context, "bids", records);
+  list_with_names(context, office::bids_in_parts(records), records);
 }
 
 }  // namespace

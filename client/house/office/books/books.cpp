@@ -87,8 +87,8 @@ std::vector<ledger::Statement> statements_of(const SaleRecords& records) {
 }
 
 /// A journal's rows may differ in currency.
-Currency currency_of(const cli::Row& row, Currency otherwise) {
-  return Currency::parse(cli::cell(row.value("currency", cli::Row()))).value_or(otherwise);
+Currency currency_of(const FlatRow& row, Currency otherwise) {
+  return Currency::parse(row.cell("currency")).value_or(otherwise);
 }
 
 Book catalogue_book(const SaleRecords& records) {
@@ -320,16 +320,23 @@ sheet::Table as_table(const Book& book, Currency currency) {
       table.types.push_back(sheet::is_among(key, "date due time accepted") ? sheet::ColumnType::date
                             : key == "tax_rate"                            ? sheet::ColumnType::percent
                                                                            : sheet::ColumnType::text);
-  for (const cli::Row& one : book.rows) {
-    auto& cells = table.lines.emplace_back().cells;
-    for (const std::string& key : keys) {
-      const cli::Row value = one.value(key, cli::Row());
-      if (const auto minor = one.find(key + "_minor"); minor != one.end())
-        cells.push_back({format_amount({minor->get<sale::Amount>(), currency_of(one, currency)}), true});
-      else if (value.is_null() && !book.headers.empty())
-        cells.emplace_back();
-      else
-        cells.push_back({value.is_string() ? value.get<std::string>() : cli::cell(value), value.is_number()});
+  table.lines.resize(1 + book.rows.size());
+  for (sheet::Line& line : table.lines) line.cells.resize(keys.size());
+  for (std::size_t column = 0; column < keys.size(); ++column) {
+    const std::string& key = keys[column];
+    const std::string minor = key + "_minor";
+    for (std::size_t i = 0; i < book.rows.size(); ++i) {
+      const FlatRow& one = book.rows[i];
+      sheet::Cell& cell = table.lines[i + 1].cells[column];
+      if (one.contains(minor)) {
+        cell = {format_amount({one.value(minor).get<sale::Amount>(), currency_of(one, currency)}), true};
+      } else if (const auto* text = std::get_if<std::string>(one.find(key))) {
+        cell.text = *text;
+      } else {
+        const cli::Row value = one.value(key);
+        cell.text = value.is_string() ? value.get<std::string>() : cli::cell(value);
+        cell.is_number = value.is_number();
+      }
     }
   }
   return table;
@@ -337,9 +344,9 @@ sheet::Table as_table(const Book& book, Currency currency) {
 
 void amounts_as_numbers(Book& book, Currency currency) {
   for (const std::string& key : sheet::split_at(book.columns, " "))
-    for (cli::Row& one : book.rows)
-      if (const auto minor = one.find(key + "_minor"); minor != one.end())
-        one[key] = minor->get<double>() / static_cast<double>(currency_of(one, currency).scale());
+    for (FlatRow& one : book.rows)
+      if (const cli::Row minor = one.value(key + "_minor"); !minor.is_null())
+        one[key] = minor.get<double>() / static_cast<double>(currency_of(one, currency).scale());
 }
 
 std::wstring seller_key(const std::string& name) {

@@ -42,7 +42,7 @@ struct Book {
   std::string name;
   std::string columns;  ///< Keys of the rows, separated by spaces.
   std::string if_empty = {};
-  std::vector<cli::Row> rows = {};
+  std::vector<FlatRow> rows = {};
   std::vector<std::string> headers = {};  ///< In an upload format, these replace the keys in the header row.
 };
 

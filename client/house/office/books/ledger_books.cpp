@@ -51,7 +51,7 @@ JournalCells journal_cells(const ledger::JournalRow& row, const std::vector<ledg
                     row.supply_code, row.supplied == WallTime{} ? "" : day_of(row.supplied, row.zone)}};
 }
 
-cli::Row journal_book_row(const JournalCells& cells, const std::vector<std::string>& keys) {
+FlatRow journal_book_row(const JournalCells& cells, const std::vector<std::string>& keys) {
   SaleRow row(cells.currency);
   auto text = cells.texts.begin();
   for (const std::string& key : keys) {
@@ -147,7 +147,9 @@ Document printed_pickup_list(const std::vector<ledger::PickupRow>& rows, const S
     const std::string payment =
         words.say(row.is_paid ? "pickup_paid" : (is_first && row.balance > 0 ? "pickup_unpaid" : "pickup_not_paid"),
                   {words.money({row.balance, records.currency()})});
-    TableCell handed_over{"____________"};
+    TableCell handed_over{"____________", row.earlier_recipient == 0
+                                              ? ""
+                                              : words.say("pickup_earlier", {std::to_string(row.earlier_recipient)})};
     if (delivery.state != ledger::Handover::waiting)
       handed_over = {words.say("pickup_" + std::string(words_for(delivery.state)), {words.date(delivery.time, zone)}),
                      delivery.note};

@@ -127,7 +127,7 @@ cli::Row agreement_row(const ledger::Agreement& agreement, Currency currency) {
       .row;
 }
 
-cli::Row pickup_row(const ledger::PickupRow& row, Currency currency) {
+FlatRow pickup_row(const ledger::PickupRow& row, Currency currency) {
   return SaleRow(currency)
       .number("paddle", row.paddle)
       .text("name", ledger::display_name(row.buyer))

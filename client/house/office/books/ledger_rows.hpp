@@ -20,7 +20,7 @@ cli::Row payment_row(const ledger::Payment& payment, Currency currency);
 
 cli::Row extra_row(const ledger::Extra& extra, Currency currency);
 cli::Row agreement_row(const ledger::Agreement& agreement, Currency currency);
-cli::Row pickup_row(const ledger::PickupRow& row, Currency currency);
+FlatRow pickup_row(const ledger::PickupRow& row, Currency currency);
 cli::Row summary_row(const ledger::Summary& summary);
 
 cli::Row issuer_row(const ledger::Issuer& issuer);

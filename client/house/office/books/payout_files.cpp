@@ -134,8 +134,8 @@ cli::Row payout_run_row(const payouts::PayoutRun& run) {
       .row;
 }
 
-std::vector<cli::Row> payout_transfer_rows(const payouts::PayoutRun& run) {
-  std::vector<cli::Row> rows;
+std::vector<FlatRow> payout_transfer_rows(const payouts::PayoutRun& run) {
+  std::vector<FlatRow> rows;
   for (const payouts::Payout& payout : run.transfers) {
     const std::size_t number = rows.size() + 1;
     rows.push_back(SaleRow(run.total.currency)

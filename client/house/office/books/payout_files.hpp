@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "client/print/output.hpp"
+#include "client/house/office/books/flat_row.hpp"
 #include "common/wire/ledger/payouts.hpp"
 
 namespace gavel::office {
@@ -17,6 +17,6 @@ Bytes payout_csv(const payouts::PayoutRun& run);
 
 cli::Row payout_run_row(const payouts::PayoutRun& run);
 /// One row for each transfer.
-std::vector<cli::Row> payout_transfer_rows(const payouts::PayoutRun& run);
+std::vector<FlatRow> payout_transfer_rows(const payouts::PayoutRun& run);
 
 }  // namespace gavel::office

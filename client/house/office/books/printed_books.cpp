@@ -56,11 +56,12 @@ void add_blank_column(PrintedTable& table, std::string heading) {
 }
 
 void add_sums(Book& book, const Language& words) {
-  cli::Row sums = SaleRow().text("title", words.say("total")).row;
+  FlatRow sums = SaleRow().text("title", words.say("total")).row;
   for (const std::string& column : sheet::split_at(book.columns, " ")) {
     const std::string key = column + "_minor";
-    for (const cli::Row& one : book.rows)
-      if (one.contains(key)) sums[key] = sums.value(key, sale::Amount{0}) + one[key].get<sale::Amount>();
+    sale::Amount sum = 0;
+    for (const FlatRow& one : book.rows)
+      if (one.contains(key)) sums[key] = sum += one.value(key).get<sale::Amount>();
   }
   book.rows.push_back(sums);
 }
@@ -80,15 +81,14 @@ Document printed(const SaleRecords& records, Book book, WallTime now, bool with_
   return document;
 }
 
-std::vector<Document> printed_settlements(const SaleRecords& records, const std::vector<cli::Row>& rows, WallTime now) {
+std::vector<Document> printed_settlements(const SaleRecords& records, const std::vector<FlatRow>& rows, WallTime now) {
   const sale::Terms& terms = records.view.terms;
   std::vector<Document> documents;
   for (auto next = rows.begin(); next != rows.end();) {
-    const std::string seller = cli::cell(next->at("seller"));
-    const std::string name = cli::cell(next->at("seller_name"));
+    const std::string seller = next->cell("seller");
+    const std::string name = next->cell("seller_name");
     Book own{"Settlement", "lot title state buyer_paid hammer commission tax payout"};
-    while (next != rows.end() && seller_key(cli::cell(next->at("seller"))) == seller_key(seller))
-      own.rows.push_back(*next++);
+    while (next != rows.end() && seller_key(next->cell("seller")) == seller_key(seller)) own.rows.push_back(*next++);
     Document& document = documents.emplace_back(printed(records, std::move(own), now, true));
     document.above.insert(0,
                           (seller.empty() ? "Lots without a seller" : name) + "\nAs of " + records.date_of(now) + "\n");
@@ -101,12 +101,12 @@ std::vector<Document> printed_settlements(const SaleRecords& records, const std:
 }
 
 /// The total omits card payments that were not completed, and entries that move no money.
-Document printed_payments(const SaleRecords& records, std::vector<cli::Row> rows, WallTime now) {
+Document printed_payments(const SaleRecords& records, std::vector<FlatRow> rows, WallTime now) {
   sale::Amount total = 0;
-  for (const cli::Row& row : rows)
-    if (cli::cell(row.at("state")) == words_for(sale::PaymentState::made) &&
-        !sheet::is_among(cli::cell(row.at("method")), "offset netting write-off"))
-      total += row.at("amount_minor").get<sale::Amount>();
+  for (const FlatRow& row : rows)
+    if (row.cell("state") == words_for(sale::PaymentState::made) &&
+        !sheet::is_among(row.cell("method"), "offset netting write-off"))
+      total += row.value("amount_minor").get<sale::Amount>();
   rows.push_back(SaleRow(records.currency()).text("invoice", "Total received").money("amount", total).row);
   Document document = printed(
       records, {"Payments", "invoice buyer date amount method state reference cashier", {}, std::move(rows)}, now);

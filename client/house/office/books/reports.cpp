@@ -113,12 +113,11 @@ Book held_money_report(const std::vector<HeldAmount>& amounts) {
 std::size_t add_totals(Book& report) {
   const std::vector<std::string> columns = sheet::split_at(report.columns, " ");
   std::map<std::string, std::map<std::string, sale::Amount>> by_currency;
-  for (const cli::Row& row : report.rows) {
-    const bool is_purchase = cli::cell(row.value("tax_code", cli::Row())).starts_with("input-");
+  for (const FlatRow& row : report.rows) {
+    const bool is_purchase = row.cell("tax_code").starts_with("input-");
     for (const std::string& column : columns)
-      if (const auto minor = row.find(column + "_minor"); minor != row.end())
-        by_currency[cli::cell(row.at("currency"))][column] +=
-            is_purchase && column == "base" ? 0 : minor->get<sale::Amount>();
+      if (const cli::Row minor = row.value(column + "_minor"); !minor.is_null())
+        by_currency[row.cell("currency")][column] += is_purchase && column == "base" ? 0 : minor.get<sale::Amount>();
   }
   for (const auto& [code, sums] : by_currency) {
     SaleRow total(Currency::parse(code).value());

@@ -68,15 +68,18 @@ SaleRow& add_field(SaleRow& row, const LotField& field, const sale::LotTerms& lo
 }  // namespace
 
 SaleRow& SaleRow::text(const char* key, std::string_view value) {
-  row[key] = value.empty() ? cli::Row() : cli::Row(value);
+  if (value.empty())
+    row.field(key) = nullptr;
+  else
+    row.field(key).emplace<std::string>(value);
   return *this;
 }
 SaleRow& SaleRow::count(const char* key, std::uint64_t value) {
-  row[key] = value;
+  row.field(key) = value;
   return *this;
 }
 SaleRow& SaleRow::flag(const char* key, bool value) {
-  row[key] = value;
+  row.field(key) = value;
   return *this;
 }
 SaleRow& SaleRow::number(const char* key, std::uint64_t value) {
@@ -92,7 +95,7 @@ SaleRow& SaleRow::span(const char* key, Duration value) {
 }
 SaleRow& SaleRow::money(const char* key, sale::Amount value) {
   text(key, format({value, currency_}));
-  row[std::string(key) + "_minor"] = value;
+  row.field(std::string(key) + "_minor") = value;
   return text("currency", currency_.code());
 }
 SaleRow& SaleRow::money_if_any(const char* key, sale::Amount value) {

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "client/house/office/books/flat_row.hpp"
 #include "client/house/office/lot_fields.hpp"
-#include "client/print/output.hpp"
 #include "common/wire/sale/messages.hpp"
 
 namespace gavel::office {
@@ -28,7 +28,7 @@ class SaleRow {
   /// Adds every field of the lot that has this use, such as kExported.
   SaleRow& fields(const sale::LotTerms& lot, unsigned use);
 
-  cli::Row row = cli::Row::object();
+  FlatRow row;
 
  private:
   Currency currency_;

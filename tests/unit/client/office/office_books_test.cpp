@@ -154,7 +154,8 @@ TEST_CASE("bids that are exported in parts equal the whole book in each format")
   std::size_t printed_rows = 0;
   for (std::size_t index = 0; index < parts.count; ++index) {
     csv += csv_part(parts, index, {}, ',', '.');
-    writer.add(parts.make(index).rows);
+    const Book part = parts.make(index);
+    writer.add(std::vector<cli::Row>(part.rows.begin(), part.rows.end()));
   }
   for (std::size_t index = 0; index < printed.count; ++index) printed_rows += printed.make(index).table.rows.size();
   writer.finish();

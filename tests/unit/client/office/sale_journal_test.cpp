@@ -16,7 +16,7 @@ JournalLines journal_lines(const std::vector<Statement>& statements, const std::
   for (const auto& row : office::JournalBook({}, numbers).add(statements).take_parts().make(0).rows) {
     std::string& line = lines.emplace_back();
     for (const char* column : {"transaction", "account", "tax_code", "account_number"})
-      if (const auto& cell = row.at(column); cell.is_string() && cell != "")
+      if (const cli::Row cell = row.value(column); cell.is_string() && cell != "")
         line += (line.empty() ? "" : " ") + cell.get<std::string>();
   }
   return lines;
@@ -64,9 +64,9 @@ TEST_CASE("journal: a long journal comes in parts, is sorted across pages, and p
   REQUIRE(parts.count == 2);
   office::Book whole = parts.make(0);
   CHECK(whole.rows.size() == office::kRowsInPart);
-  for (const cli::Row& row : parts.make(1).rows) whole.rows.push_back(row);
+  for (const office::FlatRow& row : parts.make(1).rows) whole.rows.push_back(row);
   JournalLines documents;
-  for (const cli::Row& row : whole.rows) documents.push_back(row.at("document"));
+  for (const office::FlatRow& row : whole.rows) documents.push_back(row.cell("document"));
   CHECK(documents.size() == office::kRowsInPart + 7);
   documents.erase(std::unique(documents.begin(), documents.end()), documents.end());
   CHECK(documents == JournalLines{"early", "long", "tied", "late"});

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <new>
 
+#include "client/house/office/books/book_parts.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
@@ -21,11 +22,12 @@ struct Counts {
 
 Counts counted;
 const gavel::host::SmallWorld* watched = nullptr;
+bool counts_everything = false;
 
 }  // namespace
 
 void* operator new(std::size_t bytes, const std::nothrow_t& /*tag*/) noexcept {
-  if (watched != nullptr && watched->node_acts()) {
+  if (counts_everything || (watched != nullptr && watched->node_acts())) {
     ++counted.allocations;
     counted.allocated_bytes += static_cast<double>(bytes);
   }
@@ -116,6 +118,21 @@ struct CountedHouse {
 };
 
 }  // namespace
+
+TEST_CASE("counts: exporting a bid as CSV allocates only its row, its cells and its time") {
+  constexpr std::uint64_t kExported = 2 * office::kRowsInPart;
+  office::SaleRecords records{.view = {}, .bids = {{"1", {}}}};
+  for (std::uint64_t ordinal = 1; ordinal <= kExported; ++ordinal)
+    records.bids[0].bids.bids.push_back({ordinal, {}, WallTime{1'767'297'600'000'000}, 1, 10'000, false, {}, {}});
+  const office::Parts<office::Book> parts = office::bids_in_parts(records);
+  counted = {};
+  counts_everything = true;
+  const Bytes csv = office::csv_part(parts, 1, {}, ',', '.');
+  counts_everything = false;
+  CHECK(csv.ends_with("\"1\",500,\"2026-01-01T20:00:00.000Z\",1,,100.00,\"EUR\",\"no\",\"online\",\"no\"\r\n"));
+  CHECK(counted.allocations / office::kRowsInPart <= 8);
+  counted = {};
+}
 
 TEST_CASE_METHOD(CountedHouse, "counts: a lone bid costs one round") {
   enter(start_auction(world, 1, 1h).group);
