@@ -46,6 +46,31 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await screenshot(page, 'how-to/payout-run');
   });
 
+  await claim('a long list draws 100 rows, and its total and buttons cover the others too', async () => {
+    const long = await open(`${url}/office#/books`);
+    await press(long, 'Log in');
+    await logIn(long, 'office');
+    const reply = await (await page.request.get(`${url}/api/ledger/due-payouts`)).json();
+    const sue = reply.due.find(one => one.settlement.name === 'Sue');
+    const due = Array.from({ length: 250 }, (_, i) => ({
+      ...sue, new_account: i === 249, proposed: i < 249, warnings: [],
+      settlement: { ...sue.settlement, id: i + 1, person: i + 1, number: `big-S${1000 + i}`, unpaid: false, debt: 0 },
+    }));
+    await long.route('**/api/ledger/due-payouts*', route => route.fulfill({ json: { ...reply, due } }));
+    await follow(long, 'Payout runs');
+    await shows(long, 'p', 'Transfers: 249');
+    assert.equal(await long.locator('tbody tr').count(), 100);
+    await long.getByRole('searchbox').fill('S1200');
+    await long.getByLabel('big-S1200').uncheck();
+    await long.getByRole('searchbox').fill('');
+    await press(long, 'To check 1');
+    await shows(long, 'tr', /big-S1249.*Bank account changed/);
+    await shows(long, 'p', 'Transfers: 248');
+    await press(long, 'Select none');
+    await shows(long, 'p', 'Transfers: 0');
+    await long.close();
+  });
+
   await claim('a run never pays a bank account that its creator did not see', async () => {
     await house.gavel('person bank 1 --holder Σοφία --number GR1601101250000000012300695');
     await press(page, 'Create a payout run');

@@ -76,10 +76,11 @@ cli::ClusterResult<DebitsBySettlement> compare_with_dismissed(cli::Cluster& clus
 }  // namespace
 
 cli::ClusterResult<DebitWarning> check_open_debits(cli::Cluster& cluster) {
-  const auto unexplained = read_unexplained_debits(cluster);
-  if (!unexplained) return cli::fail(unexplained.error());
   const auto open = read_statement_lines(cluster, true);
   if (!open) return cli::fail(open.error());
+  if (std::ranges::none_of(*open, ledger::is_unmatched_debit)) return DebitWarning();
+  const auto unexplained = read_unexplained_debits(cluster);
+  if (!unexplained) return cli::fail(unexplained.error());
   DebitWarning warning;
   std::vector<std::string> by_amount;
   for (const ledger::StatementLine& line : *open) {

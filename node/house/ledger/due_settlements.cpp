@@ -20,10 +20,9 @@ constexpr std::size_t kLinkedRowsPerPage = 10'000;  ///< Of other sales. The pag
 constexpr std::size_t kWarnedLotsPerPage = 20'000;
 
 /// When the person's latest payout by bank transfer came back, or 0 if it did not.
-WallTime last_payout_returned(const DocumentTable& documents, people::PersonId person) {
+WallTime last_payout_returned(const std::vector<Statement>& statements) {
   Payment last;
-  for (const DocumentRow& row : documents_of_customer(documents, PartyKey::of_person(person))) {
-    const Statement one = documents.statement(row);
+  for (const Statement& one : statements) {
     if (one.document.kind != DocumentKind::settlement) continue;
     for (const Payment& payment : one.payments)
       if (payment.method == Method::bank && is_reversal(payment) == (payment.amount < 0) && payment.id > last.id)
@@ -32,16 +31,23 @@ WallTime last_payout_returned(const DocumentTable& documents, people::PersonId p
   return is_reversal(last) ? last.time : WallTime();
 }
 
+std::vector<Statement> statements_of_person(const DocumentTable& documents, people::PersonId person) {
+  std::vector<Statement> all;
+  for (const DocumentRow& row : documents_of_customer(documents, PartyKey::of_person(person)))
+    all.push_back(documents.statement(row));
+  return all;
+}
+
+bool is_deductible(const Store& store, const Statement& one, Currency currency) {
+  return one.document.currency == currency && as_open_document(one).owed > 0 && !is_being_paid(one) &&
+         one.payments.size() + 1 < kMaxPayments && store.reservations().check_unreserved(one.document);
+}
+
 }  // namespace
 
 std::vector<Statement> deductible_debts(const Store& store, people::PersonId person, Currency currency) {
-  std::vector<Statement> debts;
-  for (const DocumentRow& row : documents_of_customer(store.documents(), PartyKey::of_person(person))) {
-    Statement one = store.documents().statement(row);
-    if (one.document.currency == currency && as_open_document(one).owed > 0 && !is_being_paid(one) &&
-        one.payments.size() + 1 < kMaxPayments && store.reservations().check_unreserved(one.document))
-      debts.push_back(std::move(one));
-  }
+  std::vector<Statement> debts = statements_of_person(store.documents(), person);
+  std::erase_if(debts, [&](const Statement& one) { return !is_deductible(store, one, currency); });
   return debts;
 }
 
@@ -134,9 +140,10 @@ payouts::DueSettlement DueSettlementList::summary_of(const DocumentRow& row, con
 
 void DueSettlementList::add_debts(payouts::DueSettlement& due) const {
   if (due.person == 0) return;
-  due.returned = std::max(due.returned, last_payout_returned(store_.documents(), due.person));
-  for (const Statement& debt : deductible_debts(store_, due.person, due.balance.currency))
-    due.debt += as_open_document(debt).owed;
+  const std::vector<Statement> statements = statements_of_person(store_.documents(), due.person);
+  due.returned = std::max(due.returned, last_payout_returned(statements));
+  for (const Statement& one : statements)
+    if (is_deductible(store_, one, due.balance.currency)) due.debt += as_open_document(one).owed;
 }
 
 }  // namespace gavel::ledger

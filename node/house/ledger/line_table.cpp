@@ -29,6 +29,7 @@ LineTable::LineTable(SQLite::Database& database, shop::RowSum& sum)
 
 StatementLine LineTable::line_in(const Row& row) const {
   auto line = decoded<StatementLine>(row.record);
+  if (line.amount.minor > 0) return line;
   if (const auto debit = debits_.find(row.id)) {
     line.people = decoded<PeopleOfDebit>(debit->people).ids;
     line.is_advance = debit->is_advance;

@@ -27,6 +27,7 @@ import {
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DuePayout']} Due */
 
+const dueList = new ListState();
 const runList = new ListState();
 
 /** @returns {Promise<boolean>} */
@@ -238,9 +239,16 @@ async function createRun(rows, currency, lastRun, debitNote) {
   );
 }
 
-/** @param {Due[]} rows @param {string} currency @param {number} lastRun @param {string} debitNote */
+/** The total and the buttons apply to all rows, whichever are shown. @param {Due[]} rows @param {string} currency @param {number} lastRun @param {string} debitNote */
 function dueSection(rows, currency, lastRun, debitNote) {
   const title = t('Due in {0}', currency);
+  const [tabs, found] = dueList.filtered(
+    rows.filter(({ settlement }) => dueList.matches(settlement.number, settlement.name)),
+    [
+      [t('All'), () => true],
+      [t('To check'), due => !due.proposed],
+    ],
+  );
   return section(
     title,
     [
@@ -253,21 +261,24 @@ function dueSection(rows, currency, lastRun, debitNote) {
       action(t('Create a payout run'), () => createRun(rows, currency, lastRun, debitNote), 'button.main'),
     ],
     h('p', { role: 'status' }, summaryOf(rows)),
-    table(
-      title,
-      rows,
-      [
-        [t('Settlement'), settlementCell],
+    h('div.spread', null, tabs, h('div.line', null, dueList.search(t('Search')))),
+    dueList.paged(found, some =>
+      table(
+        title,
+        some,
         [
-          t('Consignor'),
-          ({ settlement: { person, name } }) => (person ? h('a', { href: `#/people/${person}` }, name) : name),
+          [t('Settlement'), settlementCell],
+          [
+            t('Consignor'),
+            ({ settlement: { person, name } }) => (person ? h('a', { href: `#/people/${person}` }, name) : name),
+          ],
+          [t('Bank account'), one => accountCell(one.bank_account)],
+          [t('To check'), warningsOf],
+          [t('Deduct debt'), debtCell, 'fig'],
+          [t('Amount'), one => money(one.settlement.balance, true), 'num fig'],
         ],
-        [t('Bank account'), one => accountCell(one.bank_account)],
-        [t('To check'), warningsOf],
-        [t('Deduct debt'), debtCell, 'fig'],
-        [t('Amount'), one => money(one.settlement.balance, true), 'num fig'],
-      ],
-      { props: one => ({ key: one.settlement.id }) },
+        { props: one => ({ key: one.settlement.id }) },
+      ),
     ),
   );
 }
