@@ -18,7 +18,7 @@ target_link_libraries(gavel-bench-peers PRIVATE gavel_peers gavel_bench Threads:
 # The peers' libraries bring flags of their own.
 set_target_properties(gavel-bench-peers PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
-# The library's example service, which is compared with gavel-node.
+# The library's example service, which is compared with gavel-node and the key-value stores.
 add_executable(gavel-bench-service EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/common/examples/service.cpp)
 target_link_libraries(gavel-bench-service PRIVATE gavel::server)
 gavel_fast_malloc(gavel-bench-service)
@@ -37,6 +37,8 @@ function(gavel_peer name module)
 endfunction()
 
 gavel_peer(ETCD grpc++ etcd.cpp)
+# Debian's Abseil includes <ciso646>, for which GCC's standard library has a #warning.
+set_source_files_properties(etcd.cpp PROPERTIES COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-cpp>)
 gavel_peer(NATS libnats nats.cpp)
 gavel_peer(COROSYNC libcpg corosync.cpp namespaces.cpp)
 gavel_peer(POSTGRESQL libpq postgresql.cpp)

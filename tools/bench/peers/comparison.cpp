@@ -52,6 +52,8 @@ const std::vector<Pairing>& pairings() {
       {"postgresql", LoadKind::single, true, "p50_us", 1.83},  {"etcd", LoadKind::best, true, "per_second", 7.6},
       {"etcd", LoadKind::full_reads, true, "per_second", 9.9}, {"etcd", LoadKind::single_read, true, "p50_us", 1.57},
       {kNodePeer, LoadKind::full, true, "per_second", 0.8},    {kNodePeer, LoadKind::single, true, "p50_us", 1.1},
+      {kEtcdStore, LoadKind::full, true, "per_second", 6.2},   {kEtcdStore, LoadKind::single, true, "p50_us", 1.25},
+      {kNatsStore, LoadKind::full, false, "per_second", 1.4},  {kNatsStore, LoadKind::single, false, "p50_us", 1.25},
   };
   return kAll;
 }
@@ -217,7 +219,7 @@ std::vector<cli::Section> Comparison::sections(bool for_people) const {
   for (const auto& [key, rounds] : rounds_) {
     auto& rows = is_read(std::get<1>(key)) ? reads.rows : loads.rows;
     rows.push_back(load_row(std::get<0>(key), key, rounds, &Round::theirs));
-    rows.push_back(load_row(std::get<0>(key) == kNodePeer ? "library" : "gavel", key, rounds, &Round::ours));
+    rows.push_back(load_row(is_beside_library(std::get<0>(key)) ? "library" : "gavel", key, rounds, &Round::ours));
   }
   std::vector<cli::Section> all{std::move(pairs)};
   if (!loads.rows.empty()) all.push_back(std::move(loads));

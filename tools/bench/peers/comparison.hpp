@@ -28,6 +28,14 @@ inline constexpr std::size_t kDepths[] = {512, 2048, 4096};
 
 /// The peer that is gavel-node itself. "Ours" is then the library's example service.
 inline constexpr const char* kNodePeer = "node";
+/// The key-value stores that are compared with the library's example service.
+inline constexpr const char* kEtcdStore = "etcd-kv";
+inline constexpr const char* kNatsStore = "nats-kv";
+
+/// Whether "ours" is the library's example service beside this peer. Otherwise it is gavel-node.
+inline bool is_beside_library(const std::string& peer) {
+  return peer == kNodePeer || peer == kEtcdStore || peer == kNatsStore;
+}
 
 struct Pairing {
   std::string peer;

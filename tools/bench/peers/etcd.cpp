@@ -17,7 +17,6 @@ namespace gavel::peers {
 namespace {
 
 constexpr std::size_t kConnections = 8;
-constexpr std::uint64_t kKeys = 10'000;
 constexpr Duration kStart = 30s;
 constexpr Duration kAnswer = 2s;
 
@@ -86,7 +85,7 @@ class Etcd final : public Peer {
  private:
   static std::string key_of(std::uint64_t n) {
     char key[24];
-    std::snprintf(key, sizeof key, "bench/%010u", static_cast<unsigned>(n % kKeys));
+    std::snprintf(key, sizeof key, "bench/%010u", static_cast<unsigned>(n % kStoreKeys));
     return key;
   }
 

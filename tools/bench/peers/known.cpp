@@ -40,6 +40,17 @@ const std::vector<Known>& known_peers() {
        start_postgresql,
        true},
       {kNodePeer, "gavel-node beside the library", "", {}},
+      {.name = kEtcdStore,
+       .title = "etcd beside the library",
+       .packages = "etcd-server libgrpc++-dev",
+       .programs = {"etcd"},
+       .start = start_etcd},
+      {.name = kNatsStore,
+       .title = "NATS's key-value store beside the library",
+       .packages = "nats-server libnats-dev",
+       .programs = {"nats-server"},
+       .start = start_nats_store,
+       .on_memory_disk = true},
   };
   return kAll;
 }

@@ -23,6 +23,8 @@ struct Known {
   std::unique_ptr<Peer> (*start)(const Place& place) = nullptr;
   /// A write is a whole purchase, here as there; otherwise it is a value, and a bid.
   bool purchases = false;
+  /// Both sides keep their data on a memory disk. The library always syncs, so only this equals a peer that never does.
+  bool on_memory_disk = false;
 };
 
 const std::vector<Known>& known_peers();
@@ -35,6 +37,7 @@ std::string hindrance(const Known& peer);
 [[gnu::weak]] std::unique_ptr<Peer> start_etcd(const Place& place);
 [[gnu::weak]] std::unique_ptr<Peer> start_zookeeper(const Place& place);
 [[gnu::weak]] std::unique_ptr<Peer> start_nats(const Place& place);
+[[gnu::weak]] std::unique_ptr<Peer> start_nats_store(const Place& place);
 [[gnu::weak]] std::unique_ptr<Peer> start_corosync(const Place& place);
 [[gnu::weak]] std::unique_ptr<Peer> start_postgresql(const Place& place);
 

@@ -30,7 +30,7 @@ constexpr const char* kAbout =
     "  gavel-bench-peers alone zookeeper --in-flight 64\n"
     "  gavel-bench-peers alone etcd --rate 5000       5,000 writes per second\n\n"
     "Peers: etcd, zookeeper, nats, corosync (as root), postgresql. `make deps-peers` installs them.\n"
-    "The peer 'node' compares the library's example service with gavel-node.\n"
+    "The peers etcd-kv, nats-kv and node are compared with the library's example service.\n"
     "Exit codes: 0 every goal was reached, 1 something could not be measured, 2 usage, 3 a goal was missed,\n"
     "130 interrupted (what was measured until then is printed).";
 

@@ -1,10 +1,13 @@
 // NATS JetStream: three servers on loopback and a stream of three replicas in files, in the mode that it has by
 // default, in which an acknowledgement waits for a majority but not for a disk. The client is connected to the stream's
-// leader and publishes asynchronously.
+// leader and publishes asynchronously. As a key-value store, the stream has a subject for each key and keeps only its
+// latest message, which is how NATS implements a bucket.
 #include <nats/nats.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cstring>
+#include <format>
 #include <memory>
 
 #include "client/print/failure.hpp"
@@ -15,6 +18,7 @@ namespace {
 
 constexpr const char* kStream = "bench";
 constexpr const char* kSubject = "bench.bids";
+constexpr const char* kKeySubjects = "bench.*";
 constexpr Duration kStart = 60s;
 constexpr std::int64_t kAttempt = 1000;  // milliseconds
 /// More than any load has under way: what is under way is the load's business, and a publisher never stalls.
@@ -61,7 +65,7 @@ jsOptions default_options() {
 
 class Nats final : public Peer {
  public:
-  explicit Nats(const Place& place) : Peer("NATS", place) {
+  Nats(const Place& place, bool is_store) : Peer("NATS", place), is_store_(is_store) {
     for (std::size_t i = 0; i < kNodes; ++i) start(i);
     nodes_.wait_until_ready(kStart, [this] { return make_stream(); });
     nodes_.wait_until_ready(kStart, [this] { return find_leader(); });
@@ -81,7 +85,8 @@ class Nats final : public Peer {
   bool put(std::uint64_t token) override {
     char payload[kValueSize] = {};
     std::memcpy(payload, &token, sizeof token);
-    return js_PublishAsync(context_.get(), kSubject, payload, sizeof payload, nullptr) == NATS_OK;
+    const std::string subject = is_store_ ? std::format("bench.{}", sent_++ % kStoreKeys) : kSubject;
+    return js_PublishAsync(context_.get(), subject.c_str(), payload, sizeof payload, nullptr) == NATS_OK;
   }
 
   void disconnect() override {
@@ -118,12 +123,13 @@ class Nats final : public Peer {
     if (!context) return false;
     jsStreamConfig config;
     jsStreamConfig_Init(&config);
-    const char* subjects[] = {kSubject};
+    const char* subjects[] = {is_store_ ? kKeySubjects : kSubject};
     config.Name = kStream;
     config.Subjects = subjects;
     config.SubjectsLen = 1;
     config.Replicas = static_cast<std::int64_t>(kNodes);
     config.Storage = js_FileStorage;
+    if (is_store_) config.MaxMsgsPerSubject = 1;
     jsErrCode code{};
     return js_AddStream(nullptr, context.get(), &config, nullptr, &code) == NATS_OK;
   }
@@ -146,6 +152,8 @@ class Nats final : public Peer {
     return !leader_.empty();
   }
 
+  const bool is_store_;
+  std::atomic<std::uint64_t> sent_ = 0;
   std::string leader_;  ///< Its address for clients.
 
   Connection connection_;
@@ -154,6 +162,7 @@ class Nats final : public Peer {
 
 }  // namespace
 
-std::unique_ptr<Peer> start_nats(const Place& place) { return std::make_unique<Nats>(place); }
+std::unique_ptr<Peer> start_nats(const Place& place) { return std::make_unique<Nats>(place, false); }
+std::unique_ptr<Peer> start_nats_store(const Place& place) { return std::make_unique<Nats>(place, true); }
 
 }  // namespace gavel::peers

@@ -13,6 +13,8 @@ namespace gavel::peers {
 
 /// Bytes in each value written: of all peers, and of Gavel.
 inline constexpr std::size_t kValueSize = 128;
+/// The writes to a key-value store go to this many keys in turn.
+inline constexpr std::uint64_t kStoreKeys = 10'000;
 
 class Peer {
  public:

@@ -14,6 +14,7 @@ namespace {
 constexpr Duration kToStart = 2s;
 /// What a turn may take beside that, whose own waits have an end each.
 constexpr Duration kAllowance = 5min;
+constexpr const char* kMemoryDisk = "/dev/shm";
 
 std::vector<const Known*> chosen(const RunOptions& options) {
   std::vector<const Known*> all;
@@ -49,7 +50,7 @@ std::vector<std::string> command_of(const Known& peer, const RunOptions& options
           "--placement",
           place.spread ? "spread" : "any",
           "--dir",
-          place.directory,
+          peer.on_memory_disk ? kMemoryDisk : place.directory,
           "--bench",
           options.bench};
 }

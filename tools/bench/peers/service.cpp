@@ -1,5 +1,7 @@
 #include "tools/bench/peers/service.hpp"
 
+#include <sched.h>
+
 #include <fstream>
 
 #include "client/print/failure.hpp"
@@ -12,15 +14,14 @@ namespace gavel::peers {
 namespace {
 
 constexpr std::size_t kWindow = 32;  // As in the installed client, so 512 in flight need 16 connections.
-constexpr std::uint64_t kServiceKeys = 10'000;
 /// The founder can hand its leadership over, three seconds after the others have joined.
 constexpr Duration kUntilSettled = 4s;
 
 class ServiceWrites final : public bench::Work {
  public:
   Request next(std::size_t /*client*/) override {
-    Bytes command = "set " + std::to_string(sent_++ % kServiceKeys) + ' ';
-    command.resize(kValueSize, 'v');
+    Bytes command = "set " + std::to_string(sent_++ % kStoreKeys) + ' ';
+    command.append(kValueSize, 'v');
     return {group::kServedGroup, std::move(command)};
   }
 
@@ -79,6 +80,8 @@ bench::Measured measure_service(const std::string& program, const Place& place, 
                                    .connects_first = false};
   ServiceWrites writes;
   auto measured = bench::measure(crowd, options, writes, members.pids());
+  const sched_param usual{};
+  ::sched_setscheduler(0, SCHED_OTHER, &usual);  // A peer that starts later must not inherit Gavel's policy.
   members.pids();  // This throws if a member has exited.
   if (!writes.failure.empty()) cli::fail_with(cli::Exit::internal, writes.failure);
   if (measured.load.latencies.empty()) cli::fail_with(cli::Exit::internal, "no request was answered in that time");

@@ -59,10 +59,9 @@ void measure_turn(const Known& known, const RunOptions& options, const Place& pl
     return known.purchases ? measure_our_purchases(options.bench, place, load)
                            : measure_ours(options.bench, place, load, durable);
   });
+  const auto program = std::filesystem::path(options.bench).replace_filename("gavel-bench-service").string();
+  Side library("library", options, [&](const Load& load, bool) { return row(measure_service(program, place, load)); });
   if (known.name == kNodePeer) {
-    const auto program = std::filesystem::path(options.bench).replace_filename("gavel-bench-service").string();
-    Side library("library", options,
-                 [&](const Load& load, bool) { return row(measure_service(program, place, load)); });
     for (const Needed& load : needed) {
       const cli::Row node = nodes.measure(load);
       loads.push_back({{"theirs", node}, {"ours", library.measure(load)}});
@@ -71,7 +70,7 @@ void measure_turn(const Known& known, const RunOptions& options, const Place& pl
   }
   // Gavel runs all its loads first, so that the peer's nodes do not run beside it.
   std::vector<cli::Row> ours;
-  for (const Needed& load : needed) ours.push_back(nodes.measure(load));
+  for (const Needed& load : needed) ours.push_back((is_beside_library(known.name) ? library : nodes).measure(load));
   const auto peer = known.start(place);
   warm_up(known, *peer, options.in_flight);
   Side theirs(known.name, options, [&](const Load& load, bool) { return row(measure(*peer, load)); });

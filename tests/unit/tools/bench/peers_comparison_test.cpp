@@ -94,6 +94,15 @@ TEST_CASE("purchases are compared by their rate at full load, and by their laten
   CHECK(pairs[1]["reached"] == false);
 }
 
+TEST_CASE("the library is compared with each key-value store at that store's durability") {
+  for (const auto& [peer, durable] : {std::pair{kEtcdStore, true}, std::pair{kNatsStore, false}}) {
+    CHECK(loads_for(peer) == std::vector<Needed>{{LoadKind::full, durable}, {LoadKind::single, durable}});
+    Comparison comparison(512);
+    comparison.add(peer, {LoadKind::full, durable}, rate(10'000), rate(90'000));
+    CHECK(comparison.sections(false).at(1).rows.at(1)["system"] == "library");
+  }
+}
+
 TEST_CASE("reads are reported apart from writes") {
   Comparison comparison(512);
   comparison.add("etcd", {LoadKind::full_reads, true}, rate(10'000), rate(20'000));
