@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -35,13 +36,17 @@ class BenchFeatures(unittest.TestCase):
         table = self.bench(*only, "--scale", "0.04")
         rows = self.rows()
         self.assertCountEqual(rows, self.bench(*only, "--list").splitlines())
-        self.assertEqual({row["via"] for row in rows.values()}, {"cli", "http", "browser", "screen"})
+        self.assertEqual({row["via"] for row in rows.values()}, {"cli", "http", "browser", "screen", "zeromq"})
+        first_program = {"http": "web", "zeromq": "node"}
         for name, row in rows.items():
             with self.subTest(name):
                 run, = row["runs"]
                 self.assertIn(row["feature"], table)
-                self.assertGreater(run["cpu_seconds"]["web" if row["via"] == "http" else "client"] + run["cpu_seconds"]["other"], 0)
+                self.assertGreater(run["cpu_seconds"][first_program.get(row["via"], "client")] + run["cpu_seconds"]["other"], 0)
                 self.assertGreater(run["peak_megabytes"]["node"], 0)
+                for figure in row["targets"].keys() - {"growth of the CPU time"}:  # That needs two sizes.
+                    self.assertIn(figure, run["figures"])
+                    self.assertRegex(table, rf"{re.escape(figure)} .* (met|MISSED)")
         self.assertGreater(rows["audit (cli)"]["runs"][0]["requests"], 0)
         self.assertGreater(rows["export the journal (http)"]["runs"][0]["file_megabytes"], 0)
         self.assertEqual(list((self.directory / "houses").iterdir()), [])

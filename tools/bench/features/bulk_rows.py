@@ -1,11 +1,9 @@
-"""Commands with more rows than the rate limit's burst allows requests."""
+"""Commands that change thousands of rows, under the default rate limit."""
 
-import shutil
 from typing import Any
 
 import money_rows
 import sale_rows
-from house import ADMIN
 from sale_rows import SALE
 from scenario import CLI, Bench, Row, Scenario, expect
 
@@ -21,20 +19,12 @@ def prepare(bench: Bench) -> None:
     sale_rows.add_sale(house, TYPED)
     sellers = enumerate(sorted(inputs.names), 1)
     lots = inputs.table("typed.csv", "lot title start seller", ([lot, inputs.title(), 100, name] for lot, name in sellers))
-    for line in (f"sale import {TYPED} {lots}", f"sale import {SALE} {inputs.lots(size.lots)}",
-                 f"sale import-results {SALE} {inputs.results(size, size.sold)} --reason Sheets"):
-        renew_allowance(bench)
-        house.run(f"{line} --yes")
-
-
-def renew_allowance(bench: Bench) -> None:
-    """Gives the admin a new key pair, so that a command does not wait for the allowance that the one before it has used."""
-    shutil.rmtree(bench.house.environment(ADMIN)["XDG_STATE_HOME"])
-    bench.house.log_in(ADMIN)
+    house.run(f"sale import {TYPED} {lots} --yes")
+    house.run(f"sale import {SALE} {inputs.lots(size.lots)} --yes")
+    house.run(f"sale import-results {SALE} {inputs.results(size, size.sold)} --reason Sheets --yes")
 
 
 def run(bench: Bench, count: int, line: str) -> Any:
-    renew_allowance(bench)
     with bench.measure(count) as cost:
         output = bench.house.gavel(line)
     cost.figures = {WAITING: cost.wall_seconds / cost.all_cpu_seconds, "requests for each row": cost.requests / count}

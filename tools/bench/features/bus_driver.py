@@ -21,10 +21,10 @@ import zmq  # type: ignore[import]
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "client/python"))
 
-import gavel  # noqa: E402
-from gavel import codec  # noqa: E402
-from gavel.keys import Key  # noqa: E402
-from gavel.messages import sale  # noqa: E402
+import gavel  # type: ignore[import]  # noqa: E402
+from gavel import codec  # type: ignore[import]  # noqa: E402
+from gavel.keys import Key  # type: ignore[import]  # noqa: E402
+from gavel.messages import sale  # type: ignore[import]  # noqa: E402
 
 PATIENCE = 60  # seconds
 IN_FLIGHT = 400
@@ -125,12 +125,16 @@ class Driver:
         timed = {watcher.socket: watcher for watcher in self.watchers[::max(1, len(self.watchers) // TIMED_WATCHERS)]}
 
         def read(seconds: float) -> None:
-            for socket in zmq.select(list(timed), [], [], max(0, seconds))[0]:
-                timed[socket].receive()
+            """Waits for an event, and reads all that have arrived."""
+            while ready := zmq.select(list(timed), [], [], seconds)[0]:
+                for socket in ready:
+                    timed[socket].receive()
+                seconds = 0
         start, responses = time.monotonic(), []
         for number in range(bids):
             check_accepted(self.client.command(self.group, self.next_bid(number % lots + 1)).body)
             responses.append(time.monotonic())
+            read(0)
             while (left := start + (number + 1) / per_second - time.monotonic()) > 0:
                 read(left)
         while any(len(watcher.arrivals) < bids for watcher in timed.values()) and time.monotonic() < responses[-1] + PATIENCE:

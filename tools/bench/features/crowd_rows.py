@@ -12,12 +12,13 @@ from typing import Any
 import sale_rows
 from house import OPERATOR, PATIENCE
 from meter import Cost
-from money_rows import archive, wait_for_queued_mail
+from money_rows import wait_for_queued_mail
 from processes import Failure, plain_environment, wait_until
 from sale_rows import SALE
 from scenario import CLI, HTTP, ZEROMQ, Bench, Row, Scenario, expect
 from slow_smtp import SlowSmtp
 
+DRIVER = pathlib.Path(__file__).with_name("bus_driver.py")
 BIDS_PER_SECOND = 50
 FEW_WATCHERS = 100
 NOTICE_SECONDS = 3  # A notice waits this long for others that it can be combined with.
@@ -32,7 +33,7 @@ class Crowd:
     def __init__(self, bench: Bench) -> None:
         self.house = house = bench.house
         self.log = house.folder / "crowd.log"
-        command = ["/usr/bin/python3", "-B", pathlib.Path(__file__).with_name("bus_driver.py"), SALE, house.environment("")["GAVEL_KEY"]]
+        command = ["/usr/bin/python3", "-B", str(DRIVER), SALE, house.environment("")["GAVEL_KEY"]]
         with self.log.open("w") as log:
             self.driver = subprocess.Popen(command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log,
                                            env=plain_environment() | house.environment(OPERATOR))
@@ -61,18 +62,17 @@ def prepare(bench: Bench) -> None:
 
 
 def bid_with_watchers(bench: Bench) -> None:
-    size, figures = bench.size, {}
+    size, delays = bench.size, []
     bids = min(5 * BIDS_PER_SECOND, 2 * size.watchers)
     with contextlib.closing(Crowd(bench)) as crowd:
         crowd.call("register", size.buyers)
         for watchers in sorted({min(FEW_WATCHERS, size.watchers), size.watchers}):
             crowd.call("watch", watchers)
             with bench.measure(bids) as cost:
-                delays = crowd.call("bid_steadily", bids, BIDS_PER_SECOND, size.lots)
+                delays.append(1000 * statistics.median(crowd.call("bid_steadily", bids, BIDS_PER_SECOND, size.lots)))
             crowd.call("receive_all", bids)
-            figures.setdefault(DELAY, 1000 * statistics.median(delays))
     cost.figures = {"watchers": size.watchers, "bids a second": bids / cost.wall_seconds, BID_MS: 1000 * cost.cpu_seconds["node"] / bids,
-                    "median ms from response to event": 1000 * statistics.median(delays), **figures}
+                    "median ms from response to event": delays[-1], DELAY: delays[0]}
 
 
 def place_bids(bench: Bench) -> None:
@@ -114,7 +114,7 @@ def list_bids(options: str) -> Row:
 
 
 def show_lot(bench: Bench) -> None:
-    """Reads the latest bids of the lot that has most."""
+    """Reads the lot that has the most bids."""
     visitor = bench.house.visitor()
     with bench.measure():
         lot = visitor.get(f"sales/{SALE}/lots/1")
@@ -141,13 +141,12 @@ def prepare_outbid(bench: Bench) -> None:
     with contextlib.closing(Crowd(bench)) as crowd:
         crowd.call("outbid_all", people)
     wait_for_queued_mail(bench, bench.size.messages)
+    time.sleep(NOTICE_SECONDS)
 
 
 def send_outbid_mail(bench: Bench) -> None:
-    """The client is gavel-mail, with its default number of connections. The requests of the idle house are deducted."""
+    """The client is gavel-mail, with its default number of connections. The requests include those of the house's health checks."""
     people = bench.size.messages
-    with bench.measure() as idle:
-        time.sleep(NOTICE_SECONDS)
     with SlowSmtp() as smtp, contextlib.ExitStack() as cleanup:
         with bench.measure(people) as cost:
             mail = bench.house.start_mail("--smtp", smtp.url, "--no-tls", "--from", "bids@example.org")
@@ -156,8 +155,7 @@ def send_outbid_mail(bench: Bench) -> None:
             wait_until("all mail has arrived", lambda: len(smtp.recipients) >= people, bench.house.seconds_left())
         wait_for_queued_mail(bench, 0)
     expect("messages and recipients", (len(smtp.recipients), len(set(smtp.recipients))), (people, people))
-    requests = cost.requests - idle.requests * cost.wall_seconds / idle.wall_seconds
-    cost.figures = {"messages a second": people / cost.wall_seconds, REQUESTS: requests / people,
+    cost.figures = {"messages a second": people / cost.wall_seconds, REQUESTS: cost.requests / people,
                     "SMTP replies for each message": len(smtp.replies) / people, "SMTP connections in all": len(smtp.sessions)}
 
 
@@ -171,7 +169,6 @@ SCENARIOS = [
         Row("large: many bids, restart the node", CLI, restart_node),
         Row("large: many bids, end the sale", CLI, end_sale, needed=True),
         Row("large: many bids, export bids.csv", CLI, export_bids, targets={TO_AUDIT: 4}),
-        Row("large: many bids, archive the sale", CLI, archive),
     ]),
     Scenario(prepare_outbid, [Row("large: outbid mail", CLI, send_outbid_mail, targets={REQUESTS: 3})]),
 ]

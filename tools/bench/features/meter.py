@@ -69,7 +69,10 @@ class Meter:
             cost.wall_seconds += time.monotonic() - start
             cost.cpu_seconds = {"client": _cpu_of_commands() - commands_before, "node": 0, "web": 0, "other": 0}
             cost.peak_megabytes = {"client": self.house.client_megabytes, "node": 0, "web": 0, "other": 0}
-            for pid, role in self._roles().items():
+            running = self._roles()
+            # A server that has exited adds the CPU time of its whole life to that of `gavel serve`.
+            cost.cpu_seconds["other"] -= sum(cpu_before[pid] for pid in roles.keys() - running.keys() if roles[pid] in ROLES.values())
+            for pid, role in running.items():
                 cost.cpu_seconds[role] += _or_zero(procfs.cpu_seconds_with_children, pid) - cpu_before.get(pid, 0)
                 cost.peak_megabytes[role] = max(cost.peak_megabytes[role], _or_zero(procfs.peak_bytes, pid) / 1e6)
             cost.web_added_megabytes = max(0, cost.peak_megabytes["web"] - web_before)
