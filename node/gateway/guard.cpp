@@ -19,6 +19,13 @@ std::optional<shop::Caller> caller_in(const wire::Credential& credential) {
 /// Clients that share a key, or visitors that share an address, together get this many times one client's rate.
 constexpr std::uint32_t kClientsOfKey = 5;
 
+/// Staff get this many times the rate, because they import and change thousands of rows at a time.
+constexpr std::uint32_t kStaffFactor = 50;
+
+/// The rate above which frames are dropped unread. A client that obeys `retry_after` stays below it, even if all of its
+/// pending calls are refused.
+std::uint32_t heeded_rate(std::uint32_t rate) { return 3 * rate + 4 * static_cast<std::uint32_t>(Calls::kMostOfOne); }
+
 /// A request counts once against the rate limit, plus once for each full KiB.
 std::size_t weight_of(std::size_t bytes) { return 1 + bytes / 1024; }
 /// A piece of a file does not enter the log, so it counts as one request.
@@ -93,10 +100,9 @@ bool Guard::is_limited(const Client& client) const {
   return setup_.client_rate != 0 && !client.is_operator && !client.for_visitors;
 }
 
-/// The rate above which frames are dropped unread. A client that obeys `retry_after` stays below it, even if all of its
-/// pending calls are refused.
-std::uint32_t Guard::heeded_rate() const {
-  return 3 * setup_.client_rate + 4 * static_cast<std::uint32_t>(Calls::kMostOfOne);
+/// The allowances count time, so staff use no larger share of their key's or their address's than other clients do.
+std::uint32_t Guard::rate_of(const Client& client) const {
+  return setup_.client_rate * (client.log_in && log_ins_.is_known_staff(*client.log_in) ? kStaffFactor : 1);
 }
 
 bool Guard::heeds(TimePoint at, Client& client, std::size_t bytes) {
@@ -105,7 +111,7 @@ bool Guard::heeds(TimePoint at, Client& client, std::size_t bytes) {
     ++counters_.frames_unread;
     return false;
   }
-  client.attention.spend(at, std::exchange(client.uploads, false) ? 1 : weight_of(bytes), heeded_rate());
+  client.attention.spend(at, std::exchange(client.uploads, false) ? 1 : weight_of(bytes), heeded_rate(rate_of(client)));
   return true;
 }
 
@@ -114,16 +120,17 @@ std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wi
   if (!is_limited(client)) return {};
   Allowance& own = client.allowances.of(is_read(call));
   Allowance* of_key = client.key.empty() ? nullptr : &keys_[client.key].of(is_read(call));
-  const std::uint32_t key_rate = kClientsOfKey * setup_.client_rate;
+  const std::uint32_t rate = rate_of(client);
+  const std::uint32_t key_rate = kClientsOfKey * rate;
   const bool own_is_spent = own.is_spent(at);
   if (!own_is_spent && !(of_key && of_key->is_spent(at))) {
-    own.spend(at, weight_of(call), setup_.client_rate);
+    own.spend(at, weight_of(call), rate);
     if (of_key) of_key->spend(at, weight_of(call), key_rate);
     return {};
   }
   ++counters_.calls_limited;
-  client.attention.spend(at, 1, heeded_rate());
-  const std::string limit = own_is_spent ? "a client may make " + std::to_string(setup_.client_rate)
+  client.attention.spend(at, 1, heeded_rate(rate));
+  const std::string limit = own_is_spent ? "a client may make " + std::to_string(rate)
                                          : "the clients of one key may make " + std::to_string(key_rate);
   return declined(call, wire::AnswerStatus::busy,
                   "rate limit exceeded: " + limit + " requests a second, and each KiB counts as one more. Retry in 1 s",
@@ -132,17 +139,18 @@ std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wi
 
 std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& client, const wire::Call& call) {
   if (setup_.client_rate == 0) return {};
+  const std::uint32_t rate = rate_of(client);
   Allowance& of_address = keys_["at " + *client.visitor].of(is_read(call));
   if (!of_address.is_spent(at) && !keys_[client.owner].of(is_read(call)).is_spent(at)) {
-    keys_[client.owner].of(is_read(call)).spend(at, weight_of(call), setup_.client_rate);
-    of_address.spend(at, weight_of(call), kClientsOfKey * setup_.client_rate);
+    keys_[client.owner].of(is_read(call)).spend(at, weight_of(call), rate);
+    of_address.spend(at, weight_of(call), kClientsOfKey * rate);
     return {};
   }
   ++counters_.calls_limited;
   return declined(call, wire::AnswerStatus::busy,
-                  "rate limit exceeded: a visitor may make " + std::to_string(setup_.client_rate) +
-                      " requests a second, and all visitors from one address " +
-                      std::to_string(kClientsOfKey * setup_.client_rate) + ". Retry in 1 s",
+                  "rate limit exceeded: a visitor may make " + std::to_string(rate) +
+                      " requests a second, and all visitors from one address " + std::to_string(kClientsOfKey * rate) +
+                      ". Retry in 1 s",
                   1s);
 }
 

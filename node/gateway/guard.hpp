@@ -73,7 +73,7 @@ class Guard {
 
   access::Sender sender_of(const Client& client) const;
   bool is_limited(const Client& client) const;
-  std::uint32_t heeded_rate() const;
+  std::uint32_t rate_of(const Client& client) const;
   std::optional<wire::Answer> charge(TimePoint at, Client& client, const wire::Call& call);
   std::optional<wire::Answer> charge_visitor(TimePoint at, const Client& client, const wire::Call& call);
   std::optional<wire::Answer> forbid(const wire::Call& call, RefusalCode code, std::string why,

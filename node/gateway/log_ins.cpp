@@ -101,6 +101,13 @@ LogIns::Found LogIns::find_elsewhere(Now now, GroupId group, const shop::Caller&
   return {known.session && known.session->until > now.wall ? &*known.session : nullptr};
 }
 
+bool LogIns::is_known_staff(const shop::Caller& by) const {
+  const auto found = known_.find(by.session);
+  if (found == known_.end() || found->second.account != by.account) return false;
+  const auto& session = found->second.session;
+  return session && is_staff_login(&*session);
+}
+
 void LogIns::expect(Now now, const shop::Caller& by, host::NodeEffects& effects) {
   if (const auto known = known_.find(by.session); known != known_.end()) known->second.said = kLongAgo;
   find(now, by, effects);

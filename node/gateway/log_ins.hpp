@@ -19,6 +19,10 @@ namespace gavel::gateway {
 /// The 32-byte BLAKE2b digest that replaces a login token beyond the gateway.
 shop::SessionKey digest_of_session(const shop::SessionKey& id);
 
+inline bool is_staff_login(const customers::SessionNow* session) {
+  return session != nullptr && (session->profile.role == shop::AccountRole::house || session->profile.clerk);
+}
+
 class LogIns {
  public:
   /// The minimum interval between two Stay commands for a session.
@@ -45,6 +49,8 @@ class LogIns {
   };
   /// `by.session` must already be the token's digest.
   Found find(Now now, const shop::Caller& by, host::NodeEffects& effects);
+  /// Whether the latest find() showed an admin or a clerk. It looks nothing up, so a made-up token costs no work.
+  bool is_known_staff(const shop::Caller& by) const;
   /// Call it when a client presents a login. It discards any cached response from another node, and checks again.
   void expect(Now now, const shop::Caller& by, host::NodeEffects& effects);
   /// Needs no quorum of the accounts. Call it only after this node has received the cluster settings.

@@ -27,10 +27,6 @@ std::size_t rows_applied_by(BytesView body, std::size_t rows) {
   return reply != nullptr ? requests::rows_applied(*reply, rows) : 0;
 }
 
-bool is_staff_login(const customers::SessionNow* session) {
-  return session != nullptr && (session->profile.role == shop::AccountRole::house || session->profile.clerk);
-}
-
 /// Some commands ignore a field that is invalid, so it is checked here as well.
 std::string if_plain(const std::string& text) { return is_plain_text(text, 0, 64) ? text : std::string(); }
 

@@ -137,5 +137,44 @@ TEST_CASE("reads that exceed the rate limit leave the allowance for bids") {
   CHECK(limited(bid, 1) == 1);
 }
 
+TEST_CASE("only a valid login of staff gets fifty times the rate limit") {
+  GuardedHouse house(1, true, 1);
+  house.require_accounts();
+  const shop::Caller admin = house.account("boss", shop::AccountRole::house);
+  const shop::Caller former = house.log_in("boss");
+  GuardedHouse::reply<customers::Done>(house.tell(
+      house.ops, house.people, desk::AddAccount{.name = "desk", .password = {kRightPassword}, .clerk = true}));
+  const bool through_web = GENERATE(false, true);
+  char visitors = 0;
+  // Counts the reads that the rate limit lets through in one instant, after a command that needs the login.
+  const auto burst_of = [&](const shop::Caller& login) {
+    const Visitor client = house.visit(1, through_web ? 'w' : ++visitors, through_web ? shop::Caller() : login);
+    wire::Hello hello{{999}, "web"};
+    hello.for_visitors = true;
+    if (through_web) house.send(client, hello);
+    wire::Visitor who;
+    who.credential = {Bytes(wire::kLeastSecret, ++visitors), login.account, login.session.bytes};
+    who.address = "192.0.2." + std::to_string(visitors);
+    const auto send = [&](const wire::Call& call) {
+      through_web ? house.send(client, wire::VisitorCall{who, call}) : house.send(client, call);
+    };
+    send({1, house.lot, wire::CallKind::open, {}, {}, {}});
+    const auto before = house.world.node(1).counters().calls_limited;
+    constexpr std::uint64_t kReads = 300;
+    for (std::uint64_t i = 0; i < kReads; ++i) send({i + 2, house.lot, wire::CallKind::query, {}, {}, {}});
+    return kReads - (house.world.node(1).counters().calls_limited - before);
+  };
+  const std::uint64_t usual = through_web ? 5 : 4;  // A direct client's login costs one read.
+  CHECK(burst_of(admin) == 50 * usual);
+  CHECK(burst_of(house.log_in("desk")) == 50 * usual);
+  CHECK(burst_of(house.account("ann")) == usual);
+  CHECK(burst_of({"boss", house.log_in("ann").session}) == usual);
+  CHECK(burst_of({"boss", {Bytes(shop::kSessionKeyBytes, 'x')}}) == usual);
+  CHECK(burst_of(former) == 50 * usual);
+  Visitor leaving = house.visit(1, 'z');
+  house.tell(leaving, house.people, customers::LogOut{former});
+  CHECK(burst_of(former) <= 5);  // Only the request that reveals the logout has the rate of staff.
+}
+
 }  // namespace
 }  // namespace gavel::access::lists
