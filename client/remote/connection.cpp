@@ -1,5 +1,6 @@
 #include "client/remote/connection.hpp"
 
+#include <algorithm>
 #include <atomic>
 #include <cerrno>
 #include <csignal>
@@ -92,6 +93,13 @@ client::Options options_for_transfers(const Settings& settings, const std::strin
   return options;
 }
 
+client::Outcome given_up() {
+  client::Outcome outcome;
+  outcome.kind = client::OutcomeKind::cancelled;
+  outcome.message = "interrupted; a request that was already sent may still be executed";
+  return outcome;
+}
+
 bool is_certainly_undone(client::OutcomeKind kind) {
   using client::OutcomeKind;
   return kind == OutcomeKind::no_answer || kind == OutcomeKind::busy || kind == OutcomeKind::unreachable ||
@@ -145,18 +153,21 @@ void Connection::act_for(wire::Visitor visitor) {
   visitor_ = std::move(visitor);
   visitor_sessions_.clear();
 }
-client::Outcome Connection::wait_for_visitor(const wire::Visitor& visitor, wire::Call call) {
-  if (call.kind == wire::CallKind::command) {
-    auto& [session, number] = visitor_sessions_[call.group];
-    if (!session) {
-      auto opened = wait_for_visitor(visitor, {0, call.group, wire::CallKind::open, {}, {}, {}});
-      if (!opened.session) return opened;
-      session = opened.session;
-    }
-    ++number.value;
-    call.session = session;
-    call.number = number;
+std::optional<client::Outcome> Connection::number_for_visitor(const wire::Visitor& visitor, wire::Call& call) {
+  auto& [session, number] = visitor_sessions_[call.group];
+  if (!session) {
+    auto opened = wait_for_visitor(visitor, {0, call.group, wire::CallKind::open, {}, {}, {}});
+    if (!opened.session) return opened;
+    session = opened.session;
   }
+  ++number.value;
+  call.session = session;
+  call.number = number;
+  return {};
+}
+client::Outcome Connection::wait_for_visitor(const wire::Visitor& visitor, wire::Call call) {
+  if (call.kind == wire::CallKind::command)
+    if (auto failure = number_for_visitor(visitor, call)) return *std::move(failure);
   return wait(client_.call_for(bus::steady_now(), {visitor, std::move(call)}, settings_.timeout));
 }
 client::Outcome Connection::command(GroupId group, Bytes body, const std::string& undone) {
@@ -164,14 +175,35 @@ client::Outcome Connection::command(GroupId group, Bytes body, const std::string
   auto outcome = allowing_for_slow_disks(
       settings_, [&](Duration timeout) { return wait(client_.command(bus::steady_now(), group, body, timeout)); });
   if (outcome.kind == client::OutcomeKind::ok) {
-    if (only_reads(body)) return outcome;
-    has_commanded_ = true;
-    // A reader that is gone must not make it look as if the command had failed. Who stays ends with its reader.
-    if (!settings_.stays) std::signal(SIGPIPE, SIG_IGN);
+    if (!only_reads(body)) note_command_answered();
   } else if (is_certainly_undone(outcome.kind)) {
     outcome.message = undone + ": " + outcome.message;
   }
   return outcome;
+}
+void Connection::note_command_answered() {
+  has_commanded_ = true;
+  // A reader that is gone must not make it look as if the command had failed. Who stays ends with its reader.
+  if (!settings_.stays) std::signal(SIGPIPE, SIG_IGN);
+}
+std::vector<client::Outcome> Connection::commands(GroupId group, std::span<const Bytes> bodies) {
+  std::vector<client::Outcome> outcomes(bodies.size(), given_up());
+  std::vector<client::CallId> calls;
+  for (const Bytes& body : bodies) {
+    wire::Call call{0, group, wire::CallKind::command, {}, {}, body};
+    if (const auto failure = visitor_ ? number_for_visitor(*visitor_, call) : std::nullopt)
+      return std::vector(bodies.size(), *failure);  // Only the first command opens a session.
+    calls.push_back(visitor_ ? client_.call_for(bus::steady_now(), {*visitor_, std::move(call)}, settings_.timeout)
+                             : client_.command(bus::steady_now(), group, body, timeout_through_log(settings_)));
+    begun_.emplace(calls.back(), [&own = outcomes[calls.size() - 1]](const client::Outcome& one) { own = one; });
+  }
+  for (const client::CallId call : calls) {
+    while (begun_.contains(call) && !interrupted()) turn(kNever);
+    forget(call);
+  }
+  if (!visitor_ && std::ranges::contains(outcomes, client::OutcomeKind::ok, &client::Outcome::kind))
+    note_command_answered();
+  return outcomes;
 }
 client::Outcome Connection::query(GroupId group, Bytes body) {
   if (visitor_) return wait_for_visitor(*visitor_, {0, group, wire::CallKind::query, {}, {}, std::move(body)});
@@ -274,10 +306,7 @@ client::Outcome Connection::wait(client::CallId call) {
     if (interrupted()) {
       client_.cancel(bus::steady_now(), call);
       flush();
-      client::Outcome given_up;
-      given_up.kind = client::OutcomeKind::cancelled;
-      given_up.message = "interrupted; a request that was already sent may still be executed";
-      return given_up;
+      return given_up();
     }
     turn(kNever);
   }

@@ -7,7 +7,9 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
+#include <vector>
 
 #include "client/core/client.hpp"
 #include "client/print/cluster_error.hpp"
@@ -48,6 +50,9 @@ class Connection final : private bus::ClientSink {
   /// Each waits for its outcome; on Ctrl-C it is `cancelled`.
   /// `undone` begins what is said if certainly nothing was done.
   client::Outcome command(GroupId group, Bytes body, const std::string& undone = "nothing was done");
+  /// Sends these commands together, and returns their outcomes in the same order. They may be applied in any order.
+  /// Pass at most client::Options::window commands, so that the session remembers each reply.
+  std::vector<client::Outcome> commands(GroupId group, std::span<const Bytes> bodies);
   client::Outcome query(GroupId group, Bytes body);
   client::Outcome local(GroupId group, Bytes body);
   /// Its slot is one at which every replica keeps its digest.
@@ -113,6 +118,9 @@ class Connection final : private bus::ClientSink {
   Connection(const Settings& settings, client::Options options, NodeAddresses addresses);
   client::Outcome wait(client::CallId call);
   client::Outcome wait_for_visitor(const wire::Visitor& visitor, wire::Call call);
+  /// Gives a visitor's command its session and number. Returns the failure if no session can be opened.
+  std::optional<client::Outcome> number_for_visitor(const wire::Visitor& visitor, wire::Call& call);
+  void note_command_answered();
   /// Does the client's socket work and queues everything else, so it runs no callback.
   void carry_out();
   void carry_out(client::Effect& effect);

@@ -101,6 +101,8 @@ enum class Feature : Level {
   web_outages = 11,           ///< A sale whose bidders use the web site counts an outage while no web server is up.
   released_lots = 11,         ///< After a restore or a lossy recovery, lots pause instead of closing.
   sign_up_logins = 11,        ///< A sign-up with an account's address and password logs in to that account.
+  recorded_owners = 11,       ///< The sale itself checks that a recorded owner replaces no other.
+  mail_bursts = 11,           ///< The mailer reports and takes in one command, and reads recipients ahead.
   own_takings = 11,           ///< A cashier reads the payments that they have recorded.
 };
 

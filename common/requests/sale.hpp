@@ -16,6 +16,8 @@ namespace gavel::requests {
 GAVEL_REQUEST(sale::PutLot, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as(request.reason.empty() ? "edit_lot" : "correct_lot", request.lot.number), secret_except("lot"),
               post("/api/sales/{sale}/catalogue", "Add or correct a lot, if `edition` is still current"));
+GAVEL_REQUEST(sale::RecordOwner, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
+              log_as("correct_lot", request.lot), secret_except("lot"), kNoRoute);
 // Staff may type a bidder's real name. The log has only the ID, because the name must not outlive a deletion.
 GAVEL_REQUEST(sale::Register, sale::Done, Group::sale, needs(Role::clerk, "running a sale"),
               kSubject<&sale::Register::bidder>, log_as("register_bidder", person_name(request.person)), kAllSecret,

@@ -1,6 +1,10 @@
-"""Importing and inviting hundreds of people, and assigning many lots, need few requests."""
+"""Staff tasks for hundreds of people or lots need few requests, or send them together."""
 
 import collections
+import contextlib
+import re
+import time
+from collections.abc import Iterator
 from typing import Any
 
 import metrics
@@ -9,7 +13,8 @@ from cli import REJECTED
 from harness import no_faults
 from patient_cluster import PATIENCE
 from payout_runs_test import iban
-from processes import wait_until
+from processes import Process, wait_until
+from web_user import WebUser
 
 NOT_FOUND = 4
 PEOPLE, LOTS = 250, 150
@@ -96,3 +101,67 @@ class ManyPeople(CountedRequests):
         self.assertRegex(refusal, r"64 of 67 lots moved.*Continue from lot 65\b")
         self.gavel("office", "lot assign stock 65 67 --to winter")
         self.assertEqual([row["title"] for row in self.data("office", "lot list winter")], [f"Vase {n}" for n in (*range(1, 66), 67)])
+
+
+@no_faults
+class ManyRows(CountedRequests):
+    OPTIONS = (*CountedRequests.OPTIONS, "--client-rate", "10")
+
+    @contextlib.contextmanager
+    def without_waiting(self, rows: int) -> Iterator[None]:
+        """Commands that are sent one at a time need a sync each."""
+        def counts() -> list[float]:
+            time.sleep(metrics.CACHE_SECONDS)
+            text = metrics.read(self.cluster.node(1).metrics_url)
+            names = "gavel_disk_sync_seconds_count", 'gavel_calls_refused_total{reason="rate"}'
+            return [sum(metrics.values(text, name)) for name in names]
+        syncs, limited = counts()
+        yield
+        syncs_after, limited_after = counts()
+        self.assertEqual(limited_after, limited)
+        self.assertIn(syncs_after - syncs, range(1, rows))
+
+    def admin_on_site(self) -> WebUser:
+        self.cluster.keygen("--from", "house.key", "--web", "web.key")
+        log = self.path("web.log")
+        command = [self.cluster.programs / "gavel-web", "--listen", "127.0.0.1:0", *self.with_key("web.key").options]
+        self.addCleanup(Process.start(command, log, tied=True).kill)
+        address = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), PATIENCE)[0]
+        admin = WebUser(address, lambda: PATIENCE)
+        admin.sign_in("office")
+        return admin
+
+    def test_rows(self) -> None:
+        """owners, pledges, sellers and receipts wait neither for the rate limit nor for each other"""
+        numbers = range(1, LOTS + 1)
+        for name, header, row in (("people", "Name,Paddle", "Guest {0},{0}"), ("typed", "Lot,Title,Start,Seller", "{0},Jug,10,Guest {0}"),
+                                  ("lots", "Lot,Title,Start", "{0},Vase,10"), ("results", "Lot,Paddle,Price", "{0},{0},20")):
+            self.path(f"{name}.csv").write_text("\n".join([header, *map(row.format, numbers[1:] if name == "results" else numbers)]))
+        for line in ("ledger house --name Moor --address Quay", "sale add stock Stock --draft", "sale import stock typed.csv --yes",
+                     "person import people.csv --sale winter --yes", "sale import winter lots.csv --yes",
+                     "sale import-results winter results.csv --reason Sheets --yes", "sale start winter --duration 1h",
+                     "bid winter/1 10 --bidder person:1", "sale end winter --reason over --yes"):
+            self.gavel("office", line)
+        web = self.admin_on_site()
+
+        # Guest 1 has bid on lot 1, so the sale refuses that row and the client sends no later group of rows.
+        self.assertRegex(self.gavel("office", "ledger owner winter --seller person:1", REJECTED), rf"lot 1\b.*31 of the {LOTS} lots")
+        with self.without_waiting(LOTS - 31):
+            self.assertEqual(len(web.post("sales/winter/owners", ownership="own")["lots"]), LOTS - 31)
+        self.gavel("office", "sale raise winter 50 40 --yes")
+        with self.without_waiting(LOTS):
+            raised = self.data("office", f"sale raise winter 50 {' '.join(map(str, numbers))} --yes")
+        self.assertEqual([one["paddle"] for one in raised if one["status"] != "recorded"], [40])
+        with self.without_waiting(LOTS):
+            self.gavel("office", "person match-sellers stock --yes")
+        self.assertEqual(self.data("office", "person match-sellers stock --dry-run"), [])
+
+        self.gavel("office", "sale cashier winter 1 --bill --yes")
+        with self.without_waiting(LOTS):
+            self.assertEqual(len(self.data("office", "ledger send --receipt" + " winter-0001" * LOTS)), LOTS)
+        self.assertIn("winter-0001", self.run_as("office", "ledger send --receipt winter-0009 winter-0001", NOT_FOUND).stdout)
+
+        def logged() -> list[int]:
+            actions = [row["action"] for row in self.data("office", "account log --most 1000")]
+            return [actions.count(action) for action in ("correct_lot", "add_pledge", "confirm_party", "send_receipt")]
+        wait_until("the log has each row", lambda: logged() == [LOTS, LOTS + 1, LOTS, LOTS + 1], PATIENCE, interval=0.3)

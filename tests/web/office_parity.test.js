@@ -15,6 +15,7 @@ const sentByTasks = {
   '/api/sales/{sale}/currency': ['sale::SetCurrency'],
   '/api/sales/{sale}/invitations': ['people::InviteGuests', 'people::AskInvitees', 'ledger::AskSettledPeople'],
   '/api/sales/{sale}/pledges': ['ledger::AddPledge'],
+  '/api/sales/{sale}/owners': ['sale::RecordOwner'],
   '/api/sales/{sale}/settle': ['sale::IssueSettlements'],
   '/api/sales/{sale}/documents': ['ledger::AskDocuments'],
   '/api/sales/{sale}/archive': ['sale::Archive', 'filing::AskUnfiled', 'filing::AttachFile'],

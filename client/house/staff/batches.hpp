@@ -2,7 +2,9 @@
 #pragma once
 
 #include <algorithm>
+#include <ranges>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "client/house/staff/progress.hpp"
@@ -34,6 +36,33 @@ cli::ClusterResult<void> send_in_batches(Target& target, const Batch& whole, con
     if (progress) progress(done, whole.rows.size());
   }
   return {};
+}
+
+/// Sends commands that do not depend on each other and have no doubts, many at a time. Calls `on_reply` with the
+/// position and the reply of each one that succeeds. After a failure it sends no more, but some later ones may have
+/// been applied.
+template <class Request, class OnReply>
+cli::ClusterResult<void> send_each(cli::Cluster& cluster, GroupId group, const std::vector<Request>& rows,
+                                   OnReply on_reply) {
+  static_assert(
+      !requires(Request one) { one.despite; }, "only call() answers doubts");
+  const requests::Row& row = requests::row_of(Request::kKind);
+  if (rows.empty()) return {};
+  auto result = cluster.require_level(row.since);
+  for (std::size_t next = 0; result && next < rows.size();) {
+    std::vector<Bytes> bodies;
+    for (const Request& one : std::span(rows).subspan(next) | std::views::take(client::Options().window))
+      bodies.push_back(cli::encode_request({&one, Request::kKind}));
+    for (const client::Outcome& outcome : cluster.connection().commands(group, bodies)) {
+      requests::ReplyTo<Request> reply;
+      if (auto read = cli::read_reply(row, outcome, {}, &reply); read)
+        on_reply(next, reply);
+      else if (result)
+        result = std::move(read);
+      ++next;
+    }
+  }
+  return result;
 }
 
 /// Adds or replaces these people, and returns their IDs. Each request stores all of its people or none.

@@ -1,7 +1,9 @@
 #include "client/house/staff/lot_owners.hpp"
 
+#include <format>
 #include <set>
 
+#include "client/house/staff/batches.hpp"
 #include "common/house/sale/lot_number.hpp"
 #include "common/text/text.hpp"
 
@@ -35,26 +37,25 @@ bool needs_seller(const sale::LotEntry& lot) {
          lot.terms.billing.ownership == sale::Ownership::consigned;
 }
 
-cli::ClusterResult<AssignedLots> assign_owner(cli::RemoteSale& sale, const OwnerAssignment& request,
+cli::ClusterResult<AssignedLots> assign_owner(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                              const OwnerAssignment& request,
                                               const cli::RemoteSale::Progress& progress) {
   if (request.seller.empty() == (request.ownership == sale::Ownership::consigned))
     return cli::fail(cli::ErrorKind::misused, "specify either a seller, or the ownership 'own' or 'donated'");
-  const auto view = sale.view();
-  if (!view) return cli::fail(view.error());
-  auto lots = lots_to_assign(sale, request.lots);
+  const auto lots = lots_to_assign(sale, request.lots);
   if (!lots) return cli::fail(lots.error());
+  std::vector<sale::RecordOwner> owners;
+  for (const sale::LotEntry& lot : *lots)
+    owners.push_back({.lot = lot.terms.number, .seller = request.seller, .ownership = request.ownership});
   AssignedLots assigned;
-  for (sale::LotEntry& lot : *lots) {
-    lot.terms.seller = request.seller;
-    lot.terms.billing.ownership = request.ownership;
-    // Each change raises the edition by one, so another user's edit stops the loop.
-    auto put = sale.call(sale::PutLot{lot.terms, "Owner recorded", view->edition + assigned.lots.size()});
-    if (!put) {
-      if (!assigned.lots.empty()) put.error().message += ". The lots before " + lot.terms.number + " were changed";
-      return cli::fail(put.error());
-    }
-    assigned.lots.push_back(lot.terms.number);
-    if (progress) progress(assigned.lots.size(), lots->size());
+  auto sent = send_each(cluster, sale.listed().group, owners, [&](std::size_t i, const sale::Done& /*done*/) {
+    assigned.lots.push_back(owners[i].lot);
+    if (progress) progress(i + 1, owners.size());
+  });
+  if (!sent) {
+    if (!assigned.lots.empty())
+      sent.error().message += std::format(". {} of the {} lots got the owner", assigned.lots.size(), owners.size());
+    return cli::fail(sent.error());
   }
   // The ledger rebooks invoiced lots when it gets the results.
   if (const auto passed = sale.call(sale::PassResults{}); !passed) return cli::fail(passed.error());

@@ -21,8 +21,9 @@ struct AssignedLots {
 };
 
 bool needs_seller(const sale::LotEntry& lot);
-/// Changes one lot at a time, and never replaces an owner.
-cli::ClusterResult<AssignedLots> assign_owner(cli::RemoteSale& sale, const OwnerAssignment& request,
+/// Never replaces an owner. After a failure, some lots may have the new one.
+cli::ClusterResult<AssignedLots> assign_owner(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                              const OwnerAssignment& request,
                                               const cli::RemoteSale::Progress& progress = {});
 
 }  // namespace gavel::staff

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/house/staff/batches.hpp"
 #include "client/house/staff/buyers.hpp"
 #include "client/remote/pages.hpp"
 #include "common/requests/ledger.hpp"
@@ -42,14 +43,20 @@ cli::ClusterResult<std::vector<RaisedPaddle>> record_paddle_raise(cli::Cluster& 
   if (!earlier) return cli::fail(earlier.error());
   const auto answers = cluster.resolve(pledge_doubts({pledged.amount, view->terms.limit.currency}, *lots, *earlier));
   if (!answers) return cli::fail(answers.error());
+  const auto books = cluster.open_standing(std::string(ledger::kGroupName));
+  if (!books) return cli::fail(books.error());
+  std::vector<ledger::AddPledge> pledges;
   std::vector<RaisedPaddle> raised;
   for (const Buyer& buyer : *buyers) {
     const sale::BidderEntry& entry = buyer.entry;
     const ledger::Party party{.person = entry.person, .account = entry.name, .key = entry.party};
-    const auto done = cluster.call(ledger::AddPledge{remote.id(), entry.paddle, party, pledged.amount});
-    if (!done) return cli::fail(done.error());
-    raised.push_back({entry.paddle, buyer.name(), done->extra == 0});
+    pledges.push_back({remote.id(), entry.paddle, party, pledged.amount});
+    raised.push_back({entry.paddle, buyer.name()});
   }
+  const auto sent = send_each(cluster, books->group, pledges, [&raised](std::size_t i, const ledger::OfficeDone& done) {
+    raised[i].repeated = done.extra == 0;
+  });
+  if (!sent) return cli::fail(sent.error());
   return raised;
 }
 

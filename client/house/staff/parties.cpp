@@ -155,14 +155,16 @@ cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<
   return {};
 }
 
-cli::ClusterResult<void> link_sellers(cli::RemoteSale& sale, const std::vector<office::SellerMatch>& matches,
+cli::ClusterResult<void> link_sellers(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                      const std::vector<office::SellerMatch>& matches,
                                       const cli::RemoteSale::Progress& progress) {
-  for (std::size_t i = 0; i < matches.size(); ++i) {
-    if (matches[i].person == 0) continue;
-    const auto done = sale.call(sale::ConfirmParty{.seller = matches[i].seller, .person = matches[i].person});
-    if (!done) return cli::fail(done.error());
-    if (progress) progress(i + 1, matches.size());
-  }
+  std::vector<sale::ConfirmParty> links;
+  for (const office::SellerMatch& match : matches)
+    if (match.person != 0) links.push_back({.seller = match.seller, .person = match.person});
+  const auto sent = send_each(cluster, sale.listed().group, links, [&](std::size_t i, const sale::Done& /*done*/) {
+    if (progress) progress(i + 1, links.size());
+  });
+  if (!sent) return cli::fail(sent.error());
   return sale.call(sale::PassResults{}).map([](const sale::Done& /*done*/) {});
 }
 

@@ -28,7 +28,8 @@ cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::RemoteSale& s
 /// Adds a person for each typed name that resembles no record, and makes that person the match.
 cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<office::SellerMatch>& matches);
 /// Makes each matched person the seller. Their agreements, extra lines and settlements follow.
-cli::ClusterResult<void> link_sellers(cli::RemoteSale& sale, const std::vector<office::SellerMatch>& matches,
+cli::ClusterResult<void> link_sellers(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                      const std::vector<office::SellerMatch>& matches,
                                       const cli::RemoteSale::Progress& progress = {});
 
 }  // namespace gavel::staff

@@ -64,7 +64,7 @@ SettlementsIssued settle_sale(TaskCall& call, const SettlementRequest& request) 
 
 staff::AssignedLots assign_lot_owner(TaskCall& call, const staff::OwnerAssignment& request) {
   cli::RemoteSale sale = call.open_sale();
-  return must(staff::assign_owner(sale, request));
+  return must(staff::assign_owner(call.cluster, sale, request));
 }
 
 SettlementsIssued settle_shop_sales(TaskCall& call, const ShopSettlementRequest& /*request*/) {

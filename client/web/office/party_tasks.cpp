@@ -34,7 +34,7 @@ PartyReview match_sale_sellers(TaskCall& call, const MatchRequest& request) {
   for (office::SellerMatch& match : matches)
     if (match.is_account) match.person = 0;  // Without a preview, an account stays the seller.
   if (request.add_missing) must(staff::add_missing_sellers(call.cluster, matches));
-  must(staff::link_sellers(sale, matches));
+  must(staff::link_sellers(call.cluster, sale, matches));
   return review_sale(call, {});
 }
 

@@ -97,6 +97,16 @@ struct PutLot {
   GAVEL_FIELDS(lot, reason, edition, from_level_2, seller_accounts);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : has(level, Feature::party_ids) ? 5 : 4; }
 };
+/// Gives a lot that has no owner a seller, or the ownership `own` or `donated`. The reply is Done.
+struct RecordOwner {
+  static constexpr std::uint64_t kKind = 6495;
+  static constexpr Level kSince = level_of(Feature::recorded_owners);
+  std::string lot = {};
+  std::string seller = {};
+  Ownership ownership = Ownership::consigned;
+  SellerAccounts seller_accounts = {};
+  GAVEL_FIELDS(lot, seller, ownership, seller_accounts);
+};
 /// The fields of a BidderEntry that an edit was made from.
 struct SeenPaddle {
   Paddle paddle = 0;
@@ -422,7 +432,7 @@ using Command =
                  Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
                  IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments, CancelSale, ConfirmParty,
                  FollowPeople, RecordParties, KnockDown, EnterResults, BlockBidder, EditLots, Reschedule,
-                 ScheduleAnnounced, SetCurrency, ReopenLots, RegisterBidders>;
+                 ScheduleAnnounced, SetCurrency, ReopenLots, RegisterBidders, RecordOwner>;
 
 // Replies to commands.
 

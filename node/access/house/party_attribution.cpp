@@ -175,7 +175,7 @@ bool names_party(std::uint64_t kind) {
   return kind == sale::Register::kKind || kind == sale::RegisterBidders::kKind || kind == sale::Enrol::kKind ||
          kind == sale::PutLot::kKind || kind == sale::Import::kKind || kind == sale::ConfirmParty::kKind ||
          kind == ledger::ConfirmRecipient::kKind || kind == ledger::AddExtra::kKind ||
-         kind == ledger::AddPledge::kKind || kind == ledger::PutAgreement::kKind;
+         kind == ledger::AddPledge::kKind || kind == ledger::PutAgreement::kKind || kind == sale::RecordOwner::kKind;
 }
 
 Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup,
@@ -197,6 +197,11 @@ Identification identify_parties(Bytes& body, const customers::SessionNow* log_in
   const wire::Decoded<sale::Command> command(body);
   if (!command) return {};
   if (auto* put = command.get_if<sale::PutLot>()) put->seller_accounts = finder.sellers({&put->lot, 1});
+  if (auto* owner = command.get_if<sale::RecordOwner>()) {
+    sale::LotTerms lot;
+    lot.seller = owner->seller;
+    owner->seller_accounts = finder.sellers({&lot, 1});
+  }
   if (auto* part = command.get_if<sale::Import>()) part->seller_accounts = finder.sellers(part->lots);
   if (auto* enrol = command.get_if<sale::Enrol>()) finder.complete(*enrol);
   if (auto* registration = command.get_if<sale::Register>()) finder.complete(*registration);

@@ -92,6 +92,7 @@ class Office::Tables {
  private:
   /// `before` is null for a new row, and `after` for a removed one.
   void update_indexes(const OfficeRow& row, const OfficeRow* before, const OfficeRow* after) {
+    if (row.kind == "pledge" && before != nullptr) indexes_.pledgers().reset();
     if (row.kind == "last extra" || row.kind == "pledge" || row.kind == "delivery") return;  // No index reads these.
     if (row.sale.empty()) {
       const auto tax_in = [](const OfficeRow* one) { return (one ? decoded<Settings>(*one) : Settings()).tax; };
@@ -343,12 +344,13 @@ OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
     return with_code(
         "party_required"_code,
         OfficeRefused{"an extra line needs its party: set party.account to the name of the buyer or consignor"});
-  if (tables_->count("extra", extra.sale) >= kMaxExtras)
+  const std::uint64_t last = tables_->find<LastExtra>("last extra", extra.sale, "").value_or(LastExtra()).id;
+  if (last >= kMaxExtras && tables_->count("extra", extra.sale) >= kMaxExtras)
     return with_code("too_many_extras"_code,
                      OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxExtras) + " extra lines"});
   if (const auto sure = store_.check_doubts(); !sure) return refusal(sure.error());
   extra.party = without_details(extra.party);
-  extra.id = tables_->find<LastExtra>("last extra", extra.sale, "").value_or(LastExtra()).id + 1;
+  extra.id = last + 1;
   tables_->put({"last extra", extra.sale, "", {wire::encode(LastExtra{extra.id})}});
   tables_->put({"extra", extra.sale, std::to_string(extra.id), {wire::encode(extra)}});
   return OfficeDone{.extra = extra.id};
@@ -366,18 +368,25 @@ OfficeReply Office::on(const Context& /*context*/, const RemoveExtra& remove) {
 
 OfficeReply Office::on(const Context& context, const AddPledge& add) {
   if (add.paddle == 0) return with_code("paddle_required"_code, OfficeRefused{"a pledge needs the guest's paddle"});
-  const ResolveKey resolve = store_.parties().resolver();
-  const PartyKey guest = resolve(add.party.key);
-  for (const Extra& earlier : tables_->all<Extra>("pledge", add.sale)) {
-    if (earlier.amount != add.amount) continue;
-    const bool is_same_paddle = earlier.paddle == add.paddle && earlier.party.account == add.party.account;
-    if (is_same_paddle || (guest.is_set() && resolve(earlier.party.key) == guest)) return OfficeDone{};
+  auto& known = store_.indexes().pledgers();
+  const auto key_of = [this](const Party& party) { return wire::encode(store_.parties().resolve(party.key)); };
+  const auto remember = [&](const Extra& pledge) {
+    known->paddles.emplace(pledge.paddle, pledge.party.account);
+    if (pledge.party.key.is_set()) known->keys.insert(key_of(pledge.party));
+  };
+  if (!known || known->sale != add.sale || known->amount != add.amount || !store_.indexes().is_enabled()) {
+    known = SaleIndexes::Pledgers{.sale = add.sale, .amount = add.amount};
+    for (const Extra& earlier : tables_->all<Extra>("pledge", add.sale))
+      if (earlier.amount == add.amount) remember(earlier);
   }
+  if (known->paddles.contains({add.paddle, add.party.account}) || known->keys.contains(key_of(add.party)))
+    return OfficeDone{};
   Extra extra{0, add.sale, add.paddle, without_details(add.party), LineKind::donation, {}, add.amount};
   OfficeReply reply = on(context, AddExtra{extra});
   if (const auto* done = std::get_if<OfficeDone>(&reply)) {
     extra.id = done->extra;
     tables_->put({"pledge", add.sale, std::to_string(extra.id), {wire::encode(extra)}});
+    if (known) remember(extra);
   }
   return reply;
 }

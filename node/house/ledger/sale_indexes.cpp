@@ -22,6 +22,7 @@ void SaleIndexes::discard_restored_sales() {
 
 void SaleIndexes::on_party_changed(const PartyKey& key) {
   if (key.kind == PartyKind::person) on_terms_changed();  // A duplicate that no sale mentions can have standing terms.
+  pledgers_.reset();
   std::erase_if(by_sale_, [&key](const auto& one) { return one.second->mentions(key); });
 }
 

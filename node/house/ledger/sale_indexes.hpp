@@ -5,7 +5,10 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
+#include <utility>
 
 #include "common/wire/ledger/records.hpp"
 
@@ -31,6 +34,16 @@ class SaleIndexes {
   /// The ledger's settings or a consignor's standing terms have changed.
   void on_terms_changed() { ++terms_changes_; }
 
+  /// The guests who have pledged one amount in one sale, so that a paddle raise reads the earlier pledges only once.
+  struct Pledgers {
+    std::string sale = {};
+    Amount amount = 0;
+    std::set<std::pair<Paddle, std::string>> paddles = {};  ///< Each has its holder's name.
+    std::set<Bytes> keys = {};                              ///< Resolved and encoded.
+  };
+  /// Those of the latest pledge. Empty after a merge, a link, or the removal of a pledge.
+  std::optional<Pledgers>& pledgers() { return pledgers_; }
+
   std::uint64_t money_changes() const { return money_changes_; }
   std::uint64_t terms_changes() const { return terms_changes_; }
 
@@ -40,6 +53,7 @@ class SaleIndexes {
 
  private:
   std::map<std::string, std::shared_ptr<SaleIndex>> by_sale_;
+  std::optional<Pledgers> pledgers_;
   std::uint64_t money_changes_ = 0;
   std::uint64_t terms_changes_ = 0;
   bool is_enabled_ = true;

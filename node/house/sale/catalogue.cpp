@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/house/sale/charges.hpp"
+#include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/house/sale/consignments.hpp"
 #include "node/house/sale/legacy/released_words.hpp"
@@ -193,6 +194,17 @@ Reply SaleService::on(const Context& context, const PutLot& put, Events& events)
   if (put.edition && put.edition != book_->record().edition) return refused("edit_conflict"_code, catalogue_changed());
   return put_lots(context, {put.from_level_2 ? with_newer_fields(*book_, put.lot) : put.lot}, put.reason, false, events,
                   put.seller_accounts);
+}
+
+Reply SaleService::on(const Context& context, const RecordOwner& owner, Events& events) {
+  const auto index = book_->find(owner.lot);
+  if (!index) return refused("there is no lot " + gavel::quoted(owner.lot), Verdict::unknown_lot);
+  LotTerms lot = book_->lot(*index).terms();
+  if (!lot.seller.empty() || lot.billing.ownership != Ownership::consigned)
+    return refused("edit_conflict"_code, "lot " + lot.number + " already has an owner. To change it, correct that lot");
+  lot.seller = owner.seller;
+  lot.billing.ownership = owner.ownership;
+  return put_lots(context, {std::move(lot)}, "Owner recorded", false, events, owner.seller_accounts);
 }
 
 Reply SaleService::on(const Context& context, const Import& part, Events& events) {

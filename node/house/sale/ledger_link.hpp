@@ -71,7 +71,7 @@ ArchivedDocuments archived_documents(const SaleBook& book, std::uint64_t after);
 template <class T>
 inline constexpr bool kMayChangeResults =
     std::same_as<T, SetTerms> || std::same_as<T, PutLot> || std::same_as<T, Import> || std::same_as<T, Register> ||
-    std::same_as<T, RegisterBidders> || std::same_as<T, Enrol>;
+    std::same_as<T, RegisterBidders> || std::same_as<T, Enrol> || std::same_as<T, RecordOwner>;
 
 /// The commands that SaleService::on_billing handles.
 template <class T>

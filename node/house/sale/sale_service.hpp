@@ -97,6 +97,7 @@ class SaleService {
   // The catalogue and the terms (catalogue.cpp).
   Reply on(const Context& context, const SetTerms& set, Events& events);
   Reply on(const Context& context, const PutLot& put, Events& events);
+  Reply on(const Context& context, const RecordOwner& owner, Events& events);
   Reply on(const Context& context, const Import& part, Events& events);
   Reply on(const Context& context, const PutPicture& put, Events& events);
   Reply put_lots(const Context& context, std::vector<LotTerms> lots, const std::string& reason, bool imported,

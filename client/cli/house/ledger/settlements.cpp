@@ -67,8 +67,9 @@ void set_lot_owner(Context& context, const TypedWords& typed) {
   Row row = SaleRow().text("sale", opened.id()).row;
   {
     ProgressLine progress("setting the owner");
-    row["lots"] =
-        need(staff::assign_owner(opened.sale, request, [&](auto done, auto all) { progress.show(done, all); })).lots;
+    row["lots"] = need(staff::assign_owner(context.cluster(), opened.sale, request, [&](auto done, auto all) {
+                    progress.show(done, all);
+                  })).lots;
   }
   context.output().record(row, row["lots"].empty() ? "every sold lot of " + opened.id() + " already has an owner"
                                                    : "set the owner of " + plural(row["lots"].size(), "lot"));

@@ -33,7 +33,7 @@ void match_sellers(Context& context, const TypedWords& typed) {
     fail_with(Exit::rejected, "no lot was changed");
   {
     ProgressLine progress("matching");
-    need(staff::link_sellers(opened.sale, matches,
+    need(staff::link_sellers(context.cluster(), opened.sale, matches,
                              [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
   context.output().text("changed the seller of " + lots);

@@ -9,6 +9,7 @@
 #include "client/cli/house/sale/rows.hpp"
 #include "client/house/documents/issued_files.hpp"
 #include "client/house/sheet/text_file.hpp"
+#include "client/house/staff/batches.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/house/ledger_queries.hpp"
 #include "client/remote/slices.hpp"
@@ -135,14 +136,19 @@ void send_receipts(Context& context, const TypedWords& typed) {
   if (!typed.has("NUMBERS") || typed.has("--sale") || typed.has("--automatic"))
     fail_with(Exit::usage, "--receipt needs invoice numbers, and cannot be combined with --sale or --automatic");
   Section section = sale_section("messages", "document state", "");
-  for (const std::string& number : sheet::split_at(typed["NUMBERS"], "\n")) {
-    const filing::DocumentsSent sent = need(context.cluster().call(filing::SendReceipt{number}));
-    const char* state = !sent.skipped.empty() ? "not an invoice with a payment"
-                        : sent.queued.empty() ? "queued if the person has added an e-mail address"
-                                              : "queued";
-    section.rows.push_back(SaleRow().text("document", number).text("state", state).row);
-  }
-  context.output().list(section);
+  std::vector<filing::SendReceipt> receipts;
+  for (const std::string& number : sheet::split_at(typed["NUMBERS"], "\n")) receipts.push_back({number});
+  const GroupId books = need(context.cluster().open_standing(std::string(ledger::kGroupName))).group;
+  auto all =
+      staff::send_each(context.cluster(), books, receipts, [&](std::size_t i, const filing::DocumentsSent& sent) {
+        const char* state = !sent.skipped.empty() ? "not an invoice with a payment"
+                            : sent.queued.empty() ? "queued if the person has added an e-mail address"
+                                                  : "queued";
+        section.rows.push_back(SaleRow().text("document", receipts[i].number).text("state", state).row);
+      });
+  // After a failure, the list shows which receipts the next run should omit.
+  if (all || !section.rows.empty()) context.output().list(section);
+  need(std::move(all));
 }
 
 void send_documents(Context& context, const TypedWords& typed) {

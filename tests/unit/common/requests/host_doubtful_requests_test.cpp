@@ -47,7 +47,7 @@ Exemptions exemptions() {
       {"It changes the catalogue, the schedule or the bidders, and moves no money.",
        "sale::PutLot sale::Import sale::EditLots sale::PutPicture sale::SetPhotos sale::SetPresentation "
        "handover::MoveLots sale::Schedule sale::Reschedule sale::Intervene sale::ReopenLots sale::Register "
-       "sale::RegisterBidders sale::Enrol sale::BlockBidder"}};
+       "sale::RecordOwner sale::RegisterBidders sale::Enrol sale::BlockBidder"}};
 }
 
 bool has_despite(const Row& row) {

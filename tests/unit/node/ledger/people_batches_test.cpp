@@ -168,4 +168,51 @@ TEST_CASE("batches: a settlement marks its consignor under each of their IDs, an
   CHECK(room.settled({0, 1, 2, 3, 6, 99}) == std::vector<std::uint64_t>{1, 6});
 }
 
+TEST_CASE("batches: recording an owner changes nothing else, replaces no owner, and needs level 11") {
+  Room room;
+  room.sign_up("zoe");
+  const auto terms_of = [&room](const char* lot) {
+    return room.sale.book().lot(room.sale.book().find(lot).value()).terms();
+  };
+  for (const char* lot : {"1", "2", "3"}) room.trade(lot, "", "person:2");
+  LotTerms expected = terms_of("1");
+  expected.seller = "zoe";
+  room.must(RecordOwner{.lot = "1", .seller = "zoe"});
+  CHECK(terms_of("1") == expected);
+  CHECK(Roster(parties_of(room.sale.book())).seller("zoe")->key == PartyKey::of_account("zoe"));
+  room.must(RecordOwner{.lot = "2", .ownership = Ownership::own});
+  for (const char* lot : {"1", "2"})
+    CHECK_THAT(room.enter(RecordOwner{.lot = lot, .seller = "person:3"}).message, Catch::Contains("has an owner"));
+  CHECK_THAT(room.enter(RecordOwner{.lot = "3", .seller = "person:2"}).message, Catch::Contains("has bid"));
+  CHECK(room.enter(RecordOwner{.lot = "4", .seller = "person:3"}).verdict == Verdict::unknown_lot);
+  room.level = level_of(Feature::recorded_owners) - 1;
+  room.deliver({ServiceKind::sale, wire::encode_as<Command>(RecordOwner{.lot = "3", .seller = "person:3"})});
+  CHECK(terms_of("3").seller.empty());
+}
+
+TEST_CASE("batches: a repeated pledge is recognized after a removal, a merge, a link and another amount") {
+  Room room;
+  const auto pledge = [&room](Paddle paddle, const PartyKey& key, Amount amount = 500) {
+    const ledger::AddPledge add{"winter", paddle, {.account = key.text(), .key = key}, amount};
+    const wire::Decoded<ledger::OfficeReply> reply(room.send<ledger::OfficeCommand>(add));
+    return std::get<ledger::OfficeDone>(*reply).extra;
+  };
+  CHECK(pledge(11, PartyKey::of_person(1)) == 1);
+  CHECK(pledge(11, PartyKey::of_person(1)) == 0);
+  CHECK(pledge(12, PartyKey::of_person(6)) == 0);
+  CHECK(pledge(11, PartyKey::of_person(1), 700) == 2);
+  CHECK(pledge(11, PartyKey::of_person(1)) == 0);
+  room.in_office(ledger::RemovePledge{"winter", 1});
+  CHECK(pledge(11, PartyKey::of_person(1)) == 3);
+
+  CHECK(pledge(13, PartyKey::of_person(3)) == 4);
+  room.change(people::MergePeople{3, 2});
+  room.catch_up();
+  CHECK(pledge(14, PartyKey::of_person(2)) == 0);
+  CHECK(pledge(15, PartyKey::of_account("zoe")) == 5);
+  room.change(people::LinkAccount{4, "zoe"});
+  room.catch_up();
+  CHECK(pledge(16, PartyKey::of_person(4)) == 0);
+}
+
 }  // namespace gavel::sale::batch_test
