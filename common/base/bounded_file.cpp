@@ -1,5 +1,6 @@
 #include "common/base/bounded_file.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdio>
@@ -37,6 +38,13 @@ Result<void> check_file_size(const std::string& path, std::size_t limit) {
   const auto size = std::filesystem::file_size(path, unknown);
   if (!unknown && size > limit) return file_too_large(path, limit);
   return {};
+}
+
+// It counts the dots of the whole text, because the keys of nested tables add up across lines.
+Result<void> check_toml_depth(std::string_view text) {
+  constexpr std::ptrdiff_t kMaxDots = 5'000;
+  if (std::ranges::count(text, '.') <= kMaxDots) return {};
+  return fail(ErrorCode::too_large, "a settings file may contain at most " + std::to_string(kMaxDots) + " dots");
 }
 
 }  // namespace gavel

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 
 #include "common/base/bytes.hpp"
 #include "common/base/result.hpp"
@@ -18,5 +19,9 @@ Result<Bytes> read_bounded_file(const std::string& path, std::size_t limit = kMa
 
 /// For a file that a library reads. Fails only if it is a regular file with more than `limit` bytes.
 Result<void> check_file_size(const std::string& path, std::size_t limit = kMaxSettingsFileBytes);
+
+/// Call it before toml++ parses a text. That library limits the nesting of values but not of dotted keys, and overflows
+/// the stack. The message lacks the file's name.
+Result<void> check_toml_depth(std::string_view text);
 
 }  // namespace gavel

@@ -98,6 +98,19 @@ class InputLimits(SaleTest):
                 self.assertRegex(done.stderr, r"(house.toml|outbid.txt|/dev/zero) is too large; the limit is 1 MiB")
 
     @no_faults
+    def test_deep_settings(self) -> None:
+        """both readers of TOML refuse keys that are nested too deeply, on one line or on many"""
+        deep = self.directory / "deep/house.toml"
+        deep.parent.mkdir()
+        for text in ("a." * 100_000 + "a = 1\n", ("a." * 900 + "a = [\n{") * 100 + "}]" * 100):
+            deep.write_text(text)
+            for line in (f"gavel-node --check-config --config {deep}", f"gavel serve {deep.parent} --check"):
+                program, *options = line.split()
+                done = run_program([self.cluster.programs / program, *options], COMMAND_LIMIT, cwd=self.directory)
+                self.assertEqual(done.returncode, USAGE, done.stderr)
+                self.assertIn("house.toml: a settings file may contain at most 5000 dots", done.stderr)
+
+    @no_faults
     def test_signal_during_import(self) -> None:
         """Ctrl-C and SIGTERM stop an import that waits for its file or reads it"""
         self.typed("sale add winter Winter")

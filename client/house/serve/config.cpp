@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "client/print/output.hpp"
+#include "common/base/bounded_file.hpp"
 #include "common/base/duration_text.hpp"
 #include "common/base/nearest.hpp"
 #include "common/base/numbers.hpp"
@@ -268,6 +269,8 @@ Config::Config(std::string text, std::string source) : text_(std::move(text)), s
   auto decoded = unicode::decode_text(text_);
   if (!decoded) fail_with(Exit::usage, source_ + ": " + decoded.error().message);
   text_ = *std::move(decoded);
+  if (const auto shallow = check_toml_depth(text_); !shallow)
+    fail_with(Exit::usage, source_ + ": " + shallow.error().message);
   const auto place_of = [this](const toml::source_region& at) {
     return source_ + ":" + std::to_string(at.begin.line) + ": ";
   };

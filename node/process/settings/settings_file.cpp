@@ -92,6 +92,7 @@ Result<std::vector<FileValue>> read_settings_file(const std::string& path) {
   if (!read) return tl::unexpected<Error>(read.error());
   const auto text = unicode::decode_text(*read);
   if (!text) return fail(path + ": " + text.error().message);
+  if (const auto shallow = check_toml_depth(*text); !shallow) return fail(path + ": " + shallow.error().message);
   std::vector<FileValue> out;
   try {
     const auto table = toml::parse(*text, path);
