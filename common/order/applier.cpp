@@ -5,6 +5,7 @@
 
 #include "common/base/digest.hpp"
 #include "common/order/mistakes.hpp"
+#include "common/order/reads.hpp"
 
 namespace gavel::order {
 namespace {
@@ -106,9 +107,14 @@ void Applier::apply_batch(Slot slot, WallTime time, BytesView payload, bool own,
   if (!list) return;
   if (own) outcomes.reserve(list->requests.size());
   std::size_t ahead = kLookAhead;
+  std::size_t served = 0;
   for (const auto& request : list->requests) {
     if (ahead < list->requests.size()) machine_->prefetch(list->requests[ahead++].body);
-    auto outcome = apply_request(slot, time, request, own, index++);
+    const bool is_query = request.kind == wire::RequestKind::query;
+    const bool is_refused = is_query && served >= kMaxQueryResponseBytes;
+    auto outcome = apply_request(slot, time, request, own && !is_refused, index++);
+    if (is_query) served += outcome.body.size();
+    if (is_refused) outcome.status = wire::AnswerStatus::busy;
     if (own) outcomes.push_back(std::move(outcome));
   }
 }

@@ -96,11 +96,14 @@ void Reads::count(Uid voter, Slot last) {
 
 void Reads::serve() {
   const bool skips_wait = broken(Mistake::read_before_applying) && !core_.leads();
+  std::size_t served = 0;
   for (; indexed_ > 0 && (waiting_.front().index <= core_.commit || skips_wait); --indexed_) {
     const auto& [id, request] = waiting_.front().submission;
-    Bytes response = core_.applier.machine().query(request.body);
+    const bool has_room = served < kMaxQueryResponseBytes;
+    Bytes response = has_room ? core_.applier.machine().query(request.body) : Bytes();
+    served += response.size();
     // The database can fail during the query.
-    if (const auto* file = core_.applier.file(); file != nullptr && file->failed())
+    if (const auto* file = core_.applier.file(); !has_room || (file != nullptr && file->failed()))
       refuse(id);
     else
       core_.out->answers.push_back(

@@ -20,6 +20,9 @@ namespace gavel::order {
 
 struct Core;
 
+/// Small queries can have large responses. Beyond this many bytes for one round or batch, the rest get `busy`.
+inline constexpr std::size_t kMaxQueryResponseBytes = std::size_t{16} << 20U;
+
 class Reads {
  public:
   explicit Reads(Core& core);

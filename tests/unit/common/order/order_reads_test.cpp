@@ -164,6 +164,17 @@ TEST_CASE_METHOD(Group, "P8 a change of the configuration moves a waiting read i
   CHECK(answer(1, id).slot == start_index + 2);
 }
 
+TEST_CASE("P10 queries that are served together get 16 MiB of responses, and the rest are busy") {
+  const bool in_log = GENERATE(false, true);
+  Group group(wire::Policy::sequencer, in_log ? level_of(Feature::quorum_reads) - 1 : kLevel);
+  group.answer(1, group.submit(1, {wire::RequestKind::proposal, {}, {}, Bytes(60'000, 'b')}));
+  std::vector<std::uint64_t> reads(400);
+  for (auto& id : reads) id = group.read(1);
+  CHECK(group.answer(1, reads[250]).body.size() == 60'002);
+  CHECK(group.answer(1, reads.back()).status == wire::AnswerStatus::busy);
+  CHECK(group.answer(1, group.read(1)).body.size() == 60'002);
+}
+
 TEST_CASE("P10 waiting reads count towards the limits of the gateway's queue") {
   Options options;
   if (GENERATE(true, false))
