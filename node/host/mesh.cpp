@@ -363,6 +363,14 @@ void Mesh::forget_gone(Now now, NodeEffects& effects) {
     if (gone) effects.links.push_back({uid, std::nullopt});
     return gone;
   });
+  std::erase_if(stranger_answered_at_, [&](const auto& entry) {
+    const auto& [endpoint, answered] = entry;
+    const bool gone = now.at > answered + kStrangerGone;
+    if (gone) effects.unused_seeds.push_back(endpoint);
+    return gone;
+  });
+  if (strangers_.size() >= kMostStrangers)
+    std::erase_if(strangers_, [&](const auto& entry) { return now.at > entry.second.heard + kForget; });
 }
 
 // All learners together send as many beacons as one voter.

@@ -145,7 +145,7 @@ class Mesh {
   /// Until then a node that starts may find its own cluster.
   static constexpr Duration kFindsItsOwn = 3s;
   static constexpr Duration kStrangerGone = 5s;
-  /// Each response to a node of another cluster needs a connection, so only this many addresses get one.
+  /// Each response to a node of another cluster needs a connection, so only this many addresses get one at a time.
   static constexpr std::size_t kMostAnsweredStrangers = 16;
   static constexpr Duration kAnswerStranger = 1s;
   /// How often the seeds are contacted while another cluster responds, so that the alarm does not lapse.

@@ -105,6 +105,7 @@ struct NodeEffects {
   std::vector<Publish> publishes;
   std::vector<SendPeer> peers;
   std::vector<SendSeed> seeds;
+  std::vector<std::string> unused_seeds;  ///< Close the connections that `seeds` has opened to these endpoints.
   std::vector<SendClient> clients;
   std::vector<WriteDisk> writes;
   std::vector<Link> links;
@@ -134,6 +135,7 @@ struct NodeEffects {
     publishes.clear();
     peers.clear();
     seeds.clear();
+    unused_seeds.clear();
     clients.clear();
     writes.clear();
     links.clear();

@@ -111,6 +111,13 @@ class MemberMesh {
     return effects.seeds;
   }
 
+  /// Returns the addresses whose connections it closes.
+  std::vector<std::string> run(Duration time) {
+    NodeEffects effects;
+    mesh_.run({TimePoint(time), {}, true}, true, effects);
+    return effects.unused_seeds;
+  }
+
   Bytes own_beacon;
 
  private:
@@ -192,6 +199,18 @@ TEST_CASE("discovery: a node of another cluster gets only one beacon per second,
   std::size_t responses = 0;
   for (std::uint64_t uid = 2; uid < 200; ++uid) responses += mesh.responses(20s, {uid}, uid, {uid}).size();
   CHECK(responses == 16);
+}
+
+TEST_CASE("discovery: nodes of another cluster that have gone make room for the next one") {
+  MemberMesh mesh;
+  for (std::uint64_t uid = 2; uid < 18; ++uid) REQUIRE(mesh.responses(10s, {uid}, uid, {uid}).size() == 1);
+  CHECK(mesh.run(14s).empty());
+  CHECK(mesh.responses(14s, {2}, 2, {2}).size() == 1);
+  CHECK(mesh.responses(14s, {18}, 18, {18}).empty());
+  const auto closed = mesh.run(16s);
+  CHECK(closed.size() == 15);
+  CHECK_FALSE(std::ranges::contains(closed, endpoints_of(2).peer));
+  CHECK(mesh.responses(16s, {18}, 18, {18}).size() == 1);
 }
 
 }  // namespace discovery_test
