@@ -15,6 +15,8 @@ namespace {
 
 /// What a PUB receives is subscriptions, and from who shows a key some 300 bytes before.
 constexpr std::int64_t kMaxSubscriptionBytes = 512;
+/// The PUB applies the queued subscriptions even of a connection that has been reset, and each may need 16 KB.
+constexpr int kSubscriptionQueue = 64;
 
 /// Ports that the system does not give to outgoing connections, so that three in a row stay free for a restart.
 constexpr int kFirstPickedPort = 20'000;
@@ -37,13 +39,14 @@ BoundSockets::BoundSockets(zmq::context_t& context, const BusOptions& options)
       client_router(make_socket(
           context, zmq::socket_type::router,
           {options.client_queue, options.max_client_message_bytes, options.linger, !options.locks.empty()})),
-      at_pub(context, pub, options.most_mesh_connections),
-      at_peer_router(context, peer_router, options.most_mesh_connections),
-      at_client_router(context, client_router, options.most_client_connections),
+      at_pub(context, pub, options.most_mesh_connections, options.plain),
+      at_peer_router(context, peer_router, options.most_mesh_connections, options.plain),
+      at_client_router(context, client_router, options.most_client_connections, true),
       options_(options) {
   // A peer that reconnects before its old connection is known to be dead takes its place.
   peer_router.set(zmq::sockopt::router_handover, true);
   client_router.set(zmq::sockopt::router_mandatory, true);
+  pub.set(zmq::sockopt::rcvhwm, kSubscriptionQueue);
   at_pub.expect_nodes();
   at_peer_router.expect_nodes();
 }

@@ -14,6 +14,7 @@
 #include "common/bus/fewer_acks.hpp"
 #include "common/bus/gatekeeper.hpp"
 #include "common/bus/keepalive.hpp"
+#include "common/bus/memory_guard.hpp"
 #include "common/bus/peers.hpp"
 #include "common/bus/poll_set.hpp"
 #include "common/bus/socket.hpp"
@@ -61,7 +62,6 @@ class Bus::Impl {
   /// Whether drain() has left something, or does not know.
   bool may_have_more() const;
   void dispatch_ready(Sink& sink);
-  void take_leave();
   void tell_who_left(Sink& sink);
   void tick_beacon();
   bool send_client(BytesView routing_id, BytesView payload);
@@ -73,6 +73,7 @@ class Bus::Impl {
   zmq::context_t context;
   std::optional<Gatekeeper> gatekeeper;
   BoundSockets sockets;
+  std::optional<MemoryGuard> guard;
   zmq::socket_t sub;
   PollSet polled;
   std::set<int> foreign;  ///< watched for the owner
@@ -89,14 +90,16 @@ class Bus::Impl {
   /// socket may have taken those in: after that, and until a receive finds nothing, there may be something. Each
   /// receive that finds nothing costs a system call or two, so nobody looks without a reason.
   struct Inlet {
-    explicit Inlet(zmq::socket_t& from) : socket(&from), fd(from.get(zmq::sockopt::fd)) {}
+    explicit Inlet(zmq::socket_t& from, Listener* through = nullptr)
+        : socket(&from), listener(through), fd(from.get(zmq::sockopt::fd)) {}
     zmq::socket_t* socket;
+    Listener* listener;  ///< Set for a ROUTER.
     int fd;
     bool may_have_more = true;
   };
   Inlet published{sub};
-  Inlet from_peers{sockets.peer_router};
-  Inlet from_clients{sockets.client_router};
+  Inlet from_peers{sockets.peer_router, &sockets.at_peer_router};
+  Inlet from_clients{sockets.client_router, &sockets.at_client_router};
   Inlet subscriptions{sockets.pub};
 
  private:
@@ -149,7 +152,7 @@ int Bus::Impl::take(Inlet& inlet, Deliver deliver) {
   if (!inlet.may_have_more) return 0;
   int count = 0;
   for (; count < kBurst; ++count) {
-    const int frames = frames_.receive(*inlet.socket);
+    const int frames = inlet.listener != nullptr ? inlet.listener->receive(frames_) : frames_.receive(*inlet.socket);
     if (frames == 0) {
       inlet.may_have_more = false;
       break;
@@ -208,8 +211,6 @@ int Bus::Impl::drain_peers(Sink& sink) {
 int Bus::Impl::drain_clients(Sink& sink) {
   return take(from_clients, [&](int frames) {
     if (frames == 2) {
-      auto& callers = sockets.at_client_router;
-      if (!callers.knows_all()) callers.name(frames_.connection(), frames_[0]);
       sink.on_client(frames_[0], frames_[1]);
     } else {
       ++counters.malformed;
@@ -249,7 +250,9 @@ void Bus::Impl::dispatch_ready(Sink& sink) {
       gatekeeper->answer();
     } else if (Listener* listener = listener_at(fd)) {
       listener->take_events();
-      if (listener == &sockets.at_client_router) take_leave();
+    } else if (fd == guard->fd()) {
+      guard->acknowledge();
+      from_peers.may_have_more = from_clients.may_have_more = true;
     } else {
       peers.on_readable(fd, on_lost);
     }
@@ -257,15 +260,12 @@ void Bus::Impl::dispatch_ready(Sink& sink) {
 }
 
 /// What they said last may still be there, and is handed over first.
-void Bus::Impl::take_leave() {
-  for (auto& client : sockets.at_client_router.take_gone()) left.push_back(std::move(client));
-  if (!left.empty()) from_clients.may_have_more = true;
-}
-
 void Bus::Impl::tell_who_left(Sink& sink) {
   if (sockets.at_client_router.shut()) sockets.at_client_router.end_silent(steady_now());
-  if (left.empty() || from_clients.may_have_more) return;
-  for (const auto& client : std::exchange(left, {})) sink.on_client_left(client);
+  if (!from_clients.may_have_more)
+    for (const auto& client : std::exchange(left, {})) sink.on_client_left(client);
+  for (auto& client : sockets.at_client_router.take_gone()) left.push_back(std::move(client));
+  if (!left.empty()) from_clients.may_have_more = true;
 }
 
 void Bus::Impl::tick_beacon() {
@@ -273,9 +273,8 @@ void Bus::Impl::tick_beacon() {
 }
 
 bool Bus::Impl::send_client(BytesView routing_id, BytesView payload) {
-  if (routing_id.empty()) return false;
   from_clients.may_have_more = true;
-  return send_more(sockets.client_router, routing_id) && send_last(sockets.client_router, payload);
+  return sockets.at_client_router.send(routing_id, payload);
 }
 
 Bus::Bus(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -289,6 +288,7 @@ Result<std::unique_ptr<Bus>> Bus::open(const BusOptions& options) {
                 ": no advertised address is set; specify the address at which other nodes can reach this one");
   auto impl = std::make_unique<Impl>(options);
   if (const auto bound = impl->sockets.bind(*listen); !bound) return tl::make_unexpected(bound.error());
+  impl->polled.add(impl->guard.emplace(impl->sockets.listeners()).fd());
   const auto& own = options.beacon_from.empty() ? listen->host : options.beacon_from;
   if (const auto opened = impl->open_beacon(own); !opened) return tl::make_unexpected(opened.error());
   return std::unique_ptr<Bus>(new Bus(std::move(impl)));
@@ -326,6 +326,7 @@ void Bus::unsubscribe(BytesView prefix) {
 
 void Bus::publish(BytesView topic, BytesView payload) {
   ++impl_->counters.published;
+  impl_->sockets.at_pub.count_published(payload.size());
   impl_->subscriptions.may_have_more = true;
   const bool sent = send_more(impl_->sockets.pub, topic) && send_last(impl_->sockets.pub, payload);
   GAVEL_CHECK(sent, "a PUB never refuses");

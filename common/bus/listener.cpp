@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <cstring>
 #include <string>
+#include <utility>
 
 #include "common/base/check.hpp"
 #include "common/bus/clock.hpp"
@@ -21,6 +22,11 @@ namespace gavel::bus {
 namespace {
 
 constexpr int kWatched = ZMQ_EVENT_LISTENING | ZMQ_EVENT_ACCEPTED | ZMQ_EVENT_DISCONNECTED;
+/// ZMTP's own limit, which ZeroMQ does not check on arrival.
+constexpr std::size_t kMaxRoutingIdBytes = 255;
+/// What a part of a message adds on the wire: its longest header, and CURVE's envelope.
+constexpr std::int64_t kHeaderBytes = 9;
+constexpr std::int64_t kCurveBytes = 33;
 
 std::string fresh_address() {
   static std::atomic<std::uint64_t> last{0};
@@ -51,8 +57,14 @@ std::uint16_t port_of(int descriptor) {
 
 }  // namespace
 
-Listener::Listener(zmq::context_t& context, zmq::socket_t& socket, std::size_t most)
-    : watched_(socket), events_(context, zmq::socket_type::pair), most_(most), fd_(events_.get(zmq::sockopt::fd)) {
+Listener::Listener(zmq::context_t& context, zmq::socket_t& socket, std::size_t most, bool plain)
+    : watched_(socket),
+      events_(context, zmq::socket_type::pair),
+      most_(most),
+      plain_(plain),
+      publishes_(socket.get(zmq::sockopt::type) == ZMQ_XPUB),
+      max_frame_bytes_(socket.get(zmq::sockopt::maxmsgsize)),
+      fd_(events_.get(zmq::sockopt::fd)) {
   const std::string address = fresh_address();
   GAVEL_CHECK(zmq_socket_monitor(socket.handle(), address.c_str(), kWatched) == 0, "a socket can be watched");
   events_.set(zmq::sockopt::linger, 0);
@@ -65,7 +77,22 @@ Listener::~Listener() {
   zmq_socket_monitor(watched_.handle(), nullptr, 0);  // before its reader is gone: its writer waits for room
 }
 
+std::size_t Listener::connections() const {
+  const std::scoped_lock lock(mutex_);
+  return connected_.size();
+}
+
+std::vector<Bytes> Listener::take_gone() {
+  const std::scoped_lock lock(mutex_);
+  return std::exchange(gone_, {});
+}
+
 void Listener::take_events() {
+  const std::scoped_lock lock(mutex_);
+  read_events();
+}
+
+void Listener::read_events() {
   Frames frames;
   while (frames.receive(events_) > 0) {
     const Event event = event_in(frames[0]);
@@ -79,40 +106,91 @@ void Listener::take_events() {
 
 void Listener::on_accepted(int descriptor) {
   on_ended(descriptor);  // if nobody told
-  connected_.emplace(descriptor, Connection{{}, steady_now()});
+  Connection& connection = *(connected_[descriptor] = std::make_shared<Connection>());
+  connection.descriptor = descriptor;
+  connection.encrypted = !plain_ || (listening_.size() > 1 && port_of(descriptor) != port_of(listening_.front()));
+  connection.since = steady_now();
+  connection.queued = published_.load();
   if (for_nodes_ && connected_.size() > kCloselyProbed) probe_after(descriptor, kLongProbeSeconds);
   if (connected_.size() > most_) end(descriptor);
 }
 
 /// It may be closed by now, and the number another connection's: who is ended then comes back.
+bool Listener::is_ours(int descriptor) const { return std::ranges::contains(listening_, port_of(descriptor), port_of); }
+
 void Listener::end(int descriptor) const {
-  const bool ours = std::any_of(listening_.begin(), listening_.end(),
-                                [port = port_of(descriptor)](int listening) { return port_of(listening) == port; });
-  if (ours) ::shutdown(descriptor, SHUT_RDWR);
+  if (is_ours(descriptor)) ::shutdown(descriptor, SHUT_RDWR);
+}
+
+/// After a shutdown, ZeroMQ would still read the megabytes in the kernel's buffer. Disconnecting discards them.
+void Listener::reset(Connection& connection) const {
+  const sockaddr nowhere{.sa_family = AF_UNSPEC, .sa_data = {}};
+  if (std::exchange(connection.ended, true) || !is_ours(connection.descriptor)) return;
+  if (::connect(connection.descriptor, &nowhere, sizeof nowhere) != 0) end(connection.descriptor);
 }
 
 void Listener::end_silent(TimePoint now) {
-  if (!shut_ || knows_all() || now < looked_ + 1s) return;
+  const std::scoped_lock lock(mutex_);
+  if (!shut_ || now < looked_ + 1s) return;
   looked_ = now;
   for (const auto& [descriptor, connection] : connected_)
-    if (connection.name.empty() && now > connection.since + kSilence) end(descriptor);
+    if (connection->name.empty() && now > connection->since + kSilence) end(descriptor);
 }
 
 void Listener::on_ended(int descriptor) {
   const auto ended = connected_.find(descriptor);
   if (ended == connected_.end()) return;
-  if (!ended->second.name.empty()) {
-    --named_;
-    gone_.push_back(std::move(ended->second.name));
-  }
+  ended->second->ended = true;
+  if (named_.erase(ended->second->name) > 0 && !for_nodes_) gone_.push_back(ended->second->name);
   connected_.erase(ended);
 }
 
-void Listener::name(int connection, BytesView name) {
-  const auto named = connected_.find(connection);
-  if (named == connected_.end() || !named->second.name.empty()) return;
-  named->second.name = name;
-  ++named_;
+Listener::Connection* Listener::find(int descriptor) {
+  const auto found = connected_.find(descriptor);
+  return found == connected_.end() ? nullptr : found->second.get();
+}
+
+int Listener::receive(Frames& frames) {
+  const std::scoped_lock lock(mutex_);
+  if (backlog_.empty()) return read_message(frames);
+  frames = std::move(backlog_.front());
+  backlog_.pop_front();
+  backlog_bytes_ -= frames.bytes() + kMessageOverhead;
+  return 2;
+}
+
+int Listener::read_message(Frames& frames) {
+  const int count = frames.receive(watched_);
+  if (count == 0) return 0;
+  const BytesView name = frames[0];
+  const int descriptor = frames.connection();
+  Connection* sender = find(descriptor);
+  // The message may have overtaken its connection's event. A peer returns under the same name, often on the same
+  // descriptor, and a large frame must not be credited to its former connection.
+  if (sender == nullptr || sender->name != name || frames.bytes() > kLargeFrameBytes) {
+    read_events();
+    sender = find(descriptor);
+  }
+  if (name.size() > kMaxRoutingIdBytes) {
+    if (sender != nullptr) reset(*sender);
+    return 1;  // Callers drop a message without a payload as malformed.
+  }
+  if (sender == nullptr) return count;
+  if (sender->name != name) {
+    // A late message can lend its name to the next connection on its descriptor. The last claim therefore wins.
+    named_.erase(std::exchange(sender->name, Bytes(name)));
+    if (Connection* former = std::exchange(named_[sender->name], sender)) former->name.clear();
+  }
+  sender->delivered +=
+      frames.bytes() - std::ssize(name) + ((count - 1) * (kHeaderBytes + (sender->encrypted ? kCurveBytes : 0)));
+  return count;
+}
+
+bool Listener::send(BytesView routing_id, BytesView payload) {
+  const std::scoped_lock lock(mutex_);
+  if (routing_id.empty() || !send_more(watched_, routing_id) || !send_last(watched_, payload)) return false;
+  if (const auto named = named_.find(routing_id); named != named_.end()) named->second->queued += std::ssize(payload);
+  return true;
 }
 
 /// By a filter on the listening socket that lets no packet through: it holds for who begins to connect, and for nobody

@@ -1,24 +1,31 @@
 // Who is connected to a bound socket, counted by what ZeroMQ tells of it (socket monitor); and a door: while there are
 // `most`, the kernel answers nobody who wants to connect. ZeroMQ itself accepts until the process has no descriptor
 // left, for its disk neither, and then spins. Those who wait at the door get through when somebody leaves, or try
-// elsewhere. Private to common/bus.
+// elsewhere. A ROUTER's messages pass through it, so that it can limit each connection's memory. MemoryGuard calls
+// check_memory() from another thread. Private to common/bus.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
+#include <cstdint>
+#include <ctime>
+#include <deque>
 #include <map>
-#include <utility>
+#include <memory>
+#include <mutex>
 #include <vector>
 #include <zmq.hpp>
 
 #include "common/base/bytes.hpp"
 #include "common/base/time.hpp"
+#include "common/bus/socket.hpp"
 
 namespace gavel::bus {
 
 class Listener {
  public:
-  /// Watches `socket`, which is not yet bound and outlives this.
-  Listener(zmq::context_t& context, zmq::socket_t& socket, std::size_t most);
+  /// Watches `socket`, which is not yet bound and outlives this. If `plain`, its first port is unencrypted.
+  Listener(zmq::context_t& context, zmq::socket_t& socket, std::size_t most, bool plain);
   ~Listener();
   Listener(const Listener&) = delete;
   Listener& operator=(const Listener&) = delete;
@@ -34,41 +41,80 @@ class Listener {
   void expect_nodes() { for_nodes_ = true; }
   /// Counts them, and shuts or opens the door.
   void take_events();
-  std::size_t connections() const { return connected_.size(); }
+  std::size_t connections() const;
   /// Whether newcomers are kept waiting.
   bool shut() const { return shut_; }
 
-  // Where it matters who left: each connection has a name, which a message that came by it tells.
-  bool knows_all() const { return named_ == connected_.size(); }
-  void name(int connection, BytesView name);
+  /// The only ways to use a bound ROUTER. See Frames::receive() and send_last() for the results.
+  int receive(Frames& frames);
+  bool send(BytesView routing_id, BytesView payload);
+  /// Call it for each message of a PUB.
+  void count_published(std::size_t bytes) { published_ += static_cast<std::int64_t>(bytes) + kMessageOverhead; }
+  /// Resets the connections that hold too much memory. Returns whether to call receive() and take_gone().
+  bool check_memory();
+
   /// While others wait at the door, connections that have told no name for long make room. At most once a second.
   void end_silent(TimePoint now);
   /// Names of those that ended since the last call.
-  std::vector<Bytes> take_gone() { return std::exchange(gone_, {}); }
+  std::vector<Bytes> take_gone();
 
  private:
+  struct Connection {
+    int descriptor = -1;
+    bool encrypted = false;
+    bool ended = false;
+    Bytes name;  ///< empty: not told yet
+    TimePoint since;
+    std::atomic<std::int64_t> delivered = 0;  ///< The bytes on the wire of all its received messages.
+    std::atomic<std::int64_t> queued = 0;     ///< The bytes sent to it. For a PUB, `published_` when it last had room.
+    // Only check_memory() uses the rest.
+    std::int64_t delivered_before = 0;
+    std::int64_t read = 0;  ///< By ZeroMQ from the kernel.
+    std::int64_t unsent = 0;
+    bool stuck = false;
+    std::int64_t incomplete() const;
+    std::int64_t worst_case() const;  ///< The memory that the incomplete bytes may need.
+  };
+  using Connections = std::vector<std::shared_ptr<Connection>>;
+  static constexpr Duration kSilence = 10s;
+  static constexpr std::int64_t kMessageOverhead = 256;
+  static constexpr std::int64_t kLargeFrameBytes = 4096;
+
+  /// Returns whether ZeroMQ holds anything for it. Only this function runs without the mutex.
+  bool measure(Connection& connection) const;
+  /// Returns whether it has used the socket.
+  bool limit_router(Connections& busy);
+  void fill_backlog();
+  int read_message(Frames& frames);
+  void read_events();
+  Connection* find(int descriptor);
   void on_accepted(int descriptor);
   void on_ended(int descriptor);
+  bool is_ours(int descriptor) const;
   void end(int descriptor) const;
+  void reset(Connection& connection) const;
   void set_shut(bool shut);
 
   zmq::socket_t& watched_;
   zmq::socket_t events_;
   const std::size_t most_;
+  const bool plain_;
+  const bool publishes_;
+  const std::int64_t max_frame_bytes_;
   int fd_;
-  std::vector<int> listening_;  ///< descriptors on which the kernel takes connections
-  struct Connection {
-    Bytes name;  ///< empty: not told yet
-    TimePoint since;
-  };
-  static constexpr Duration kSilence = 10s;
-
-  std::map<int, Connection> connected_;  ///< by descriptor
-  TimePoint looked_ = kLongAgo;
-  std::size_t named_ = 0;  ///< of them
-  std::vector<Bytes> gone_;
-  bool shut_ = false;
   bool for_nodes_ = false;
+  std::atomic<bool> shut_ = false;
+  std::atomic<std::int64_t> published_ = 0;
+
+  mutable std::mutex mutex_;                              ///< For `events_`, a ROUTER in `watched_`, and what follows.
+  std::vector<int> listening_;                            ///< descriptors on which the kernel takes connections
+  std::map<int, std::shared_ptr<Connection>> connected_;  ///< by descriptor
+  std::map<Bytes, Connection*, std::less<>> named_;       ///< of them
+  std::deque<Frames> backlog_;  ///< The messages that check_memory() has received for a busy loop.
+  std::int64_t backlog_bytes_ = 0;
+  std::clock_t checked_ = 0;
+  TimePoint looked_ = kLongAgo;
+  std::vector<Bytes> gone_;
 };
 
 }  // namespace gavel::bus

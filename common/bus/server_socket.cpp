@@ -2,6 +2,7 @@
 
 #include <zmq.h>
 
+#include <array>
 #include <optional>
 #include <set>
 #include <span>
@@ -12,6 +13,7 @@
 #include "common/bus/endpoint.hpp"
 #include "common/bus/gatekeeper.hpp"
 #include "common/bus/listener.hpp"
+#include "common/bus/memory_guard.hpp"
 #include "common/bus/poll_set.hpp"
 #include "common/bus/socket.hpp"
 
@@ -22,7 +24,7 @@ class ServerSocket::Impl {
   explicit Impl(const ServerOptions& options)
       : router(make_socket(context, zmq::socket_type::router,
                            {options.queue, options.max_message_bytes, options.linger, options.lock.has_value()})),
-        door(context, router, options.most_connections) {
+        door(context, router, options.most_connections, !options.lock) {
     router.set(zmq::sockopt::router_mandatory, true);
     polled.add(router.get(zmq::sockopt::fd));
     polled.add(door.fd());
@@ -35,12 +37,11 @@ class ServerSocket::Impl {
   int drain(ServerSink& sink) {
     int count = 0;
     for (; count < kPollBudget; ++count) {
-      const int frames = frames_.receive(router);
+      const int frames = door.receive(frames_);
       if (frames == 0) {
         may_have_more = false;
         break;
       }
-      if (!door.knows_all()) door.name(frames_.connection(), frames_[0]);
       if (frames == 2) sink.on_message(frames_[0], frames_[1]);
     }
     return count;
@@ -55,9 +56,12 @@ class ServerSocket::Impl {
         gatekeeper->answer();
       } else if (fd == door.fd()) {
         door.take_events();
-        door.take_gone();
+      } else if (fd == guard->fd()) {
+        guard->acknowledge();
+        may_have_more = true;
       }
     }
+    door.take_gone();
     if (door.shut()) door.end_silent(steady_now());
   }
 
@@ -65,6 +69,7 @@ class ServerSocket::Impl {
   std::optional<Gatekeeper> gatekeeper;
   zmq::socket_t router;
   Listener door;
+  std::optional<MemoryGuard> guard;
   PollSet polled;
   std::set<int> foreign;  ///< watched for the owner
   std::string endpoint;
@@ -86,15 +91,15 @@ Result<std::unique_ptr<ServerSocket>> ServerSocket::open(const ServerOptions& op
     return fail("cannot listen at " + options.listen + ": " + zmq_strerror(error));
   impl->endpoint = impl->router.get(zmq::sockopt::last_endpoint);
   impl->door.take_events();  // that it listens
+  impl->polled.add(impl->guard.emplace(std::array{&impl->door}).fd());
   return std::unique_ptr<ServerSocket>(new ServerSocket(std::move(impl)));
 }
 
 const std::string& ServerSocket::endpoint() const { return impl_->endpoint; }
 
 bool ServerSocket::send(BytesView routing_id, BytesView payload) {
-  if (routing_id.empty()) return false;
   impl_->may_have_more = true;
-  return send_more(impl_->router, routing_id) && send_last(impl_->router, payload);
+  return impl_->door.send(routing_id, payload);
 }
 
 void ServerSocket::watch_fd(int fd) {

@@ -61,6 +61,9 @@ bool receive_frame(zmq::socket_t& socket, zmq::message_t& frame) {
 }  // namespace
 
 zmq::socket_t make_socket(zmq::context_t& context, zmq::socket_type type, const SocketLimits& limits) {
+  // With zero copy, a part of 34 bytes can pin a buffer of 18 KB. zmq.h names this option only for its draft API.
+  constexpr int kZeroCopyReceive = 10;
+  zmq_ctx_set(context.handle(), kZeroCopyReceive, 0);
   zmq::socket_t socket(context, type);
   socket.set(zmq::sockopt::linger, milliseconds(limits.linger));
   socket.set(zmq::sockopt::sndhwm, limits.queue);
@@ -107,10 +110,12 @@ std::vector<Bytes> receive_all(zmq::socket_t& socket) {
 int Frames::receive(zmq::socket_t& socket) {
   if (!receive_frame(socket, frames_[0])) return 0;
   int count = 1;
+  bytes_ = static_cast<std::int64_t>(frames_[0].size());
   zmq::message_t surplus;
   for (bool more = frames_[0].more(); more; ++count) {
     zmq::message_t& frame = count == 1 ? frames_[1] : surplus;
     GAVEL_CHECK(receive_frame(socket, frame), "ZeroMQ hands over whole messages");
+    bytes_ += static_cast<std::int64_t>(frame.size());
     more = frame.more();
   }
   return count;

@@ -48,6 +48,8 @@ class Frames {
   /// Takes the next message without waiting. The number of its frames, 0 if there is none; only the first two are kept.
   int receive(zmq::socket_t& socket);
   BytesView operator[](std::size_t index) const;
+  /// The size of all its frames.
+  std::int64_t bytes() const { return bytes_; }
   /// The descriptor of the connection that it came by; -1: not known.
   int connection() const;
   /// The address of who sent it, without its port; empty: not known.
@@ -59,6 +61,7 @@ class Frames {
 
  private:
   std::array<zmq::message_t, 2> frames_;
+  std::int64_t bytes_ = 0;
 };
 
 }  // namespace gavel::bus

@@ -14,6 +14,9 @@
 
 namespace gavel::gateway {
 
+/// The limit for the name in a Hello. The longest list of clients must fit into one frame.
+inline constexpr std::size_t kMaxHelloNameBytes = 1024;
+
 /// What every host knows about a client.
 struct BasicClient {
   ClientId id;

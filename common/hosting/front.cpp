@@ -58,6 +58,12 @@ std::optional<wire::Refused> objection_to(const wire::Credential& credential) {
                        wire::RefusedFor::too_much};
 }
 
+std::optional<wire::Refused> objection_to(const wire::Hello& hello) {
+  if (hello.name.size() <= kMaxHelloNameBytes) return {};
+  return wire::Refused{"a client's name may have at most " + std::to_string(kMaxHelloNameBytes) + " bytes",
+                       wire::RefusedFor::too_much};
+}
+
 std::optional<wire::Refused> objection_to(const wire::Watch& watch) {
   if (watch.topic.size() <= kMaxTopic) return {};
   return wire::Refused{"a topic may have at most " + std::to_string(kMaxTopic) + " bytes", wire::RefusedFor::too_much};

@@ -32,6 +32,7 @@ namespace gavel::node {
 namespace {
 
 constexpr std::uint64_t kRoomOfFullDisk = 1U << 20U;
+constexpr std::size_t kLargeResponseBytes = 16U << 10U;
 constexpr std::size_t kSetupTokenDigits = 32;
 
 /// With each key that the payment service may have; without one, if it may have none yet.
@@ -449,6 +450,8 @@ void Runtime::on_client(BytesView routing_id, BytesView payload) {
   }
   tap_->from_client(routing_id, payload);
   node_->on_client_frame(bus::now(), routing_id, payload, effects_);
+  // One poll delivers a thousand requests, and the bus can limit only the responses that it has been given.
+  if (!effects_.clients.empty() && effects_.clients.back().frame.size() > kLargeResponseBytes) carry_out();
 }
 
 void Runtime::on_client_left(BytesView routing_id) { node_->on_client_unreachable(bus::now(), routing_id, effects_); }
@@ -627,6 +630,7 @@ void Runtime::carry_out_sends() {
     if (!bus_->send(send.to, send.frame)) lookout_.on_unsent(send.to);
     tap_->sent(send.to, send.frame);
   }
+  for (const auto& endpoint : effects_.unused_seeds) bus_->forget_seed(endpoint);
   for (const auto& seed : effects_.seeds) {
     seeds_.send(*bus_, seed.endpoint, seed.frame);
     tap_->sent({}, seed.frame);

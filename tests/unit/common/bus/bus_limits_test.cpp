@@ -51,8 +51,10 @@ TEST_CASE("a subscriber that does not read costs the publisher no time and the o
 
 TEST_CASE("a peer that does not read fills its queue: send says so, and does not block") {
   BusOptions options = quiet_options(1);
-  options.peer_queue = 100;
-  TestNode a(options), stuck(quiet_options(2)), reader(3);
+  options.peer_queue = 50;  // The receiver's queue fills before its memory limit applies.
+  TestNode a(options), reader(3);
+  options.self = Uid{2};
+  TestNode stuck(options);
   a.connect(stuck);
   a.connect(reader);
   require_unicast(a, stuck);

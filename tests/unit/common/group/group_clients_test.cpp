@@ -9,6 +9,7 @@
 #include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/unavailable.hpp"
+#include "tests/unit/common/bus/bus_raw_peer.hpp"
 #include "tests/unit/common/group/group_members.hpp"
 
 namespace gavel::group {
@@ -108,6 +109,23 @@ TEST_CASE("a member serves no client until its program turns that on") {
   ServingMembers members(1, [](Settings& settings) { settings.clients.reset(); });
   CHECK_THAT(members.send(*members.client(), "a"), Contains("refused: ") && Contains("Settings::clients"));
   CHECK(members.list(0) == "own");
+}
+
+TEST_CASE("a member with a key resets an endless message that has no key, and serves its clients") {
+  ServingMembers members(1, [](Settings& settings) { settings.keys = {key_of('k')}; });
+  bus::RawPeer endless("tcp://" + members.address(0), "DEALER");
+  endless.send_parts(200'000);
+  CHECK(members.until([&] { return endless.is_reset(); }));
+  CHECK(members.send(*members.client(pass_for(keys::Holder::clients)), "a") == "2");
+}
+
+TEST_CASE("a member refuses a client's name of more than 1,024 bytes") {
+  ServingMembers members(1);
+  HandClient client(members, {});
+  client.send(wire::Hello{.client = {7}, .name = std::string(1025, 'n')});
+  CHECK_THAT(client.receive<wire::Refused>().reason, Contains("at most 1024 bytes"));
+  client.send(wire::Hello{.client = {7}, .name = std::string(1024, 'n')});
+  client.receive<wire::Welcome>();
 }
 
 TEST_CASE("a member with a key serves only the client key") {
