@@ -46,7 +46,7 @@ ClientServer::ClientServer(const Settings& settings, const Attendance& attendanc
       front_({.cluster = settings.name, .group = {}, .from = self.uid, .incarnation = self.incarnation},
              bus::random_seed()),
       push_([this](const Bytes& routing_id, const wire::ToClient& message) {
-        front_.send(routing_id, message, kLevel, Out{*this});
+        front_.push(routing_id, message, kLevel, Out{*this});
         return true;
       }) {}
 
@@ -337,11 +337,12 @@ void ClientServer::send() {
   if (front_.watches.next_due() <= at)
     front_.watches.pump_due(
         at, [this](GroupId) { return &history_; }, push_);
+  front_.held.release_due(at, Out{*this});
   for (const auto& routing_id : std::exchange(unreachable_, {})) front_.forget(routing_id);
 }
 
 TimePoint ClientServer::next_deadline() const {
-  return std::min(front_.watches.next_due(), front_.calls.size() > 0 ? upkeep_at_ : kNever);
+  return std::min(front_.next_push(), front_.calls.size() > 0 ? upkeep_at_ : kNever);
 }
 
 HostCounters ClientServer::add_to(HostCounters counters) const {

@@ -13,6 +13,7 @@
 #include "common/hosting/calls.hpp"
 #include "common/hosting/clients.hpp"
 #include "common/hosting/gathered.hpp"
+#include "common/hosting/held_events.hpp"
 #include "common/hosting/watches.hpp"
 #include "common/wire/envelope.hpp"
 
@@ -29,6 +30,7 @@ wire::Refused too_old(Level client);
 // Each of these returns the refusal of a message that is invalid in any group, or nothing.
 std::optional<wire::Answer> objection_to(const wire::Call& call);
 std::optional<wire::Refused> objection_to(const wire::Credential& credential);
+std::optional<wire::Refused> objection_to(const wire::Hello& hello);
 std::optional<wire::Refused> objection_to(const wire::Watch& watch);
 std::optional<wire::Refused> objection_to_frame_of(std::size_t calls);
 
@@ -65,6 +67,7 @@ class Front {
   Calls calls;
   Gathered gathered;
   Watches watches;
+  HeldEvents held;
 
   // ---- frames
 
@@ -88,8 +91,9 @@ class Front {
     const Level level = std::max(static_cast<Level>(announced), kFirstLevel);
     auto message = opened->template body<wire::FromClient>();
     if (!message) return not_understood(message.error().message, level, wire::RefusalKind::malformed);
-    if (std::holds_alternative<wire::Hello>(*message)) {
+    if (const auto* hello = std::get_if<wire::Hello>(&*message)) {
       if (level < kOldestClientLevel) return tl::unexpected<Rejected>({too_old(level), level});
+      if (auto refusal = objection_to(*hello)) return tl::unexpected<Rejected>({*std::move(refusal), level});
       return Received{*std::move(message), level};
     }
     Client* client = clients.find(routing_id);
@@ -111,12 +115,13 @@ class Front {
   void forget(BytesView routing_id) {
     clients.forget(routing_id);
     watches.forget(routing_id);
+    held.forget(routing_id);
   }
 
   /// Returns how many clients it has forgotten.
   std::size_t forget_idle(TimePoint at) {
     const auto idle = clients.forget_idle(at);
-    for (const auto& routing_id : idle) watches.forget(routing_id);
+    for (const auto& routing_id : idle) forget(routing_id);
     return idle.size();
   }
 
@@ -242,9 +247,25 @@ class Front {
   /// The client's gathered responses go first, so that it gets a reply before the events that its command caused.
   template <class Out>
   void send(BytesView routing_id, const wire::ToClient& message, Level level, const Out& out) {
-    gathered.take_answers(routing_id, [&](BytesView id, const wire::ToClient& all) { send_answers(id, all, out); });
+    send_gathered(routing_id, out);
+    held.release(routing_id, out);
     out(routing_id, wire::seal(envelope_, message, level));
   }
+
+  /// Sends what `watches` pushes, or holds it if its topic is crowded. A web server never waits, because it has a crowd
+  /// of its own.
+  template <class Out>
+  void push(const Bytes& routing_id, const wire::ToClient& message, Level level, const Out& out) {
+    const auto* event = std::get_if<wire::Pushed>(&message);
+    const bool is_crowded = event && watches.count({event->group, event->topic}) > HeldEvents::kMaxUncrowded;
+    const Client* client = is_crowded ? clients.find(routing_id) : nullptr;
+    if (client == nullptr || client->for_visitors) return send(routing_id, message, level, out);
+    send_gathered(routing_id, out);
+    held.add(routing_id, wire::seal(envelope_, message, level), out);
+  }
+
+  /// When `watches` or `held` has something to send.
+  TimePoint next_push() const { return std::min(watches.next_due(), held.next_due()); }
 
   /// Repeats Welcome if it names a new host or identity, so that connected clients can fail over to a host that has
   /// joined or moved. Call it regularly, and before a new client gets `welcome`.
@@ -259,7 +280,8 @@ class Front {
 
   /// Sends a frame from `gathered`, whose responses already fit their client's level.
   template <class Out>
-  void send_answers(BytesView routing_id, const wire::ToClient& answers, const Out& out) const {
+  void send_answers(BytesView routing_id, const wire::ToClient& answers, const Out& out) {
+    held.release(routing_id, out);
     out(routing_id, wire::seal(envelope_, answers));
   }
 
@@ -271,6 +293,11 @@ class Front {
   }
 
  private:
+  template <class Out>
+  void send_gathered(BytesView routing_id, const Out& out) {
+    gathered.take_answers(routing_id, [&](BytesView id, const wire::ToClient& all) { send_answers(id, all, out); });
+  }
+
   wire::Envelope envelope_;
   wire::Welcome welcome_;  ///< Every client knows these hosts and this identity.
 };

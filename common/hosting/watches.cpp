@@ -50,6 +50,11 @@ bool Watches::any_of(GroupId group) const {
   return at != watches_.end() && at->first.group == group;
 }
 
+std::size_t Watches::count(const Topic& topic) const {
+  const auto watched = watches_.find(topic);
+  return watched == watches_.end() ? 0 : watched->second.watchers.size();
+}
+
 std::vector<GroupId> Watches::groups() const {
   std::vector<GroupId> all;
   for (auto at = watches_.begin(); at != watches_.end(); at = watches_.lower_bound({{all.back().value + 1}, {}}))

@@ -47,6 +47,8 @@ class Watches {
   std::vector<GroupId> of(BytesView routing_id) const;
   /// A client and a topic count one.
   std::size_t size() const { return size_; }
+  /// The number of clients that watch the topic.
+  std::size_t count(const Topic& topic) const;
 
   /// Pushes what is new in the group's history.
   void pump(TimePoint now, GroupId group, host::EventHistory& history, const Push& push);

@@ -65,7 +65,7 @@ class Gateway {
   void send_gathered(host::NodeEffects& effects);
   /// Goes on with watchers that are behind, or that were not to be told yet; due at next_push().
   void push(Now now, host::NodeEffects& effects);
-  TimePoint next_push() const { return front_.watches.next_due(); }
+  TimePoint next_push() const { return front_.next_push(); }
   /// Brings observed groups back for watchers, forgets idle clients, and sends those who stay away, a few at a time,
   /// while the directory wants this node drained or others have fewer.
   void run(Now now, host::NodeEffects& effects);

@@ -57,7 +57,7 @@ Watches::Push Gateway::pusher(Now now, host::NodeEffects& effects) {
       if (!client || guard_.hides_draft(now, *client, pushed->group, effects)) return false;
     }
     ++(std::holds_alternative<wire::Pushed>(message) ? counters_.pushes : counters_.push_gaps);
-    send(routing_id, message, effects);
+    front_.push(routing_id, message, kFirstLevel, ClientOutlet{effects, counters_});
     return true;
   };
 }
@@ -76,6 +76,7 @@ void Gateway::push(Now now, host::NodeEffects& effects) {
     return hosted ? &hosted->history : nullptr;
   };
   front_.watches.pump_due(now.at, history_of, pusher(now, effects));
+  front_.held.release_due(now.at, ClientOutlet{effects, counters_});
 }
 
 void Gateway::end_watches(host::NodeEffects& effects) {

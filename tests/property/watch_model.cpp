@@ -2,6 +2,8 @@
 // watches, through second watches, stalls, full queues, dropped frames, snapshots and failovers.
 #include <deque>
 #include <format>
+#include <map>
+#include <set>
 
 #include "client/core/client.hpp"
 #include "common/hosting/front.hpp"
@@ -31,6 +33,10 @@ class World {
   explicit World(std::uint64_t seed) : random_(seed), client_(options(), Random(seed)) {
     for (int i = 0; i < 2; ++i)
       servers_.emplace_back(host::EventHistory::Bounds{.events = static_cast<std::size_t>(random_.between(8, 150))});
+    // The other watchers begin after the end of the log, so they only make the topic crowded.
+    if (seed % 8 == 0)
+      for (std::size_t i = 0; i < gateway::HeldEvents::kMaxUncrowded; ++i)
+        servers_.front().front.watches.watch(std::to_string(i), {kGroup, "busy"}, {Slot{UINT32_MAX}});
   }
 
   void play() {
@@ -117,7 +123,7 @@ class World {
   }
   gateway::Watches::Push push(Server& server) {
     return [this, &server](const Bytes& routing_id, const wire::ToClient& message) {
-      server.front.send(routing_id, message, kLevel, out());
+      server.front.push(routing_id, message, kLevel, out());
       return true;
     };
   }
@@ -129,6 +135,7 @@ class World {
     server.front.watches.pump(now_, kGroup, server.history, push(server));
     server.front.watches.pump_due(
         now_, [&server](GroupId) { return &server.history; }, push(server));
+    server.front.held.release_due(now_, out());
     end_turn(server);
   }
 
@@ -232,10 +239,87 @@ class World {
   bool is_calm_ = false;
 };
 
+/// A gateway whose watchers are named by number. The first is a web server. The history keeps only two events.
+struct Crowd : Server {
+  explicit Crowd(std::size_t watchers) : Server({.events = 2}) {
+    for (std::size_t i = 0; i < watchers; ++i) {
+      front.clients.welcome(now, std::to_string(i), wire::Hello{}, kLevel)->for_visitors = i == 0;
+      front.watches.watch(std::to_string(i), {kGroup, {}}, {});
+    }
+  }
+
+  auto out() {
+    return [this](BytesView routing_id, const Bytes& frame) {
+      auto& [frames, moments] = received[Bytes(routing_id)];
+      frames.push_back(frame);
+      moments.insert(now);
+    };
+  }
+  void pass(Duration time) {
+    if (front.next_push() <= now + time) front.held.release_due(now = std::max(now, front.next_push()), out());
+    now += time;
+  }
+  void append(const Bytes& body = "bid") {
+    history.append({applied = applied.next(), 1}, {body});
+    front.watches.pump(now, kGroup, history, [this](const Bytes& routing_id, const wire::ToClient& message) {
+      front.push(routing_id, message, kLevel, out());
+      return true;
+    });
+  }
+
+  struct Received {
+    std::vector<Bytes> frames;
+    std::set<TimePoint> moments;  ///< Each costs a TCP send.
+  };
+  std::map<Bytes, Received> received;
+  TimePoint now{1h};
+};
+
 }  // namespace
 
 TEST_CASE("a watch delivers each event once and in order, or reports a gap") {
   seeded::require_no_violation<World>(150);
+}
+
+TEST_CASE("with 100 watchers, no event waits") {
+  Crowd crowd(100);
+  for (std::size_t events = 1; events <= 3; ++events) {
+    crowd.append();
+    CHECK(crowd.received["99"].frames.size() == events);
+    CHECK(crowd.front.next_push() == kNever);
+  }
+}
+
+TEST_CASE("a thousand watchers get the same events as a web server, in batches") {
+  Crowd crowd(1'000);
+  for (std::size_t events = 1; events <= 21; ++events) {
+    crowd.append();
+    REQUIRE(crowd.received["0"].frames.size() == events);
+    crowd.pass(20ms);
+    REQUIRE_FALSE(crowd.received["999"].frames.empty());
+  }
+  crowd.pass(gateway::HeldEvents::kLongestPause);
+  CHECK(crowd.front.next_push() == kNever);
+  CHECK(crowd.received["999"].frames == crowd.received["0"].frames);
+  CHECK(crowd.received["999"].moments.size() <= 4);
+}
+
+TEST_CASE("held events go before any other frame, are bounded, and end with their client") {
+  Crowd crowd(101);
+  crowd.append();
+  REQUIRE(crowd.received.size() == 1);
+  crowd.front.send("1", wire::Pong{1}, kLevel, crowd.out());
+  crowd.front.send_answers("2", wire::Answer{}, crowd.out());
+  for (const char* client : {"1", "2"}) {
+    CHECK(crowd.received[client].frames.size() == 2);
+    CHECK(crowd.received[client].frames.at(0) == crowd.received["0"].frames.at(0));
+  }
+  crowd.append(Bytes(gateway::HeldEvents::kMaxBytes, 'x'));
+  CHECK(crowd.received["3"].frames.size() == 2);
+  crowd.append();
+  REQUIRE(crowd.front.next_push() != kNever);
+  crowd.front.forget_idle(kNever);
+  CHECK(crowd.front.next_push() == kNever);
 }
 
 TEST_CASE("it is noticed if a gateway hides a gap") {

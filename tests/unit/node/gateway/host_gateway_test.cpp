@@ -3,6 +3,7 @@
 
 #include "common/hosting/calls.hpp"
 #include "common/hosting/event_history.hpp"
+#include "common/hosting/held_events.hpp"
 #include "common/hosting/watches.hpp"
 #include "node/gateway/clients.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
@@ -426,6 +427,18 @@ TEST_CASE("a node sends positions, progress and an unknown group only to a clien
   const auto refused = world.next<wire::WatchRefused>("ann", 100ms);
   REQUIRE(refused.has_value() == (level == 11));
   if (refused) CHECK(refused->message == "group 9 does not exist");
+}
+
+TEST_CASE("a node sends a crowd's events without being asked again") {
+  SmallWorld world;
+  found_one(world);
+  world.run(2s);
+  for (std::uint64_t client = 1; client <= HeldEvents::kMaxUncrowded + 1; ++client) {
+    world.client_sends(1, std::to_string(client), wire::Hello{{client}, "watcher"});
+    world.client_sends(1, std::to_string(client), wire::Watch{kDirectoryGroup, {}, 0});
+  }
+  host::start_auction(world, 1, 1min);
+  CHECK(world.next<wire::Pushed>("101", HeldEvents::kLongestPause));
 }
 
 TEST_CASE("an event that is withheld from a watcher is pushed later") {
