@@ -90,6 +90,8 @@ GAVEL_REQUEST(mail::Unsubscribe, mail::MailPreferences, Group::people, needs(Rol
               public_post("/api/person/unsubscribe", "Turn off e-mail with the token from an unsubscribe link"));
 GAVEL_REQUEST(mail::ReportMailTrouble, mail::MailDone, Group::people, needs(Role::owners, "sending e-mail"), kNoSubject,
               kNotLogged, secret_except("job attempt certain"), kNoRoute);
+GAVEL_REQUEST(mail::ReportAndTakeMail, mail::MailTaken, Group::people, needs(Role::owners, "sending e-mail"),
+              kNoSubject, kNotLogged, secret_except("take"), kNoRoute);
 GAVEL_REQUEST(mail::RenewMailLease, mail::MailDone, Group::people, needs(Role::owners, "sending e-mail"), kNoSubject,
               kNotLogged, secret_except("job attempt lease"), kNoRoute);
 GAVEL_REQUEST(people::FillBankAccount, people::Saved, Group::people, needs(Role::managers, "changing a bank account"),

@@ -3,6 +3,7 @@
 import time
 
 import mail_test
+import metrics
 from processes import wait_until
 
 
@@ -29,6 +30,32 @@ class Backlog(mail_test.MailTest):
         self.wait_for_status(waiting=1, sent=len(addresses) - 1)
         self.inbox.wait_for(addresses[25])
         self.assertCountEqual([message["to"] for message in self.inbox.messages()], addresses)
+
+    def test_requests(self) -> None:
+        """an outbid message of a backlog costs at most three requests, and has its own picture and unsubscribe link"""
+        numbers = range(1, 51)
+        guests, lots = self.directory / "guests.csv", self.directory / "lots.csv"
+        guests.write_text("Name,Email\n" + "".join(f"Guest {n},guest{n}@example.org\n" for n in [*numbers, 51]))
+        lots.write_text("Lot,Title,Start,Picture\n" + "".join(f"{n},Lamp,100,https://example.org/{n}.jpg\n" for n in numbers))
+        self.staff("sale", "add", "winter", "Winter sale")
+        self.staff("sale", "import", "winter", lots, "--yes")
+        self.staff("sale", "start", "winter", "--duration", "1h")
+        self.staff("person", "import", guests, "--sale", "winter", "--yes")
+        self.run_as("office", "shell", stdin="".join(f"bid winter/{n} {amount} --bidder person:{person} --yes\n"
+                                                     for n in numbers for person, amount in ((n, 100), (51, 200))))
+        self.wait_for_status(waiting=len(numbers))
+        time.sleep(3)  # All notices become due.
+
+        before = metrics.requests(self.cluster.node(1).metrics_url)
+        self.start_adapter("--connections", "1")
+        self.addCleanup(self.cluster.mail.kill)
+        wait_until("all have arrived", lambda: len(self.inbox.messages()) == len(numbers), mail_test.PATIENCE, interval=0.3)
+        requests = metrics.requests(self.cluster.node(1).metrics_url) - before
+        self.say(f"{requests} requests")
+        self.assertLessEqual(requests, 3 * len(numbers))
+        for n in numbers:
+            self.assertIn(f"https://example.org/{n}.jpg", self.inbox.wait_for(f"guest{n}@example.org", "outbid")["html"])
+        self.assertEqual(len({message["headers"]["list-unsubscribe"] for message in self.inbox.messages()}), len(numbers))
 
     def test_link_goes_first(self) -> None:
         """a verification link overtakes a backlog of outbid notices, and two adapters send it once"""

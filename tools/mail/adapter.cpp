@@ -13,6 +13,7 @@
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
 #include "common/bus/watchdog.hpp"
+#include "common/house/sale/proof.hpp"
 #include "common/requests/directory.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/people/notices.hpp"
@@ -82,7 +83,7 @@ cli::ClusterResult<bool> Adapter::send_next() {
   // If this process was stalled since its last report, another adapter may get the job when the lease ends.
   if (const MailTaken next = std::exchange(next_, {});
       next.job && bus::steady_now() + lease() < lease_end_ + kLeaseMargin) {
-    send(*next.job, next.now);
+    send(next, std::exchange(next_token_, {}));
     return true;
   }
   if (!queue_) {
@@ -108,11 +109,12 @@ cli::ClusterResult<bool> Adapter::send_next() {
   take_at_ = now + std::clamp(next_due_ - taken->now, Duration{}, kLongestWait);
   if (!taken->job) return false;
   lease_end_ = now + lease();
-  send(taken->job.value(), taken->now);
+  send(*taken, {});
   return true;
 }
 
-void Adapter::send(const Job& job, WallTime taken_at) {
+void Adapter::send(const MailTaken& taken, const std::string& token) {
+  const Job& job = taken.job.value();
   const TimePoint now = bus::steady_now();
   // Only notices about lots are frequent enough to benefit from shared content.
   if (now > std::exchange(last_taken_, now) + kSharingGap || now > shared_since_ + kLongestSharing ||
@@ -120,18 +122,30 @@ void Adapter::send(const Job& job, WallTime taken_at) {
     shared_ = {};
     shared_since_ = now;
   }
-  const auto delivery = deliver(job, taken_at);
+  const auto delivery = deliver(taken, token);
   if (!delivery) shared_ = {};  // A sale may have been archived or restored.
   report(job, delivery ? *delivery
                        : Delivery{Outcome::deferred, "cannot read the message's content: " + delivery.error().message});
 }
 
-cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
-  const auto requested = request_content(cluster_, queue_.value(), job, shared_);
-  const auto found = Pending(cluster_, queue_.value(), AskMailRecipient{job.id}).wait();
+cli::ClusterResult<std::optional<Recipient>> Adapter::recipient_of(const MailTaken& taken) {
+  const Job& job = taken.job.value();
+  for (const Recipient& known : shared_.ahead.next_recipients)
+    if (known.person == job.person && fingerprint_of(known) == taken.fingerprint) return known;
+  const AskMailRecipient ask{.job = job.id, .reads_ahead = taken.fingerprint != 0 && !job.lots.empty()};
+  const auto found = Pending(cluster_, queue_.value(), ask).wait();
   if (!found) return cli::fail(found.error());
-  if (!found->recipient) return Delivery{Outcome::obsolete};
-  const Recipient& to = found->recipient.value();
+  if (ask.reads_ahead) shared_.ahead = *found;
+  return found->recipient;
+}
+
+cli::ClusterResult<Delivery> Adapter::deliver(const MailTaken& taken, const std::string& token) {
+  const Job& job = taken.job.value();
+  const auto requested = request_content(cluster_, queue_.value(), job, token, shared_);
+  const auto found = recipient_of(taken);
+  if (!found) return cli::fail(found.error());
+  if (!found->has_value()) return Delivery{Outcome::obsolete};
+  const Recipient& to = found->value();
   if (!is_address(to.email)) return Delivery{Outcome::rejected, "the person's e-mail address is not valid"};
   if (!requested) return cli::fail(requested.error());
   if (!shared_.house) {
@@ -139,6 +153,8 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
         kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{})));
     if (!read) return cli::fail(read.error());
     shared_.house = read->profile;
+    cluster_level_ = cluster_.level().value_or(cluster_level_);
+    read_house_language();
   }
   const directory::HouseProfile& house = shared_.house.value();
 
@@ -149,14 +165,14 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
   content.values.fields["name"] = is_stranger ? "" : to.name;
   content.values.fields["account"] = is_stranger ? "" : to.account;
   content.values.fields["login_links"] = take_request().delivers ? "yes" : "";
-  const std::string language = templates_.language_for(name, to.language, house_language());
+  const std::string language = templates_.language_for(name, to.language, house_language_);
   const Gathering from{cluster_, queue_.value(), job, to, options_.site, language, files_, shared_, *requested};
   if (const auto gathered = gather(from, content); !gathered) return cli::fail(gathered.error());
   if (content.obsolete) return Delivery{Outcome::obsolete};
 
   Message message{.id = std::to_string(job.queued.micros) + "." + std::to_string(job.id) + "." + name + "@" +
                         host_of(options_.site),
-                  .date = now,
+                  .date = taken.now,
                   .from = {options_.from_name.empty() ? house.name : options_.from_name, options_.from},
                   .to = {content.values.fields["name"], to.email},
                   .reply_to = is_address(house.email) ? house.email : "",
@@ -176,17 +192,16 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
   return delivery;
 }
 
-const std::string& Adapter::house_language() {
-  if (bus::steady_now() < read_language_at_) return house_language_;
+void Adapter::read_house_language() {
+  if (bus::steady_now() < read_language_at_) return;
   const auto standing = cluster_.standing_near().value_or(std::vector<directory::StandingGroup>());
   const auto books = std::ranges::find(standing, ServiceKind::ledger, &directory::StandingGroup::service);
-  if (books == standing.end()) return house_language_;
+  if (books == standing.end()) return;
   const auto read = cli::expect<ledger::HouseLanguage, ledger::OfficeAnswer>(
       cluster_.connection().local(books->group, wire::encode_as<ledger::OfficeQuestion>(ledger::AskHouseLanguage{})));
   if (read) house_language_ = read->language;
   // A failure may have taken a whole timeout, which must not delay each message.
   read_language_at_ = bus::steady_now() + (read ? kSharingGap : kLongestSharing);
-  return house_language_;
 }
 
 Duration Adapter::lease() const {
@@ -217,12 +232,15 @@ Delivery Adapter::transmit(const Job& job, const Message& message) {
 }
 
 bool Adapter::report_and_take(const Job& job, Outcome outcome) {
-  const Pending reporting(cluster_, queue_.value(), ReportMail{job.id, job.attempts, outcome, {}});
-  const auto taken = Pending(cluster_, queue_.value(), take_request()).wait();
-  const TimePoint now = bus::steady_now();
-  if (const auto done = reporting.wait(); !done && done.error().kind != cli::ErrorKind::not_found) return false;
-  next_ = taken.value_or(MailTaken{});
-  lease_end_ = now + lease();
+  if (!has(cluster_level_, Feature::mail_bursts)) return false;
+  next_token_ = new_token();
+  const ReportAndTakeMail both{.report = {.job = job.id, .attempt = job.attempts, .outcome = outcome},
+                               .take = take_request(),
+                               .hash = sale::hash_of(next_token_)};
+  const auto taken = Pending(cluster_, queue_.value(), both).wait();
+  if (!taken) return false;
+  next_ = *taken;
+  lease_end_ = bus::steady_now() + lease();
   return true;
 }
 

@@ -28,13 +28,16 @@ class Adapter {
  private:
   /// Returns true if it took a job, so that another may be due.
   cli::ClusterResult<bool> send_next();
-  void send(const Job& job, WallTime taken_at);
-  cli::ClusterResult<Delivery> deliver(const Job& job, WallTime now);
+  /// `token` is as for request_content().
+  void send(const MailTaken& taken, const std::string& token);
+  cli::ClusterResult<Delivery> deliver(const MailTaken& taken, const std::string& token);
+  /// Returns nothing if the job must be dropped.
+  cli::ClusterResult<std::optional<Recipient>> recipient_of(const MailTaken& taken);
   /// Reads it from the ledger. While that is unavailable, messages go out in the language that was last read.
-  const std::string& house_language();
+  void read_house_language();
   /// Renews the job's lease while the server works.
   Delivery transmit(const Job& job, const Message& message);
-  /// Reports a finished job and takes the next in one round trip. Returns false if the report must be repeated.
+  /// Reports a finished job and takes the next in one request. Returns false if the report is still to be made.
   bool report_and_take(const Job& job, Outcome outcome);
   void report(const Job& job, const Delivery& delivery);
   Duration lease() const;
@@ -55,7 +58,9 @@ class Adapter {
   TimePoint shared_since_ = kLongAgo;
   TimePoint last_taken_ = kLongAgo;
   TimePoint report_setup_at_ = kLongAgo;
-  MailTaken next_;  ///< The job that came with the last report, if any.
+  MailTaken next_;          ///< The job that came with the last report, if any.
+  std::string next_token_;  ///< Of its unsubscribe link.
+  Level cluster_level_ = kFirstLevel;
   TimePoint lease_end_;
   bool was_busy_ = false;
   WallTime next_due_;  ///< As the queue last reported it.

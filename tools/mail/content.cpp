@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "client/house/office/language.hpp"
@@ -38,12 +39,8 @@ Fields lot_id_fields(const Gathering& from, const std::string& sale_id, const st
           {"lot_url", sale_url + "/lots/" + percent_encoded(number)}};
 }
 
-/// The lot's first picture on the site. Empty if it has none, or if it cannot be read: the message matters more.
-std::string picture_url_of(const Gathering& from, const std::string& sale_id,
-                           const Pending<sale::AskStory>& requested) {
-  const auto story = requested.wait();
-  if (!story) return {};
-  const sale::LotEntry& lot = story->lot;
+/// The lot's first picture on the site. Empty if it has none.
+std::string picture_url_of(const Gathering& from, const std::string& sale_id, const sale::LotEntry& lot) {
   const std::string api = from.site + "/api/sales/" + percent_encoded(sale_id);
   if (!lot.photos.empty()) return api + "/photos/" + in_hex(lot.photos.front().hash) + "/small";
   if (!lot.terms.picture_hash.empty()) return api + "/pictures/" + in_hex(lot.terms.picture_hash);
@@ -74,9 +71,12 @@ RequestedContent::Sale request_sale(cli::Cluster& cluster, const std::string& id
   const auto known = shared.sales.find(id);
   if (known == shared.sales.end()) return requested;
   requested.lots.emplace(cluster, known->second.group, ask);
-  for (const std::string& number : ask.lots)
-    if (!known->second.picture_urls.contains(number))
-      requested.stories.try_emplace(number, cluster, known->second.group, sale::AskStory{number});
+  const auto lacks_picture = [&](const std::string& number) { return !known->second.picture_urls.contains(number); };
+  if (std::ranges::none_of(ask.lots, lacks_picture)) return requested;
+  std::set<std::string> numbers(std::from_range, ask.lots);
+  for (const LotId& next : shared.ahead.next_lots)
+    if (next.sale == id && lacks_picture(next.lot)) numbers.insert(next.lot);
+  requested.pictures.emplace(cluster, known->second.group, sale::AskListedLots{{std::from_range, numbers}});
   return requested;
 }
 
@@ -93,8 +93,9 @@ ClusterResult<void> add_sale(const Gathering& from, const RequestedContent::Sale
   const auto mine = requested.lots->wait();
   if (!mine) return cli::fail(mine.error());
   SharedContent::Sale& shared = from.shared.sales.at(sale_id);
-  for (const auto& [number, story] : requested.stories)
-    shared.picture_urls[number] = picture_url_of(from, sale_id, story);
+  if (requested.pictures)  // If they cannot be read, the message goes out without them.
+    for (const sale::LotEntry& lot : requested.pictures->wait().value_or(sale::Lots{}).lots)
+      shared.picture_urls[lot.view.number] = picture_url_of(from, sale_id, lot);
   for (const sale::MyLot& lot : mine->lots) {
     const bool is_true = is_about_reserve(from.job)
                              ? lot.view.state == sale::State::passed && lot.fate == sale::Fate::lost
@@ -284,8 +285,8 @@ ClusterResult<void> add_invitation(const Gathering& from, Content& content) {
 }
 
 ClusterResult<void> add_unsubscribe_link(const Gathering& from, Content& content) {
-  const auto added = from.requested.unsubscribe_link.value().wait();
-  if (!added) return cli::fail(added.error());
+  if (from.requested.unsubscribe_link)
+    if (const auto added = from.requested.unsubscribe_link->wait(); !added) return cli::fail(added.error());
   content.values.fields["unsubscribe_url"] = from.site + "/unsubscribe?token=" + from.requested.unsubscribe_token;
   if (!from.recipient.account.empty())
     content.values.fields["settings_url"] = from.site + "/account/settings#notifications";
@@ -353,8 +354,8 @@ std::string money_text(Money money, const std::string& language) {
 }
 
 ClusterResult<RequestedContent> request_content(cli::Cluster& cluster, GroupId queue, const Job& job,
-                                                SharedContent& shared) {
-  RequestedContent requested;
+                                                const std::string& token, SharedContent& shared) {
+  RequestedContent requested{.unsubscribe_token = token};
   if (!is_optional(job.kind)) return requested;
   std::map<std::pair<std::string, std::string>, sale::AskMailLots> asks;
   for (const LotId& lot : job.lots) {
@@ -366,6 +367,7 @@ ClusterResult<RequestedContent> request_content(cli::Cluster& cluster, GroupId q
     if (const auto read = share_sale(cluster, key.first, job.kind, shared); !read) return cli::fail(read.error());
     requested.sales.push_back(request_sale(cluster, key.first, ask, shared));
   }
+  if (!token.empty()) return requested;
   // If the message turns out to be obsolete, no one learns this token, and the link expires unused.
   requested.unsubscribe_token = new_token();
   requested.unsubscribe_link.emplace(cluster, queue,

@@ -37,6 +37,7 @@ struct SharedContent {
   };
   std::optional<directory::HouseProfile> house = {};
   std::map<std::string, Sale> sales = {};
+  MailRecipient ahead = {};  ///< The last answer that has read ahead.
 };
 
 /// The requests for a message's content that do not depend on its recipient.
@@ -45,17 +46,18 @@ struct RequestedContent {
   struct Sale {
     std::string id = {};
     sale::AskMailLots ask = {};
-    std::optional<Pending<sale::AskMailLots>> lots = {};          ///< Empty if the sale is not read.
-    std::map<std::string, Pending<sale::AskStory>> stories = {};  ///< Of the lots whose picture is not known yet.
+    std::optional<Pending<sale::AskMailLots>> lots = {};        ///< Empty if the sale is not read.
+    std::optional<Pending<sale::AskListedLots>> pictures = {};  ///< Empty if those of all its lots are known.
   };
   std::vector<Sale> sales = {};
   std::string unsubscribe_token = {};
   std::optional<Pending<AddUnsubscribeLink>> unsubscribe_link = {};
 };
 
-/// Starts those requests, so that they share one round trip with the request for the recipient.
+/// Starts those requests, so that they share one round trip with the request for the recipient. `token` is that of
+/// the job's unsubscribe link, or empty if it has none yet.
 cli::ClusterResult<RequestedContent> request_content(cli::Cluster& cluster, GroupId queue, const Job& job,
-                                                     SharedContent& shared);
+                                                     const std::string& token, SharedContent& shared);
 
 /// What the functions that gather a message's content share.
 struct Gathering {

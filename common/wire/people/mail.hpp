@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/digest.hpp"
 #include "common/base/features.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
@@ -127,7 +128,9 @@ struct Recipient {
   std::string language = {};  ///< Such as "de". Empty: the default.
   std::string account = {};
   GAVEL_FIELDS(person, email, name, language, account);
+  bool operator==(const Recipient&) const = default;
 };
+inline std::uint64_t fingerprint_of(const Recipient& recipient) { return digest_of(wire::encode(recipient)).value; }
 inline std::string shown(const Recipient& /*recipient*/) { return "(private)"; }
 
 // Commands. The reply is MailDone unless stated otherwise.
@@ -178,6 +181,15 @@ struct ReportMail {
   Outcome outcome = Outcome::sent;
   std::string reason = {};
   GAVEL_FIELDS(job, attempt, outcome, reason);
+};
+/// Does the work of ReportMail, TakeMail and AddUnsubscribeLink for a backlog. The reply is MailTaken.
+struct ReportAndTakeMail {
+  static constexpr std::uint64_t kKind = 6962;
+  static constexpr Level kSince = level_of(Feature::mail_bursts);
+  ReportMail report = {};
+  TakeMail take = {};
+  Bytes hash = {};  ///< For the unsubscribe link of the new job, if its kind is optional.
+  GAVEL_FIELDS(report, take, hash);
 };
 /// Reports a failure that may concern every message. The job stays in the queue.
 struct ReportMailTrouble {
@@ -280,7 +292,9 @@ struct AskMailRecipient {
   static constexpr std::uint64_t kKind = 6723;
   static constexpr Level kSince = 3;
   std::uint64_t job = 0;
-  GAVEL_FIELDS(job);
+  bool reads_ahead = false;
+  GAVEL_FIELDS(job, reads_ahead);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::mail_bursts) ? 2 : 1; }
 };
 /// The answer is LoginLinks.
 struct AskLoginLinks {
@@ -314,7 +328,11 @@ struct MailTaken {
   static constexpr Level kSince = 3;
   std::optional<Job> job = {};
   WallTime now = {};  ///< The group's time.
-  GAVEL_FIELDS(job, now);
+  /// After ReportAndTakeMail: fingerprint_of() the job's recipient, or 0. It shows whether one that was read ahead is
+  /// still right.
+  std::uint64_t fingerprint = 0;
+  GAVEL_FIELDS(job, now, fingerprint);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::mail_bursts) ? 3 : 2; }
 };
 /// Both a reply and an answer.
 struct MailPreferences {
@@ -367,7 +385,11 @@ struct MailRecipient {
   static constexpr Level kSince = 3;
   /// Absent if the job is gone, or if its person has no address or has turned its kind off.
   std::optional<Recipient> recipient = {};
-  GAVEL_FIELDS(recipient);
+  /// With `reads_ahead`: the recipients and the lots of some jobs that are due next.
+  std::vector<Recipient> next_recipients = {};
+  std::vector<LotId> next_lots = {};
+  GAVEL_FIELDS(recipient, next_recipients, next_lots);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::mail_bursts) ? 3 : 1; }
 };
 struct LoginLinks {
   static constexpr std::uint64_t kKind = 6747;
@@ -378,7 +400,7 @@ struct LoginLinks {
 
 using Command =
     std::variant<QueueMail, TakeMail, AddUnsubscribeLink, ReportMail, RetryMail, DiscardMail, SetMailPreferences,
-                 Unsubscribe, ReportMailTrouble, RenewMailLease, ReleaseMail, SetHouseReplaced>;
+                 Unsubscribe, ReportMailTrouble, RenewMailLease, ReleaseMail, SetHouseReplaced, ReportAndTakeMail>;
 using Reply = std::variant<Refused, MailDone, MailTaken, MailPreferences>;
 using Question =
     std::variant<AskMailStatus, AskMailJobs, AskMailPreferences, AskMailRecipient, AskMailPause, AskLoginLinks>;

@@ -124,6 +124,7 @@ JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
       unattempted_(database, "WHERE person = ? AND kind = ? AND attempts = 0 ORDER BY id DESC LIMIT 1"),
       of_person_(database, "WHERE person = ? ORDER BY id"),
       first_due_(database, "WHERE priority = ? AND " + known_to_adapter() + " ORDER BY due, id LIMIT 1"),
+      next_due_(database, "WHERE priority = ? AND due <= ? ORDER BY due, id LIMIT 32"),
       least_attempted_(database, "WHERE priority < ? AND due <= ? AND " + known_to_adapter() +
                                      " ORDER BY attempts, priority DESC, id LIMIT 1"),
       page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),

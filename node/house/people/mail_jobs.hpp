@@ -129,6 +129,8 @@ class JobTable {
   std::optional<JobRow> least_attempted(WallTime now, Level adapter) const {
     return least_attempted_.first(kPriorities, now, adapter);
   }
+  /// The first few jobs of that priority that were due when an adapter last took one.
+  std::vector<JobRow> next_due(std::uint8_t priority) const { return next_due_.all(priority, totals().last_taken); }
   /// At most `limit` jobs after that ID.
   std::vector<JobRow> page(std::uint64_t after, bool only_failed, std::size_t limit) const;
   TotalsRow totals() const { return totals_.find(0).value_or(TotalsRow{}); }
@@ -175,6 +177,7 @@ class JobTable {
   shop::Selection<JobRow> unattempted_;
   shop::Selection<JobRow> of_person_;
   shop::Selection<JobRow> first_due_;
+  shop::Selection<JobRow> next_due_;
   shop::Selection<JobRow> least_attempted_;
   shop::Selection<JobRow> page_;
   shop::Selection<JobRow> page_of_priority_;

@@ -20,6 +20,8 @@ MailDone no_such_job(std::uint64_t job) {
   return {Verdict::unknown, "there is no message " + std::to_string(job) + " in the mail queue"};
 }
 
+MailDone invalid_token_hash() { return {Verdict::invalid, "the hash of a token must have 32 bytes"}; }
+
 std::string address_for(const JobRow& row, const people::Person& person) {
   const std::string fixed = fixed_address_in(row);
   return fixed.empty() ? person.details.email : fixed;
@@ -215,6 +217,7 @@ std::optional<Bytes> Queue::apply(const Context& context, BytesView command) {
     return {};
   if (!has(context.level, Feature::replaced_houses) && wire::claimed_kind(command) == SetHouseReplaced::kKind)
     return {};
+  if (!has(context.level, Feature::mail_bursts) && wire::claimed_kind(command) == ReportAndTakeMail::kKind) return {};
   level_ = context.level;
   const auto decoded = wire::decode_any<Command>(command, context.level);
   if (!decoded) return wire::encode_any(Reply(Refused{"invalid mail command: " + decoded.error().message}));
@@ -306,7 +309,7 @@ Reply Queue::on(WallTime now, const TakeMail& take) {
 Reply Queue::on(WallTime now, const AddUnsubscribeLink& link) {
   const auto row = jobs_.find(link.job);
   if (!row) return no_such_job(link.job);
-  if (link.hash.size() != kTokenHashBytes) return MailDone{Verdict::invalid, "the hash of a token must have 32 bytes"};
+  if (link.hash.size() != kTokenHashBytes) return invalid_token_hash();
   choices_.add_link(now, link.hash, row->person, row->kind);
   return MailDone{};
 }
@@ -332,6 +335,17 @@ Reply Queue::on(WallTime now, const ReportMail& report) {
   if (row->state != State::sending || row->attempts != report.attempt) return MailDone{};
   record_failure(now, *row, report.outcome, checked_reason(report.reason));
   return MailDone{.jobs = 1};
+}
+
+Reply Queue::on(WallTime now, const ReportAndTakeMail& both) {
+  if (both.hash.size() != kTokenHashBytes) return invalid_token_hash();
+  on(now, both.report);  // Staff may have discarded that job, which does not concern the next one.
+  auto taken = std::get<MailTaken>(on(now, both.take));
+  const auto row = taken.job ? jobs_.find(taken.job->id) : std::nullopt;
+  if (!row) return taken;
+  if (is_optional(row->kind)) choices_.add_link(now, both.hash, row->person, row->kind);
+  taken.fingerprint = recipient_of(*row).transform(fingerprint_of).value_or(0);
+  return taken;
 }
 
 Reply Queue::on(WallTime now, const ReportMailTrouble& report) {
@@ -499,12 +513,21 @@ Answer Queue::on(const AskMailPreferences& ask) const {
 Answer Queue::on(const AskMailRecipient& ask) const {
   const auto row = jobs_.find(ask.job);
   if (!row) return MailRecipient{};
-  const auto person = records_.find(row->person);
-  if (!person || (fixed_address_in(*row).empty() && !receives(person, row->kind))) return MailRecipient{};
+  MailRecipient found{recipient_of(*row)};
+  if (!ask.reads_ahead) return found;
+  for (const JobRow& next : jobs_.next_due(row->priority)) {
+    if (auto recipient = recipient_of(next)) found.next_recipients.push_back(*std::move(recipient));
+    if (found.next_lots.size() < kMaxBatch) found.next_lots.append_range(lots_in(next));
+  }
+  return found;
+}
+
+std::optional<Recipient> Queue::recipient_of(const JobRow& row) const {
+  const auto person = records_.find(row.person);
+  if (!person || (fixed_address_in(row).empty() && !receives(person, row.kind))) return {};
   const people::Details& details = person->details;
-  return MailRecipient{Recipient{person->id, address_for(*row, *person),
-                                 details.name.empty() ? details.company : details.name, details.language,
-                                 person->account}};
+  return Recipient{person->id, address_for(row, *person), details.name.empty() ? details.company : details.name,
+                   details.language, person->account};
 }
 
 }  // namespace gavel::mail

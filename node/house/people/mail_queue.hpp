@@ -93,6 +93,7 @@ class Queue final : public people::Part {
   Reply on(WallTime now, const TakeMail& take);
   Reply on(WallTime now, const AddUnsubscribeLink& link);
   Reply on(WallTime now, const ReportMail& report);
+  Reply on(WallTime now, const ReportAndTakeMail& both);
   Reply on(WallTime now, const ReportMailTrouble& report);
   Reply on(WallTime now, const RenewMailLease& renew);
   Reply on(WallTime now, const RetryMail& retry);
@@ -120,6 +121,7 @@ class Queue final : public people::Part {
   /// Adds a job for a fixed address, which replaces an equal one that has not been attempted.
   bool add_fixed(JobRow row, const std::string& address, bool held);
   bool receives(const std::optional<people::Person>& person, Kind kind) const;
+  std::optional<Recipient> recipient_of(const JobRow& row) const;
   void record_failure(WallTime now, const JobRow& row, Outcome outcome, const std::string& reason);
   std::string checked_reason(const std::string& reason) const;
 

@@ -1222,6 +1222,48 @@ TEST_CASE("no other adapter gets a message while its lease is renewed") {
   CHECK_FALSE(office.pause().paused);
 }
 
+TEST_CASE("one command reports a message, leases the next one and stores its unsubscribe link") {
+  PostOffice office;
+  for (const char* name : {"ann", "bob"}) office.queue(Kind::outbid, "1", {}, name);
+  const Job first = office.take_after(kBurst).value();
+  ReportAndTakeMail both{.report = {first.id, first.attempts}, .take = {40s, kLevel}, .hash = "short"};
+  CHECK(office.tell(both).verdict == Verdict::invalid);
+  both.hash = sale::hash_of("token");
+  office.level = level_of(Feature::mail_bursts) - 1;
+  CHECK(office.apply(wire::encode_as<Command>(both)) == office.apply("no command"));
+  CHECK(office.status().sent == 0);
+
+  office.level = kLevel;
+  CHECK(office.tell<MailTaken>(both).job.value().person == 2);
+  CHECK(office.status().sent == 1);
+  CHECK_FALSE(office.take_after(39s));
+  office.tell<MailPreferences>(Unsubscribe{"token"});
+  CHECK(office.ask<MailPreferences>(AskMailPreferences{"bob"}).off == std::vector{Kind::outbid});
+}
+
+TEST_CASE("a recipient that was read ahead matches its job's fingerprint only while it is unchanged") {
+  PostOffice office;
+  office.queue(Kind::outbid, "1");
+  office.queue(Kind::outbid, "2", {}, "bob");
+  const Job first = office.take_after(kBurst).value();
+  const auto ahead = office.ask<MailRecipient>(AskMailRecipient{.job = first.id, .reads_ahead = true});
+  CHECK(ahead.next_lots == std::vector<LotId>{{"winter", "2", "bob"}});
+  REQUIRE(ahead.next_recipients.size() == 1);
+  const auto still_matches = [&] {
+    const ReportAndTakeMail both{{first.id, first.attempts}, {40s, kLevel}, sale::hash_of("token")};
+    return office.tell<MailTaken>(both).fingerprint == fingerprint_of(ahead.next_recipients[0]);
+  };
+  SECTION("nothing changes") { CHECK(still_matches()); }
+  SECTION("the person turns the kind off") {
+    office.tell<MailPreferences>(SetMailPreferences{.account = "bob", .off = {Kind::outbid}});
+    CHECK_FALSE(still_matches());
+  }
+  SECTION("the address changes") {
+    office.change(people::PutOwnDetails{"bob", {.name = "bob", .email = "robert@example.org"}});
+    CHECK_FALSE(still_matches());
+  }
+}
+
 TEST_CASE("before the upgrade, the queue refuses to pause as release 1.1.0 does") {
   PostOffice office;
   office.level = level_of(Feature::mail_pauses) - 1;
