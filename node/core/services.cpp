@@ -80,6 +80,7 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
   std::uint64_t archive_revision() const override {
     return service() ? service()->book().record().moves.revision() : 0;
   }
+  std::size_t memory_overhead() const override { return service() ? sale::memory_overhead(service()->book()) : 0; }
   bool has_unfinished_moves() const override { return service() && sale::has_unfinished_moves(service()->book()); }
   host::Hold hold() const override {
     if (!service() || !service()->book().waits_after_restore()) return host::Hold::none;

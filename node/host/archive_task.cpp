@@ -25,7 +25,7 @@ Result<OpenedArchive> open_sale_archive(const std::shared_ptr<ServiceMachine>& m
   return OpenedArchive{
       machine,
       found->slot,
-      bytes.size(),
+      bytes.size() + machine->memory_overhead(),
       {.sale = id, .group = group, .summary = std::move(summary), .revision = machine->archive_revision()}};
 }
 

@@ -19,7 +19,7 @@ class ServiceMachine;
 struct OpenedArchive {
   std::shared_ptr<const ServiceMachine> machine = {};
   Slot slot = {};
-  std::size_t bytes = 0;                 ///< The size of the archive.
+  std::size_t bytes = 0;                 ///< An upper estimate of the memory that `machine` uses.
   directory::StoredArchive record = {};  ///< It names files only after they were stored.
 };
 

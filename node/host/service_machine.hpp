@@ -63,6 +63,8 @@ class ServiceMachine : public order::TimedStateMachine {
   virtual std::optional<directory::ArchiveSummary> archive_summary(GroupId /*group*/) const { return {}; }
   /// As directory::StoredArchive::revision.
   virtual std::uint64_t archive_revision() const { return 0; }
+  /// An upper estimate of the bytes that a sale uses in memory, beyond the size of its snapshot.
+  virtual std::size_t memory_overhead() const { return 0; }
   /// Whether a lot's move still needs this group's jobs.
   virtual bool has_unfinished_moves() const { return false; }
   virtual Hold hold() const { return Hold::none; }

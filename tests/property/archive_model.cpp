@@ -1,5 +1,7 @@
 // Sales are archived, read and reopened on whole nodes, while nodes restart and the file store fails. The nodes have no
 // archive files of their own, so a sale survives only in its replicas or in the store.
+#include <malloc.h>
+
 #include <map>
 #include <optional>
 
@@ -8,10 +10,12 @@
 #include "node/core/services.hpp"
 #include "node/directory/archives.hpp"
 #include "node/directory/directory_checks.hpp"
+#include "node/gateway/house/archive_cache.hpp"
 #include "node/host/archive_task.hpp"
 #include "node/house/files/task_runner.hpp"
 #include "node/house/sale/archive.hpp"
 #include "node/services/mistakes.hpp"
+#include "tests/unit/client/photo/photo_fixtures.hpp"
 #include "tests/unit/node/files/files_folder.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
@@ -96,6 +100,19 @@ class ArchiveRun {
     }
   }
 
+  /// Reads 20 archived sales in turn, twice, and returns how many the second round loads. Each claims to have `bytes`.
+  std::size_t crawl(std::size_t bytes) {
+    claimed_bytes_ = bytes;
+    for (int sale = 0; sale < 20; ++sale) advance("sale-" + std::to_string(sale));
+    const auto is_hosted = [this](const auto& sale) { return has_replica(sale.first); };
+    for (int second = 0; second < 120 && std::ranges::any_of(sales_, is_hosted); ++second) pass(1s);
+    for (int round = 0; round < 2; ++round) {
+      loads_ = 0;
+      for (const auto& [id, one] : sales_) REQUIRE(check_read(with_store_, id));
+    }
+    return loads_;
+  }
+
  private:
   struct Expected {
     std::string description = {};
@@ -116,7 +133,14 @@ class ArchiveRun {
     for (auto& one : std::exchange(tasks_, {})) {
       if (store_fails_ || one.first != with_store_) one.second.store.address += "-absent";
       world_.act(world_.at(one.first), [&](host::Node& node, host::NodeEffects& effects) {
-        node.on_file_result(world_.now(), store_.runner.result_of(one.second), effects);
+        host::FileResult result = store_.runner.result_of(one.second);
+        if (one.second.kind == host::FileTask::Kind::load_archive && result.archive) {
+          ++loads_;
+          host::OpenedArchive claimed = *result.archive;
+          claimed.bytes = std::max(claimed.bytes, claimed_bytes_);
+          result.archive = std::make_shared<host::OpenedArchive>(std::move(claimed));
+        }
+        node.on_file_result(world_.now(), std::move(result), effects);
       });
     }
   }
@@ -224,6 +248,8 @@ class ArchiveRun {
   host::SmallWorld world_;
   std::map<std::string, Expected> sales_;
   bool store_fails_ = false;
+  std::size_t loads_ = 0;
+  std::size_t claimed_bytes_ = 0;
   std::uint64_t count_ = 0;
   std::string violation_;
 };
@@ -242,6 +268,41 @@ TEST_CASE("an archived sale is never lost, and every node serves its latest stat
 TEST_CASE("the replicas of an archived sale stay until a late move is finished and stored") {
   ArchiveRun(1).move_late();
   ArchiveRun(2).move_late();
+}
+
+TEST_CASE("archived sales stay loaded as long as they fit the budget") {
+  CHECK(ArchiveRun(1).crawl(gateway::ArchiveCache::kMaxBytes / 20) == 0);
+  CHECK(ArchiveRun(1).crawl(gateway::ArchiveCache::kMaxBytes / 19) > 0);
+}
+
+TEST_CASE("a loaded sale uses no more memory than the cache counts") {
+  const auto [lots, bidders, bids_on_each, photos_of_each] = GENERATE(table<int, int, int, int>(
+      {{0, 0, 0, 0}, {200, 0, 0, 0}, {0, 513, 0, 0}, {1, 2, 1'025, 0}, {60, 40, 9, 1}, {20, 0, 0, 9}}));
+  sale::Saleroom room;
+  for (int bidder = 0; bidder < bidders; ++bidder) room.done(sale::Register{"bidder-" + std::to_string(bidder)});
+  for (int lot = 1; lot <= lots; ++lot) {
+    room.put_up(sale::lot_from(std::to_string(lot), 100));
+    for (int photo = 0; photo < photos_of_each; ++photo) {
+      const Photos one{photo_named(std::to_string(100 * lot + photo))};
+      room.done(sale::SetPhotos{std::to_string(lot), one, true, {}, receipts_for(one, room.now)});
+    }
+    for (int bid = 0; bid < bids_on_each; ++bid)
+      REQUIRE(
+          room.bid(std::to_string(lot), "bidder-" + std::to_string((lot + bid) % bidders), 100 * (bid + 1)).verdict ==
+          sale::Verdict::accepted);
+  }
+  const SharedBytes snapshot = Rope(room.sale.snapshot()).joined();
+  const host::Catalogue services = host::all_services();
+  const auto allocated = [] { return mallinfo2().uordblks + mallinfo2().hblkhd; };
+
+  const std::size_t before = allocated();
+  const std::shared_ptr machine = services.blank(ServiceKind::sale, {});
+  REQUIRE(machine->restore(*snapshot));
+  for (int lot = 1; lot <= lots; ++lot)
+    for (int from = 1; from <= bids_on_each; from += 100)
+      machine->query(wire::encode_as<sale::Question>(sale::AskBids{std::to_string(lot), std::uint64_t(from)}));
+  CAPTURE(lots, bidders, bids_on_each, photos_of_each, snapshot->size());
+  CHECK(allocated() - before <= snapshot->size() + machine->memory_overhead());
 }
 
 #ifdef GAVEL_MUTANTS

@@ -186,7 +186,7 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
  private:
   /// A search ends its page after this many archives, even if it has found nothing.
   static constexpr std::size_t kMaxArchivesInPage = 32;
-  /// A gateway keeps only a few archives in memory.
+  /// A gateway may have room for only a few large archives.
   static constexpr std::size_t kConcurrentArchives = 4;
   /// Room for what finish() appends, so that it does not copy the list.
   static constexpr std::size_t kEndBytes = 64;

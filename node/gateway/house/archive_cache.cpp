@@ -104,8 +104,7 @@ void ArchiveCache::make_room(std::size_t bytes) {
   for (const auto& [expires, group] : latest_first) {
     bytes += entries_.at(group).archive->bytes;
     // The sale that was used last always stays, so that two large sales do not keep evicting each other.
-    ++sales;
-    if (sales > kMaxSales || (bytes > kMaxBytes && sales > 2)) entries_.erase(group);
+    if (++sales > 2 && bytes > kMaxBytes) entries_.erase(group);
   }
 }
 

@@ -1,5 +1,6 @@
 // Serves the reads of archived sales whose replicas have retired. A worker thread loads a sale into its usual state
-// machine, which applies the same privacy rules as a replica. A few sales stay loaded while they are in use.
+// machine, which applies the same privacy rules as a replica. Sales stay loaded while they are in use and fit a
+// budget of memory.
 #pragma once
 
 #include <map>
@@ -14,6 +15,9 @@ namespace gavel::gateway {
 
 class ArchiveCache {
  public:
+  /// The memory for the loaded sales. It has room for 100 sales of 500 lots.
+  static constexpr std::size_t kMaxBytes = std::size_t{192} << 20U;
+
   /// A call in `Calls` that waits for its sale.
   struct Read {
     order::SubmitId id;
@@ -48,8 +52,6 @@ class ArchiveCache {
   std::vector<Finished> run(TimePoint at, host::NodeEffects& effects);
 
  private:
-  static constexpr std::size_t kMaxSales = 16;
-  static constexpr std::size_t kMaxBytes = std::size_t{64} << 20U;
   static constexpr std::size_t kMaxLoads = 2;  ///< This leaves worker threads for photographs.
   static constexpr std::size_t kMaxWaiting = 1'024;
   static constexpr Duration kKeepUnused = 60s;

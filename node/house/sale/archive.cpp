@@ -105,6 +105,17 @@ bool has_unfinished_moves(const SaleBook& book) {
   });
 }
 
+std::size_t memory_overhead(const SaleBook& book) {
+  // A test compares these sizes with the allocator's count.
+  constexpr std::size_t kPerSale = 16'384;
+  constexpr std::size_t kPerLot = 2'304;
+  constexpr std::size_t kPerPhoto = 1'024;
+  constexpr std::size_t kPerBid = 256;
+  constexpr std::size_t kPerBidder = 512;
+  return kPerSale + kPerLot * book.size() + kPerPhoto * book.galleries().photos() + kPerBid * book.offers() +
+         kPerBidder * book.bidders();
+}
+
 Paddle archived_paddle_of(const SaleBook& book, const AccountLinks& login) {
   const auto is_own = [&](Paddle paddle) {
     if (!book.has_paddle(paddle)) return false;

@@ -16,6 +16,9 @@ class SaleService;
 /// Returns nothing if the sale is not archived.
 std::optional<directory::ArchiveSummary> summarize_archive(const SaleService& sale, GroupId group);
 
+/// An upper estimate of the bytes that the sale uses beyond its snapshot's, once queries have decoded all its bids.
+std::size_t memory_overhead(const SaleBook& book);
+
 /// Whether the target or the ledger has yet to confirm a move.
 bool has_unfinished_moves(const SaleBook& book);
 
