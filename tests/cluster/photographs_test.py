@@ -100,6 +100,13 @@ class Photographs(PhotographTest):
         self.assertIn("0 added, 1 replaced", said)
         self.assertEqual([width for _, width in self.photos("winter/3")], [27])
 
+        # The back turns out to be the front. Its retouched file must not replace the earlier front.
+        (self.directory / "b/back/1.jpg").replace(self.directory / "new/front/1.jpg")
+        self.assertIn("1 unchanged", self.typed("sale photos winter new"))
+        self.picture("new/front/1.jpg", 28)
+        self.assertIn("photograph 1 is also named 1.jpg", self.typed("sale photos winter new"))
+        self.assertEqual(widths()[0], [25, 23, 28])
+
     def test_import(self) -> None:
         """photographs come from columns and file names, a broken file is named while the rest continue, and an import resumes"""
         for width, name in enumerate(("front.jpg", "back.png", "12A.jpg", "12A-2.webp", "12a_3.tif", "IMG_7.jpg"), 21):

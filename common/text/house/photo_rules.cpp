@@ -39,6 +39,21 @@ bool renew_photo(Photos& photos, const Photo& photo) {
   return true;
 }
 
+/// A file that arrives from another path was moved or copied, and the photograph of that path may have moved too.
+/// Without their folders, no later file replaces either of them unless staff agree.
+void forget_outdated_folders(Photos& photos, const Photo& known, const Photo& file) {
+  // Staff may have chosen a folder further in or further out.
+  const auto [in_known, in_file] =
+      std::mismatch(known.folders.rbegin(), known.folders.rend(), file.folders.rbegin(), file.folders.rend());
+  const bool folders_agree =
+      in_file == file.folders.rend() || (in_known == known.folders.rend() && !known.folders.empty());
+  if (known.name == file.name && folders_agree) return;
+  for (Photo& one : photos) {
+    const bool may_be_there = one.folders.empty() || file.folders.empty() || one.folders.back() == file.folders.back();
+    if (&one == &known || (one.name == file.name && may_be_there)) one.folders.clear();
+  }
+}
+
 tl::unexpected<Error> no_room_for(const Photo& photo, std::size_t limit) {
   return fail("too_many_photos"_code, "cannot add " + quoted(photo.name) + ": the limit is " + std::to_string(limit) +
                                           " photographs; remove one first");
@@ -106,7 +121,10 @@ Result<Photos> changed_photos(const Photos& present, const Photos& given, bool a
   Photos photos = append ? present : Photos();
   for (const Photo& photo : given) {
     if (auto valid = check_photo(photo); !valid) return tl::unexpected(valid.error());
-    if (lists_photo(photos, photo.hash)) continue;
+    if (const auto known = std::ranges::find(photos, photo.hash, &Photo::hash); known != photos.end()) {
+      forget_outdated_folders(photos, *known, photo);
+      continue;
+    }
     if (append && has(level, Feature::large_catalogues) && renew_photo(photos, photo)) continue;
     if (order.empty() && photos.size() >= max_photos(level)) return no_room_for(photo, max_photos(level));
     photos.push_back(photo);

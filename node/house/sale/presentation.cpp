@@ -88,8 +88,11 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
                                                std::to_string(kMaxSalePhotos) + " photographs; remove some first");
 
   // A bidder may have relied on a photograph, so its removal goes into the audit trail.
-  const bool removes =
-      std::ranges::any_of(before, [&](const Photo& photo) { return std::ranges::find(*after, photo) == after->end(); });
+  const bool removes = std::ranges::any_of(before, [&](Photo photo) {
+    if (std::ranges::contains(*after, photo)) return false;
+    photo.folders.clear();
+    return !std::ranges::contains(*after, photo);
+  });
   const bool rescales = has(context.level, Feature::large_catalogues) && removes && keeps_all_originals(before, *after);
   const std::string reason = rescales && set.reason.empty() ? kRescaledReason : set.reason;
   const bool is_recorded = (removes || !reason.empty()) && (lot.state() != State::planned || lot.size() > 0) &&

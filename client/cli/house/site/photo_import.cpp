@@ -56,6 +56,7 @@ struct FileResult {
   Photo photo = {};
   std::vector<files::Receipt> receipts = {};
   ClusterError error = {};
+  Photo as_found = {};  ///< The photograph, with the name and folders that its file has now.
 };
 
 /// Scales one file on each core while further threads upload, and hands out the results in order.
@@ -151,8 +152,12 @@ class PhotoQueue {
     if (!hash) return unreadable(hash.error());
     if (*hash == task.lot->terms.picture_hash) return {Kind::in_terms};
     if (const auto known = std::ranges::find(task.lot->photos, photo_id(*hash), &Photo::hash);
-        known != task.lot->photos.end())
-      return {Kind::known, *known};
+        known != task.lot->photos.end()) {
+      FileResult result{.kind = Kind::known, .photo = *known, .as_found = *known};
+      result.as_found.name = photo::label_for(name);
+      result.as_found.folders = task.folders;
+      return result;
+    }
     const auto scaled = scale(task.file, *hash);
     if (!scaled) return unreadable(scaled.error());
     FileResult result{Kind::stored};
@@ -160,6 +165,7 @@ class PhotoQueue {
     if (!stored) return {.error = stored.error()};
     result.photo = *std::move(stored);
     result.photo.folders = task.folders;
+    result.as_found = result.photo;
     return result;
   }
 
@@ -223,6 +229,7 @@ class PhotoImport {
     using Kind = FileResult::Kind;
     std::vector<files::Receipt> receipts;
     Photos named = wanted.append ? lot.photos : Photos();
+    Photos found;
     bool keeps_picture = !wanted.replace_picture || lot.terms.picture.empty();
     for (const fs::path& file : wanted.files) {
       FileResult result = queue_.next();
@@ -238,10 +245,15 @@ class PhotoImport {
         reject(
             file.string() + ": lot " + lot.terms.number + " has reached its limit of " + plural(limit_, "photograph"),
             1);
+      found.push_back(std::move(result.as_found));
       progress_.show(++done_);
     }
     office::PhotoMerge merge = office::merged_photos(lot, named);
     if (!save(lot, id, merge, receipts)) return;
+    for (const Photo& file : found)
+      if (std::ranges::contains(merge.photos, file.hash, &Photo::hash) &&
+          changed_photos(merge.photos, {file}, true, kLevel).value_or(merge.photos) != merge.photos)
+        moves_.push_back({.lot = lot.terms.number, .photos = {file}, .append = true, .lot_id = id});
     if (!keeps_picture)
       went_through(staff::remove_picture(opened_.sale, lot.terms.number, lot.terms.picture, reason_), 1);
     if (!merge.unclear.empty()) unclear_.push_back({&lot, id, std::move(named), std::move(merge)});
@@ -276,6 +288,11 @@ class PhotoImport {
       if (save(saved, one.id, office::merged_photos(saved, one.named, one.chosen), {}))
         counts_.added -= one.chosen.size();
     }
+  }
+
+  /// Tells the sale of known files at other paths. This comes last, because saving a lot can restore its folders.
+  void report_moves() {
+    for (const sale::SetPhotos& move : moves_) went_through(opened_.sale.call(move), 1);
   }
 
   const PhotoCounts& counts() const { return counts_; }
@@ -369,6 +386,7 @@ class PhotoImport {
   std::size_t limit_ = kMaxPhotos;
   PhotoCounts counts_;
   std::vector<UnclearLot> unclear_;
+  std::vector<sale::SetPhotos> moves_;
   std::size_t done_ = 0;
   PhotoProgress progress_;
   PhotoQueue queue_;
@@ -411,6 +429,7 @@ PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vecto
     import.add(catalogue.lots[at], catalogue.ids[at], one);
   }
   import.settle_names(context, replaces);
+  import.report_moves();
   return import.counts();
 }
 

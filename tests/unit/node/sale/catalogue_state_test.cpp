@@ -85,6 +85,31 @@ TEST_CASE("a lot keeps its photographs in order, and lists show only the first")
   CHECK(room.ask(room.uploaded("9", {"front"})).verdict == sale::Verdict::unknown_lot);
 }
 
+TEST_CASE("a known file from another path makes its folders unknown, and those of the photograph that was there") {
+  using Folders = std::vector<std::vector<std::uint32_t>>;
+  PhotographedSale room;
+  const auto upload = [&room](const std::string& contents, const std::string& name,
+                              const Folders::value_type& folders) {
+    sale::SetPhotos set = room.uploaded("1", {contents}, true);
+    set.photos[0].name = name;
+    set.photos[0].folders = folders;
+    room.done(set);
+    Folders all;
+    for (const Photo& photo : room.question<sale::Story>(sale::AskStory{"1"}).lot.photos) all.push_back(photo.folders);
+    return all;
+  };
+  room.done(sale::Schedule{room.now, room.now + 1h, {}});
+  room.bid("1", "ann", 100);
+  upload("a", "1.jpg", {1});
+  upload("b", "1.jpg", {2});
+  upload("c", "1.jpg", {3});
+  upload("d", "1-2.jpg", {3});
+  for (const auto& same : Folders{{1}, {9, 1}, {}}) CHECK(upload("a", "1.jpg", same) == Folders{{1}, {2}, {3}, {3}});
+  CHECK(upload("b", "1.jpg", {1}) == Folders{{}, {}, {3}, {3}});
+  CHECK(upload("d", "1.jpg", {3}) == Folders(4));
+  CHECK(room.question<sale::Story>(sale::AskStory{"1"}).notes.empty());
+}
+
 /// Photographs with the longest names that are allowed.
 Photos numbered_photos(int first, int count) {
   Photos photos;
