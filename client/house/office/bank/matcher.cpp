@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "client/house/office/bank/book_index.hpp"
 #include "client/house/office/bank/clues.hpp"
@@ -40,7 +41,7 @@ class Matcher {
     for (const auto step : {&Matcher::find_payment_by_number, &Matcher::find_return, &Matcher::find_payment_by_name,
                             &Matcher::find_payment_in_other_format, &Matcher::match_exactly,
                             &Matcher::suggest_other_payer, &Matcher::suggest_by_number, &Matcher::suggest_by_name,
-                            &Matcher::find_payment_by_amount, &Matcher::suggest_by_amount}) {
+                            &Matcher::find_payment_by_amount, &Matcher::suggest_by_amount, &Matcher::explain_repeat}) {
       index_by_amount();
       for (Credit& credit : credits_) {
         sheet::stop_if_cancelled();
@@ -516,6 +517,21 @@ class Matcher {
     if (fitting.size() == 1 || (has_several_buyers(fitting) && fitting.size() <= kMaxCandidates))
       suggest_or_list(credit, Reason::amount, fitting);
     if (credit.proposal.status == Status::suggestion) std::erase(all, fitting.front());
+  }
+
+  /// A payer who owes nothing more may have paid an invoice of this amount twice.
+  void explain_repeat(Credit& credit) {
+    if (!credit.has_full_name) return;
+    InvoiceList paid;
+    for (const std::size_t payer : credit.payers)
+      for (const std::size_t i : books_.buyers[payer].invoices | std::views::reverse)
+        if (const Receivable& one = books_.invoices[i];
+            one.left <= 0 && !one.is_cancelled && one.document->currency == credit.line().amount.currency &&
+            (one.balance == credit.line().amount.minor || total_of(*one.document) == credit.line().amount.minor)) {
+          paid.push_back(i);
+          break;
+        }
+    suggest_or_list(credit, Reason::already_paid, paid);
   }
 
   // Contrary evidence.

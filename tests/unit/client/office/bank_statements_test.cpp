@@ -266,7 +266,9 @@ TEST_CASE_METHOD(BankDesk, "bank: a credit matches the invoices whose numbers an
   CHECK(proposal("-650,,winter-0002") == "debit");
   CHECK(proposal("650 USD,,winter-0002") == "unmatched other_currency winter-0002");
   CHECK(proposals(lines({"650,Anna Probe,", "650,,winter-0002", "650,,winter-0002"})) ==
-        Texts{"unmatched", "match winter-0002", "suggestion already_paid winter-0002"});
+        Texts{"suggestion already_paid winter-0002", "match winter-0002", "suggestion already_paid winter-0002"});
+  CHECK(proposals(lines({"650,Anna Probe,", "650,Anna Probe,", "70,Anna Probe,"})) ==
+        Texts{"suggestion name winter-0002", "suggestion already_paid winter-0002", "unmatched"});
 }
 
 TEST_CASE_METHOD(BankDesk, "bank: weaker evidence is only a suggestion") {
