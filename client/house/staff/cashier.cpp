@@ -39,6 +39,7 @@ std::vector<CashierLine> cashier_lines_of(const ledger::BuyerSale& books) {
     CashierLine& line = add(*standing.line, invoice.paddle);
     line.invoice = invoice.number;
     line.paid = ledger::received_money(*standing.statement).is_paid();
+    line.outdated = std::ranges::contains(books.drafts, invoice.id, &ledger::Document::corrects);
     for (const ledger::Delivery& delivery : books.deliveries)
       if (line.kind == ledger::LineKind::lot && delivery.lot == line.lot && delivery.paddle == invoice.paddle)
         line.handover = delivery.state;
@@ -131,6 +132,22 @@ std::vector<CashierLine> CashierAccount::lines() const {
   std::vector<CashierLine> all;
   for (const ledger::BuyerSale& books : sales)
     for (CashierLine& line : cashier_lines_of(books)) all.push_back(std::move(line));
+  return all;
+}
+
+std::vector<CashierLine> CashierAccount::earlier_handovers() const {
+  std::vector<CashierLine> all;
+  for (const ledger::BuyerSale& books : sales) {
+    const std::vector<CashierLine> bought = cashier_lines_of(books);
+    for (const ledger::Delivery& one : books.deliveries) {
+      const auto line = std::ranges::find(bought, one.lot, &CashierLine::lot);
+      const auto is_recipients = [&one](const ledger::Statement& own) { return own.document.paddle == one.paddle; };
+      // The record of a lot that has come back has no valid number.
+      if (sale::is_lot_number(one.lot) &&
+          (line == bought.end() ? std::ranges::any_of(books.documents, is_recipients) : line->paddle != one.paddle))
+        all.push_back({.lot = one.lot, .handover = one.state, .sale = books.sale, .paddle = one.paddle});
+    }
+  }
   return all;
 }
 

@@ -24,7 +24,8 @@ struct CashierLine {
   std::uint64_t extra = 0;
   std::string sale = {};
   sale::Paddle paddle = 0;
-  GAVEL_FIELDS(kind, lot, description, amount, total, invoice, paid, handover, extra, sale, paddle);
+  bool outdated = false;  ///< The next billing corrects the invoice. Until then, none of its lots can leave.
+  GAVEL_FIELDS(kind, lot, description, amount, total, invoice, paid, handover, extra, sale, paddle, outdated);
 };
 
 /// The buyer's purchases in another sale.
@@ -47,6 +48,8 @@ struct CashierAccount {
 
   /// What is invoiced and not credited, and then what the next billing adds or credits.
   std::vector<CashierLine> lines() const;
+  /// Lots that this buyer has received and no longer owns, or has bought after another buyer received them.
+  std::vector<CashierLine> earlier_handovers() const;
   /// Invoices and credit notes, oldest first. Those of other sales count only if they are open or were paid today.
   std::vector<ledger::Statement> documents() const;
   bool needs_billing() const;

@@ -35,10 +35,13 @@ struct CashierView {
   bool has_transfers = false;
   std::vector<std::string> credited_before_restore = {};  ///< Lots whose correction a restore may have undone.
   bool lacks_tax_treatment = false;
+  std::vector<staff::CashierLine> earlier_handovers = {};
   GAVEL_FIELDS(bidder, name, person, has_address, email, lines, invoices, uninvoiced, balance, leading, other_sales,
-               has_transfers, credited_before_restore, lacks_tax_treatment);
-  static constexpr FieldNote kNotes[]{{"leading", "The open lots on which the buyer has the highest bid"},
-                                      {"has_transfers", "Always true"}};
+               has_transfers, credited_before_restore, lacks_tax_treatment, earlier_handovers);
+  static constexpr FieldNote kNotes[]{
+      {"leading", "The open lots on which the buyer has the highest bid"},
+      {"has_transfers", "Always true"},
+      {"earlier_handovers", "Lots that left with `paddle` before their result changed"}};
 };
 struct CashierScope {
   bool all_sales = false;
@@ -78,7 +81,8 @@ CashierView show_buyer(TaskCall& call, const CashierScope& scope) {
                    account.others,
                    true,
                    staff::lots_credited_before_restore(call.cluster, account),
-                   account.lacks_tax_treatment()};
+                   account.lacks_tax_treatment(),
+                   account.earlier_handovers()};
   for (const ledger::Statement& one : account.documents())
     if (one.document.kind == ledger::DocumentKind::invoice) {
       view.invoices.push_back({one.document.number, ledger::total_of(one.document) - one.credited, ledger::paid_of(one),

@@ -25,9 +25,11 @@ std::vector<PickupRow> pickup_list(const std::vector<Statement>& statements, con
   std::map<std::string, const Delivery*> by_lot;
   for (const Delivery& delivery : deliveries) by_lot[delivery.lot] = &delivery;
   for (PickupRow& row : rows)
-    if (const auto earlier = by_lot.find(row.lot); earlier != by_lot.end() && row.delivery.state == Handover::waiting)
+    if (const auto earlier = by_lot.find(row.lot); earlier != by_lot.end() && row.delivery.state == Handover::waiting) {
+      row.earlier_recipient = earlier->second->paddle;
       row.delivery.note =
-          std::format("already {} under paddle {}", words_for(earlier->second->state), earlier->second->paddle);
+          std::format("already {} under paddle {}", words_for(earlier->second->state), row.earlier_recipient);
+    }
   std::ranges::sort(rows, [](const PickupRow& one, const PickupRow& other) {
     return one.paddle != other.paddle ? one.paddle < other.paddle : sale::LotNumberLess()(one.lot, other.lot);
   });

@@ -20,6 +20,7 @@ struct PickupRow {
   Amount balance = 0;  ///< What the buyer still owes on that invoice.
   Delivery delivery = {};
   bool is_paid = false;
+  Paddle earlier_recipient = 0;  ///< Another buyer who has received this waiting lot.
 };
 
 /// The invoiced lots of one sale, by paddle and lot number. A delivery to an earlier buyer of a lot does not count.

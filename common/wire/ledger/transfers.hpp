@@ -160,16 +160,16 @@ struct TransferredPayments {
   GAVEL_FIELDS(payments, next);
 };
 
-/// A buyer's purchases in one sale, as that buyer may see them.
+/// A buyer's purchases in one sale, with the documents as that buyer may see them.
 struct BuyerSale {
   std::string sale = {};
   std::string title = {};
   Currency currency = {};
   std::vector<Statement> documents = {};
-  std::vector<Document> drafts = {};  ///< What billing would issue now.
-  std::vector<Delivery> deliveries = {};
-  std::vector<SaleParty> bidders = {};  ///< The buyer's paddles.
-  std::string problem = {};             ///< Why the drafts cannot be computed.
+  std::vector<Document> drafts = {};      ///< What billing would issue now.
+  std::vector<Delivery> deliveries = {};  ///< Of these lots, to any buyer.
+  std::vector<SaleParty> bidders = {};    ///< The buyer's paddles.
+  std::string problem = {};               ///< Why the drafts cannot be computed.
   GAVEL_FIELDS(sale, title, currency, documents, drafts, deliveries, bidders, problem);
 };
 struct BuyerSales {

@@ -38,6 +38,7 @@ class BuyerSalesReader {
         if (is_asked) return tl::unexpected(added.error());
         one.problem = added.error().message;
       }
+      add_deliveries(one);
       if (is_asked || concerns_desk(one, state))
         all.sales.insert(is_asked ? all.sales.begin() : all.sales.end(), std::move(one));
     }
@@ -55,13 +56,17 @@ class BuyerSalesReader {
   }
 
   void add_invoices(BuyerSale& one, const std::vector<DocumentRow>& rows) const {
-    if (rows.empty()) return;
     for (const DocumentRow& row : rows) {
       Statement& statement = one.documents.emplace_back(store_.documents().statement(row));
       statement.document = for_recipient(std::move(statement.document));
     }
-    for (const Delivery& delivery : office_.deliveries(one.sale, one.documents))
-      if (std::ranges::count(rows, delivery.paddle, &DocumentRow::paddle) > 0) one.deliveries.push_back(delivery);
+  }
+
+  /// Includes handovers to other buyers, so that the desk knows of a lot that has left before its result changed.
+  void add_deliveries(BuyerSale& one) const {
+    std::vector<Statement> all = one.documents;
+    for (const Document& draft : one.drafts) all.push_back({draft});
+    one.deliveries = office_.deliveries(one.sale, all);
   }
 
   Result<void> add_drafts(BuyerSale& one) const {

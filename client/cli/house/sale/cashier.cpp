@@ -199,12 +199,16 @@ class CashiersDesk {
 
   void show() {
     if (!typed_.has("--collect")) warn_of_debits();
+    for (const staff::CashierLine& one : account_.earlier_handovers())
+      std::cerr << "gavel: warning: lot " << one.sale << '/' << one.lot << " was handed over to paddle " << one.paddle
+                << " before its result changed\n";
     Section section = sale_section(
         "lines", std::string(typed_.has("--all-sales") ? "sale " : "") + "lot title amount total invoice status extra",
         "this buyer has no lots");
     for (const staff::CashierLine& line : account_.lines()) {
       const std::string_view status = line.handover != ledger::Handover::waiting ? words_for(line.handover)
                                       : line.invoice.empty()                     ? "not invoiced"
+                                      : line.outdated                            ? "invoice out of date"
                                       : line.paid                                ? "paid"
                                                                                  : "unpaid";
       section.rows.push_back(SaleRow(opened_.currency())

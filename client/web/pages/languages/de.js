@@ -1236,6 +1236,7 @@ export default {
     'Laden Sie die Datei bei Ihrer Bank hoch. Bestätigen Sie den Zahllauf nach der Ausführung.',
   'Paid out': 'Ausgezahlt',
   'Paid out before': 'Bereits ausgezahlt',
+  'The PDF shows no later payments.': 'Das PDF zeigt keine späteren Zahlungen.',
   'Paid: {0}.': 'Bezahlt: {0}.',
   'Pass': 'Unverkauft',
   'Password': 'Passwort',
@@ -2439,6 +2440,9 @@ export default {
   'Absentee bids': 'Schriftliche Gebote',
   'To be credited': 'Wird gutgeschrieben',
   'Not invoiced': 'Nicht berechnet',
+  'Invoice out of date': 'Rechnung veraltet',
+  'Lot {0} was handed over to paddle {1} before its result changed.':
+    'Los {0} wurde an Bieternummer {1} übergeben, bevor sich sein Ergebnis geändert hat.',
   'This buyer has no address, which an invoice may need.':
     'Für diesen Käufer fehlt die Anschrift, die auf einer Rechnung nötig sein kann.',
   'Amount received': 'Erhaltener Betrag',

@@ -18,12 +18,14 @@ import { figures, h, report, rowAction, screen, status, table } from './view.js'
 /** @typedef {Api['CashierView']} Buyer @typedef {Api['CashierLine']} Line */
 /** @typedef {{key: string, label: string, possible: unknown, run: () => unknown}} Step */
 
-const isReady = (/** @type {Line} */ line) => line.kind === 'lot' && line.paid && line.handover === 'waiting';
+const isReady = (/** @type {Line} */ line) =>
+  line.kind === 'lot' && line.paid && !line.outdated && line.handover === 'waiting';
 
 /** @param {Line} line */
-function stateOf({ handover, invoice, paid, total }) {
+function stateOf({ handover, invoice, outdated, paid, total }) {
   if (handover !== 'waiting') return status('done', handover === 'shipped' ? t('Shipped') : t('Collected'));
   if (!invoice) return status('move', total < 0 ? t('To be credited') : t('Not invoiced'));
+  if (outdated) return status('move', t('Invoice out of date'));
   return paid ? status('lead', t('Paid')) : status('watch', t('Unpaid'));
 }
 
@@ -384,6 +386,10 @@ class CashiersDesk {
         [t('Lots to hand over'), buyer.lines.filter(isReady).length],
       ]),
       this.debitWarning && h('p.wrong', { role: 'alert' }, this.debitWarning),
+      buyer.earlier_handovers.map(({ sale, lot, paddle }) => {
+        const name = sale === this.sale.id ? lot : `${sale}/${lot}`;
+        return h('p.wrong', null, t('Lot {0} was handed over to paddle {1} before its result changed.', name, paddle));
+      }),
       this.drawDuplicates(),
       this.drawOtherSales(buyer),
       buyer.balance > 0 && next?.key === 'i' && h('p', null, t('Issue the invoice before you take the payment.')),

@@ -441,6 +441,7 @@ TEST_CASE("a lot leaves once, with its own buyer, and only after it is paid for"
   CHECK_THAT(mark({}, 2), Contains("belongs to paddle 1"));
   CHECK_THAT(mark({{"1", 1, Handover::collected}}, 1), Contains("already marked as collected"));
   CHECK(mark({{"1", 2, Handover::collected}}, 1) == "1");
+  CHECK(pickup_list(house.statements, {{"1", 2, Handover::collected}}).at(0).earlier_recipient == 2);
 }
 
 }  // namespace
