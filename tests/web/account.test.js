@@ -59,7 +59,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await claim('a verification link works once, and the address then logs in', async () => {
     const link = linkIn(await nextMail(email, /^Verify/), '/account/verify');
     await assert.rejects(elsewhere.signIn({ name: email, password }), { verdict: 'wrong_password' });
-    for (const heading of ['Your address is verified', 'This link no longer works']) {
+    for (const about of ['You can now log in with it', 'You are logged in as']) {
       // The click comes before the page knows who is logged in.
       let release;
       const clicked = new Promise(resolve => release = resolve);
@@ -67,9 +67,17 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       await openEarly(page, link);
       await press(page, 'Verify my address');
       release();
-      await shows(page, 'h1', heading);
+      await shows(page, 'h1', 'Your address is verified');
+      await shows(page, '#about', about);
       await page.unrouteAll({ behavior: 'wait' });
     }
+    await look(page, 'link-used-again');
+    const stranger = await open(link);
+    await press(stranger, 'Verify my address');
+    await stranger.fill('dialog [name=password]', password);
+    await press(stranger, 'Confirm');
+    await shows(stranger, 'h1', 'This link no longer works');
+    await stranger.close();
     await elsewhere.signIn({ name: email.toUpperCase(), password, remember: true, device: 'Script' });
   });
 

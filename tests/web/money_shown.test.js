@@ -39,6 +39,8 @@ await inHouse({ nodes: 1, paymentOptions: ['--checkout', '--site-url', `http://$
     await takeCash(carl, 'may-0002', 55);
     await press(page, 'Pay €55.00');
     await shows(page, '#notice', 'This invoice is already settled');
+    await shows(page, '#issued', 'Paid: €100.00. The PDF shows no later payments.');
+    await look(page, 'invoice-paid');
   });
 
   await claim('a settlement names a run only if that run pays it', async () => {
@@ -73,8 +75,28 @@ await inHouse({ nodes: 1, paymentOptions: ['--checkout', '--site-url', `http://$
     await shows(office, '#notice', '€30.00, Cash');
   });
 
+  await claim('the cashier sees an invoice that is out of date, and a handover from before a change of buyer', async () => {
+    const desk = await visit('/office#/sales/may/cashier', 'cleo');
+    async function find(paddle, selector, expected) {
+      await desk.fill('#paddle', paddle);
+      await desk.press('#paddle', 'Enter');
+      await shows(desk, selector, expected);
+    }
+    await run('lot change-result may/3 --paddle 2 --price 12 --reason Sheet');
+    await find('2', 'tr', /Lamp.*Invoice out of date/);
+    await shows(desk, '.figures', 'Lots to hand over1');
+    await look(desk, 'cashier-outdated');
+    await run('lot change-result may/3 --paddle 2 --price 10 --reason Sheet', 'ledger collected may 3');
+    await run('lot change-result may/3 --paddle 1 --price 10 --reason Sheet --despite already_handed_over');
+    const warning = 'Lot 3 was handed over to paddle 2 before its result changed.';
+    await find('1', 'p.wrong', warning);
+    await run('sale bill may --despite already_handed_over');
+    await find('2', '.cashier', new RegExp(`bob.*${warning}`));
+    await look(desk, 'cashier-earlier-handover');
+  });
+
   await claim('a declined checkout puts the items back into the cart, once', async () => {
-    await (await house.client(url, 'office')).command('/api/shop/items', { name: 'Mug', category: 'Kitchen', price: eur(12), units: 5, keywords: [], condition: 'used' });
+    const { item: mug } = await (await house.client(url, 'office')).command('/api/shop/items', { name: 'Mug', category: 'Kitchen', price: eur(12), units: 5, keywords: [], condition: 'used' });
     const page = await visit('/shop', 'ann');
     await press(page, 'Add to cart');
     await press(page, 'Review order');
@@ -86,5 +108,10 @@ await inHouse({ nodes: 1, paymentOptions: ['--checkout', '--site-url', `http://$
       await shows(page, '#purchases', 'Payment declined');
       await shows(page, '#total', '€12.00');
     }
+    await press(page, 'Review order');
+    await cleo.command('/api/shop/purchases', { key: 'all-the-mugs', wanted: [{ item: mug.id, price: mug.price, units: 5 }] });
+    await press(page, 'Buy and pay');
+    await shows(page, '#notice', 'Not enough in stock. Mug');
+    await look(page, 'shop-sold-out');
   });
 });

@@ -100,7 +100,21 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#wrong', 'The amount that you entered was not bid.');
     assert.deepEqual([await page.isVisible('#yes'), await page.isVisible('#review')], [false, false]);
     await admin.command('/api/sales/floor/desk', { call: 'undo' });
-    await shows(page, '#buy-now:visible', 'Buy now €120');
+    await read(page, '#buy-now:visible', 'Buy now €120');
+
+    // A purchase that is still on its way when the lot closes says so.
+    await page.click('#buy-now');
+    await read(page, '#yes:visible', 'Buy for €120');
+    const held = new Promise(resolve => page.route('**/lots/1/bids', resolve));
+    await page.click('#yes');
+    const request = await held;
+    await (await house.client(url, 'ben', 'floor')).command('/api/sales/floor/lots/1/bids', { amount: eur(120) });
+    await shows(page, '#left', 'Sold');
+    await shows(page, '#yes:visible', 'Sending…');
+    assert.equal(await page.textContent('#warning'), '');
+    await look(page, 'lot-sold-while-sending');
+    await request.continue();
+    await page.locator('#yes').waitFor({ state: 'hidden' });
     await page.close();
   });
 

@@ -173,6 +173,7 @@ function articleOf(one, isFirstDue) {
     `${one.sale ? one.title : t('Shop')}.`,
     !corrects && credited > 0 && t('Credited: {0}.', amountIn(one, credited)),
     !corrects && paid > 0 && t('Paid: {0}.', amountIn(one, paid)),
+    !corrects && paid > 0 && t('The PDF shows no later payments.'),
   ];
   return el(
     isPayable(one) ? 'article.invoice.stack.due' : 'article.invoice.stack',

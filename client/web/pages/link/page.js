@@ -7,7 +7,7 @@ import { setTitle, startPage } from '../all/frame.js';
 import { device, logIn, logInByLink, logOut, newPasswordField, passwordField } from '../all/login.js';
 import { askForLoginLink, askForReset, hasLoginLinks, returnToKeptPage } from '../all/login_link.js';
 import { chargesText } from '../all/lots.js';
-import { readOwnName } from '../all/person.js';
+import { readNewEmail, readOwnName, readPerson } from '../all/person.js';
 import { keptBid } from '../all/resume.js';
 import { account, become, explain, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
@@ -83,6 +83,13 @@ async function verify() {
     t('You can now log in with it, and we will use it to tell you about your bids.'),
     el('p.line', onward, settingsLink(t('Your details'), 'details')),
   );
+}
+
+/** A used link proves nothing, so only her own login tells a bidder that she is verified. @param {unknown} error */
+async function explainUsedLink(error) {
+  const mayBeUsed = isDeadLink(error) && (await hasLogin());
+  if (!mayBeUsed || !(await readPerson())?.email_verified || (await readNewEmail())) throw error;
+  show(t('Your address is verified'), await whoIsLoggedIn(), el('p', link('a.button.main', t('All sales'), url('/'))));
 }
 
 /** @param {FormData} values */
@@ -351,7 +358,7 @@ if (config.page === 'verify')
     t('Confirm that you entered this address for your account at {0}.', houseName),
     [],
     t('Verify my address'),
-    verify,
+    () => verify().catch(explainUsedLink),
     button('button', t('Request a new link'), () =>
       account.me ? location.assign(url('/account/settings#details')) : askForReset(),
     ),

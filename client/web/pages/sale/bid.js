@@ -495,7 +495,7 @@ function drawConfirmation(now) {
     $('question'),
     minor === reviewed ? t('Confirm your bid on lot {0}', lot) : t('Bid {0} on lot {1} instead?', amount(minor), lot),
   );
-  fill($('warning'), [problem, warningFor(minor, now)].filter(Boolean).join(' '));
+  fill($('warning'), [problem, now.takesBids && warningFor(minor, now)].filter(Boolean).join(' '));
   drawCosts(label, price || minor, price > 0 || terms.kind === 'sealed');
   drawDecision(
     `${priceLabel(lotOf(lot))}: ${amount(priceOf(view))}.`,
@@ -607,7 +607,7 @@ export function drawBid(shown) {
     enterAmount(reviewed);
     reviewed = 0;
   }
-  const confirms = isOffered || (now.takesBids && reviewed > 0);
+  const confirms = isOffered || ((now.takesBids || sending.has(lot)) && reviewed > 0);
   $('confirm').hidden = !confirms;
   $('entry').hidden = confirms || !now.takesBids;
   buyNowDisplay.show(lot, $('entry').hidden);

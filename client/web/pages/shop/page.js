@@ -3,7 +3,7 @@ import { $, button, el, fill, input, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
 import { loggedIn } from '../all/login.js';
 import { goToCheckout, hadNoCheckout, showProvider, testNotice } from '../all/payment.js';
-import { account, complain, confirmed, gavel, notice } from '../all/site.js';
+import { account, complain, confirmed, gavel, notice, verdictOf } from '../all/site.js';
 import { date, fromServer, money, t } from '../all/words.js';
 import { deliveriesOf, deliveryLines, recipientForm } from './delivery.js';
 import { cardOf, listed, listingsOf, photosOf, rowOf } from './items.js';
@@ -173,7 +173,13 @@ async function checkOut(items, wanted, total) {
     ],
     t('Buy and pay'),
   );
-  if (isConfirmed) await buy(wanted, address.read());
+  if (!isConfirmed) return;
+  await buy(wanted, address.read()).catch(async error => {
+    if (verdictOf(error) !== 'not_enough') throw error;
+    const now = await gavel.get('/api/shop/items', { items: items.map(item => item.id) });
+    const short = items.filter(({ id }, i) => !now.items.some(one => one.id === id && one.units >= wanted[i].units));
+    notice('out', t('Not enough in stock.'), short.map(item => item.name).join(', '));
+  });
 }
 
 /** Puts the items of an unpaid purchase back, once. @param {Api['Purchase']} purchase */
