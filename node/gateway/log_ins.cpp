@@ -65,7 +65,8 @@ LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop:
   if (std::exchange(known.slot, replica.commit()) != replica.commit() || !known.session)
     known.session = session_in(hosted.machine().query(question_about(by)));
   if (!hosted.machine().has_state()) return {nullptr, kNoAccountsYet};  // The database failed during this read.
-  if (!known.session || known.session->until <= now.wall) {
+  if (known.session && known.session->until <= now.wall) known.session.reset();
+  if (!known.session) {
     if (!replica.leader(now.at)) {
       known.missed = kNever;
     } else if (known.missed == kNever) {
@@ -98,7 +99,8 @@ LogIns::Found LogIns::find_elsewhere(Now now, GroupId group, const shop::Caller&
     passing_.take(now.at, id, {0, group, wire::CallKind::query, {}, {}, question_about(by)}, {});
   }
   if (now.at >= known.said + kBelieved) return {nullptr, "this node is checking the login with another node"};
-  return {known.session && known.session->until > now.wall ? &*known.session : nullptr};
+  if (known.session && known.session->until <= now.wall) known.session.reset();
+  return {known.session ? &*known.session : nullptr};
 }
 
 bool LogIns::is_known_staff(const shop::Caller& by) const {
