@@ -46,7 +46,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await screenshot(page, 'how-to/payout-run');
   });
 
-  await claim('a long list draws 100 rows, and its total and buttons cover the others too', async () => {
+  await claim('a long list draws 100 rows, and its total covers the others too, and Accept does not', async () => {
     const long = await open(`${url}/office#/books`);
     await press(long, 'Log in');
     await logIn(long, 'office');
@@ -60,12 +60,16 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await follow(long, 'Payout runs');
     await shows(long, 'p', 'Transfers: 249');
     assert.equal(await long.locator('tbody tr').count(), 100);
+    assert.equal(await long.getByRole('button', { name: 'Accept new bank accounts' }).count(), 0);
     await long.getByRole('searchbox').fill('S1200');
+    await shows(long, 'p', 'Selected, but hidden by the filter: 248');
     await long.getByLabel('big-S1200').uncheck();
     await long.getByRole('searchbox').fill('');
     await press(long, 'To check 1');
     await shows(long, 'tr', /big-S1249.*Bank account changed/);
     await shows(long, 'p', 'Transfers: 248');
+    await press(long, 'Accept new bank accounts');
+    await shows(long, 'p', 'Transfers: 249');
     await press(long, 'Select none');
     await shows(long, 'p', 'Transfers: 0');
     await long.close();

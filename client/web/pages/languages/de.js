@@ -1359,8 +1359,8 @@ export default {
   'These messages may be outdated, or your customers may have received them already.':
     'Diese Nachrichten können veraltet oder bereits zugestellt sein.',
   'Lots are on hold after a restore': 'Lose warten nach einer Wiederherstellung auf Freigabe',
-  'Bids may be lost, so lots pause instead of closing. Check them under Sale day, then resume the sale.':
-    'Gebote können fehlen, daher werden Lose angehalten statt beendet. Prüfen Sie sie unter Auktionstag, und setzen Sie die Auktion dann fort.',
+  'Bids may be lost, so lots and offers do not close. Check them under Sale day, then resume the sale.':
+    'Gebote können fehlen, daher enden Lose und Angebote nicht. Prüfen Sie sie unter Auktionstag, und setzen Sie die Auktion dann fort.',
   'Unpaid. Waits for payout run {0}': 'Offen. Wartet auf Zahllauf {0}',
   '{0} waits for payout run {1}. Confirm or cancel the run first.':
     '{0} wartet auf Zahllauf {1}. Bestätigen oder stornieren Sie zuerst den Lauf.',
@@ -2379,6 +2379,7 @@ export default {
   'No sale is published yet.': 'Es ist noch keine Auktion veröffentlicht.',
   'Offered to paddle {0}': 'Bieternummer {0} angeboten',
   'Accept new bank accounts': 'Neue Bankverbindungen akzeptieren',
+  'Selected, but hidden by the filter: {0}': 'Ausgewählt, aber vom Filter ausgeblendet: {0}',
   'Accept unpaid lots': 'Unbezahlte Lose akzeptieren',
   'Accept the offer of {0} for paddle {1}': 'Angebot über {0} für Bieternummer {1} annehmen',
   'Decline the offer for the bidder': 'Angebot für den Bieter ablehnen',

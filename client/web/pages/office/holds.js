@@ -42,6 +42,6 @@ export const heldSaleSection = sale =>
     h(
       'p',
       null,
-      t('Bids may be lost, so lots pause instead of closing. Check them under Sale day, then resume the sale.'),
+      t('Bids may be lost, so lots and offers do not close. Check them under Sale day, then resume the sale.'),
     ),
   );

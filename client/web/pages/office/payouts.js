@@ -239,7 +239,7 @@ async function createRun(rows, currency, lastRun, debitNote) {
   );
 }
 
-/** The total and the buttons apply to all rows, whichever are shown. @param {Due[]} rows @param {string} currency @param {number} lastRun @param {string} debitNote */
+/** A run pays all selected rows, but staff accept only the warnings that are shown. @param {Due[]} rows @param {string} currency @param {number} lastRun @param {string} debitNote */
 function dueSection(rows, currency, lastRun, debitNote) {
   const title = t('Due in {0}', currency);
   const [tabs, found] = dueList.filtered(
@@ -249,18 +249,25 @@ function dueSection(rows, currency, lastRun, debitNote) {
       [t('To check'), due => !due.proposed],
     ],
   );
+  const shown = found.slice(0, dueList.shown);
+  const hidden = rows.filter(isChosen).length - found.filter(isChosen).length;
   return section(
     title,
     [
       action(t('Select all without warnings'), () =>
         setTicks(rows.filter(one => one.proposed).map(settlementKey), true),
       ),
-      acceptAction(rows, 'account', t('Accept new bank accounts')),
-      acceptAction(rows, 'unpaid', t('Accept unpaid lots')),
+      acceptAction(shown, 'account', t('Accept new bank accounts')),
+      acceptAction(shown, 'unpaid', t('Accept unpaid lots')),
       action(t('Select none'), () => setTicks(rows.flatMap(allKeysOf), false)),
       action(t('Create a payout run'), () => createRun(rows, currency, lastRun, debitNote), 'button.main'),
     ],
-    h('p', { role: 'status' }, summaryOf(rows)),
+    h(
+      'p',
+      { role: 'status' },
+      summaryOf(rows),
+      hidden > 0 && `. ${t('Selected, but hidden by the filter: {0}', hidden)}`,
+    ),
     h('div.spread', null, tabs, h('div.line', null, dueList.search(t('Search')))),
     dueList.paged(found, some =>
       table(
