@@ -183,7 +183,7 @@ client::Outcome Connection::command(GroupId group, Bytes body, const std::string
 }
 void Connection::note_command_answered() {
   has_commanded_ = true;
-  // A reader that is gone must not make it look as if the command had failed. Who stays ends with its reader.
+  // A closed pipe must not hide that the command succeeded. A long-running command still stops when its pipe closes.
   if (!settings_.stays) std::signal(SIGPIPE, SIG_IGN);
 }
 std::vector<client::Outcome> Connection::commands(GroupId group, std::span<const Bytes> bodies) {

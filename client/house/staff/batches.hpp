@@ -40,7 +40,7 @@ cli::ClusterResult<void> send_in_batches(Target& target, const Batch& whole, con
 
 /// Sends commands that do not depend on each other and have no doubts, many at a time. Calls `on_reply` with the
 /// position and the reply of each one that succeeds. After a failure it sends no more, but some later ones may have
-/// been applied.
+/// been applied. An unknown outcome takes precedence over a refusal.
 template <class Request, class OnReply>
 cli::ClusterResult<void> send_each(cli::Cluster& cluster, GroupId group, const std::vector<Request>& rows,
                                    OnReply on_reply) {
@@ -57,7 +57,7 @@ cli::ClusterResult<void> send_each(cli::Cluster& cluster, GroupId group, const s
       requests::ReplyTo<Request> reply;
       if (auto read = cli::read_reply(row, outcome, {}, &reply); read)
         on_reply(next, reply);
-      else if (result)
+      else if (result || read.error().kind == cli::ErrorKind::unknown)
         result = std::move(read);
       ++next;
     }

@@ -142,7 +142,7 @@ std::vector<CashierLine> CashierAccount::earlier_handovers() const {
     for (const ledger::Delivery& one : books.deliveries) {
       const auto line = std::ranges::find(bought, one.lot, &CashierLine::lot);
       const auto is_recipients = [&one](const ledger::Statement& own) { return own.document.paddle == one.paddle; };
-      // The record of a lot that has come back has no valid number.
+      // The record of a returned lot is named "N (returned)", which is not a lot number.
       if (sale::is_lot_number(one.lot) &&
           (line == bought.end() ? std::ranges::any_of(books.documents, is_recipients) : line->paddle != one.paddle))
         all.push_back({.lot = one.lot, .handover = one.state, .sale = books.sale, .paddle = one.paddle});

@@ -1,9 +1,9 @@
 #include "client/house/staff/lot_owners.hpp"
 
-#include <format>
 #include <set>
 
 #include "client/house/staff/batches.hpp"
+#include "client/print/output.hpp"
 #include "common/house/sale/lot_number.hpp"
 #include "common/text/text.hpp"
 
@@ -53,8 +53,7 @@ cli::ClusterResult<AssignedLots> assign_owner(cli::Cluster& cluster, cli::Remote
     if (progress) progress(i + 1, owners.size());
   });
   if (!sent) {
-    if (!assigned.lots.empty())
-      sent.error().message += std::format(". {} of the {} lots got the owner", assigned.lots.size(), owners.size());
+    if (!assigned.lots.empty()) sent.error().message += ". These lots got the owner: " + cli::joined(assigned.lots);
     return cli::fail(sent.error());
   }
   // The ledger rebooks invoiced lots when it gets the results.

@@ -39,10 +39,10 @@ bool renew_photo(Photos& photos, const Photo& photo) {
   return true;
 }
 
-/// A file that arrives from another path was moved or copied, and the photograph of that path may have moved too.
-/// Without their folders, no later file replaces either of them unless staff agree.
+/// If a known file arrives under another path, the stored paths are no longer reliable. This clears the folders of that
+/// photograph, and of any other with the new path. A later file then replaces them only if staff agree.
 void forget_outdated_folders(Photos& photos, const Photo& known, const Photo& file) {
-  // Staff may have chosen a folder further in or further out.
+  // Staff may have selected a parent folder or a subfolder, so only the ends of the paths must agree.
   const auto [in_known, in_file] =
       std::mismatch(known.folders.rbegin(), known.folders.rend(), file.folders.rbegin(), file.folders.rend());
   const bool folders_agree =

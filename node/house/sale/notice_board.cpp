@@ -41,7 +41,7 @@ void NoticeBoard::post(WallTime now, const Change& change) {
     if (before.state != State::withdrawn) tell_all(Occasion::withdrawn);
     return;
   }
-  if (before.state == State::planned) {  // The maximum bids from before the opening now compete.
+  if (before.state == State::planned) {  // The bids from before the opening now compete.
     for (const Paddle paddle : change.lot.paddles())
       if (paddle != after.leader && std::ranges::count(change.leaders_paddles, paddle) == 0)
         tell(Occasion::outbid, paddle);

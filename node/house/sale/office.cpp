@@ -216,8 +216,8 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
 
 Reply SaleService::on(const Context& context, const Intervene& intervene, Events& events) {
   if (!is_reason(intervene.reason)) return refused("reason_required"_code, reason_required());
-  if (intervene.paused && !is_seen_pause(*book_, intervene))
-    return refused("edit_conflict"_code, "that pause has just ended; check the lot and try again");
+  if (intervene.action == Action::resume && intervene.paused && !is_seen_pause(*book_, intervene))
+    return refused("edit_conflict"_code, "that pause has just ended; check the desk and try again");
   if (intervene.timed_only) return end_timed_lots(context, intervene, events);
   if (intervene.lot.empty()) return intervene_in_sale(context, intervene, events);
   const auto index = book_->find(intervene.lot);
@@ -401,8 +401,11 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   if (named == 0 || !is_same_bidder(*book_, named, lot.offered_to, context.level))
     return refused("not_offered"_code, "the lot is not offered to " + gavel::quoted(response.bidder));
   // The offer may have expired since the backup, and the lot may have another buyer.
-  if (book_->is_held() || (book_->lot(*index).is_offer_held() && lot.until <= book_->now()))
+  if (book_->is_held())
     return refused("sale_paused"_code, "the sale is paused; respond when the auction house resumes it");
+  if (book_->lot(*index).is_offer_held() && lot.until <= book_->now())
+    return refused("sale_paused"_code,
+                   "the offer is on hold after a restore; respond when the auction house extends it");
   const Participant buyer(*book_, lot.offered_to, context.level);
   if (response.takes && buyer.is_blocked())
     return refused("bidder_blocked"_code, "this paddle is blocked; contact the auction house");

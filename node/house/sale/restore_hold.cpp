@@ -135,7 +135,7 @@ void SaleService::release(const Context& context, const std::vector<Release>& lo
       const Duration missing = context.time + kTimeAfterRelease - lot.until;
       if (missing <= Duration{}) continue;
       book_->change(one.index, [missing](Lot& offered) { offered.shift(missing); });
-      tell(context, one.index, events);
+      tell(context, one.index, events, Note{context.slot, context.time, "offer extended", {}});
       continue;
     }
     WallTime end = std::max(lot.end, context.time + one.least);

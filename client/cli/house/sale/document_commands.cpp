@@ -146,7 +146,7 @@ void send_receipts(Context& context, const TypedWords& typed) {
                                                   : "queued";
         section.rows.push_back(SaleRow().text("document", receipts[i].number).text("state", state).row);
       });
-  // After a failure, the list shows which receipts the next run should omit.
+  // After a failure, the list shows the receipts that are known to be queued.
   if (all || !section.rows.empty()) context.output().list(section);
   need(std::move(all));
 }

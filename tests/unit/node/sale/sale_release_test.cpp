@@ -134,6 +134,7 @@ TEST_CASE_METHOD(ThreeLots, "a second-chance offer does not expire before its sa
   act(Action::resume);
   CHECK_FALSE(waits());
   CHECK(left("1") == 15min);
+  CHECK(question<Story>(AskStory{"1"}).notes.back().what == "offer extended");
   const bool responds = GENERATE(true, false);
   if (responds) done(accept);
   pass(15min);
