@@ -495,6 +495,23 @@ TEST_CASE("a watch from a query's position gets exactly the later events, also t
   CHECK(seen == "own;first;before;after;unread;");
 }
 
+TEST_CASE("a member sends a crowd's events without being asked again") {
+  ServingMembers members(1);
+  const wire::Watch watch{kServedGroup, {}, 0};
+  std::deque<bus::RawPeer> crowd;
+  while (crowd.size() < 100) {
+    bus::RawPeer& peer = crowd.emplace_back("tcp://" + members.address(0), "DEALER");
+    for (const wire::FromClient& message : std::vector<wire::FromClient>{wire::Hello{.client = {7}, .name = {}}, watch})
+      peer.send(bus::RawPeer::part(wire::seal({"group", {}, {7}, {kLevel}}, message)));
+  }
+  REQUIRE(members.until([&members] { return members.at(0).counters().clients == 100; }));
+  HandClient last(members, {});
+  last.send(watch);
+  last.receive<wire::WatchProgress>();
+  for (const char* body : {"a", "b"}) members.ask(0, body);
+  for (const char* body : {"a", "b"}) CHECK(last.receive<wire::Pushed>().body == body);
+}
+
 TEST_CASE("a member sends positions, progress and refused watches only to a client of level 11") {
   ServingMembers members(1);
   HandClient current(members, kAlicesSecret);
