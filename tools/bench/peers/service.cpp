@@ -82,7 +82,7 @@ bench::Measured measure_service(const std::string& program, const Place& place, 
   auto measured = bench::measure(crowd, options, writes, members.pids());
   const sched_param usual{};
   ::sched_setscheduler(0, SCHED_OTHER, &usual);  // A peer that starts later must not inherit Gavel's policy.
-  members.pids();  // This throws if a member has exited.
+  members.pids();                                // This throws if a member has exited.
   if (!writes.failure.empty()) cli::fail_with(cli::Exit::internal, writes.failure);
   if (measured.load.latencies.empty()) cli::fail_with(cli::Exit::internal, "no request was answered in that time");
   return measured;
