@@ -383,10 +383,7 @@ function actionOf(key) {
 function actions() {
   const { live, last, next } = atTheDesk();
   if (!isClerk()) return {};
-  if (isPaused(live))
-    return {
-      resume: () => resume(board.sale.paused ? '' : live?.number),
-    };
+  if (isPaused(live)) return { resume: () => resume(board.sale.paused ? '' : live?.number) };
   const correct = last?.state === 'sold' && (() => correctResult(api, last));
   if (!live)
     return {
