@@ -64,7 +64,6 @@ class Bus::Impl {
   void dispatch_ready(Sink& sink);
   void tell_who_left(Sink& sink);
   void tick_beacon();
-  bool send_client(BytesView routing_id, BytesView payload);
   std::string client_address() const { return frames_.address(); }
   Bytes client_key() const { return frames_.key(); }
   std::uint16_t client_port() const { return frames_.local_port(); }
@@ -230,7 +229,7 @@ int Bus::Impl::drain(Sink& sink) {
 
 bool Bus::Impl::may_have_more() const {
   return published.may_have_more || from_peers.may_have_more || from_clients.may_have_more ||
-         subscriptions.may_have_more;
+         subscriptions.may_have_more || !left.empty();
 }
 
 void Bus::Impl::dispatch_ready(Sink& sink) {
@@ -252,6 +251,7 @@ void Bus::Impl::dispatch_ready(Sink& sink) {
       listener->take_events();
     } else if (fd == guard->fd()) {
       guard->acknowledge();
+      sockets.at_pub.take_events();
       from_peers.may_have_more = from_clients.may_have_more = true;
     } else {
       peers.on_readable(fd, on_lost);
@@ -270,11 +270,6 @@ void Bus::Impl::tell_who_left(Sink& sink) {
 
 void Bus::Impl::tick_beacon() {
   if (beacon) beacon->tick(steady_now());
-}
-
-bool Bus::Impl::send_client(BytesView routing_id, BytesView payload) {
-  from_clients.may_have_more = true;
-  return sockets.at_client_router.send(routing_id, payload);
 }
 
 Bus::Bus(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -344,7 +339,8 @@ bool Bus::send_seed(const std::string& peer_endpoint, BytesView payload) {
 void Bus::forget_seed(const std::string& peer_endpoint) { impl_->peers.forget_seed(peer_endpoint); }
 
 bool Bus::send_client(BytesView routing_id, BytesView payload) {
-  const bool sent = impl_->send_client(routing_id, payload);
+  impl_->from_clients.may_have_more = true;
+  const bool sent = impl_->sockets.at_client_router.send(routing_id, payload);
   if (!sent) ++impl_->counters.unsent_client;
   return sent;
 }

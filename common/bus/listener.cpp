@@ -90,6 +90,8 @@ std::vector<Bytes> Listener::take_gone() {
 void Listener::take_events() {
   const std::scoped_lock lock(mutex_);
   read_events();
+  // The loop is running, and a PUB reads all its connections whenever it is used.
+  if (publishes_ && std::exchange(orphans_, 0) > 0) set_shut(connected_.size() >= most_);
 }
 
 void Listener::read_events() {
@@ -109,6 +111,7 @@ void Listener::on_accepted(int descriptor) {
   Connection& connection = *(connected_[descriptor] = std::make_shared<Connection>());
   connection.descriptor = descriptor;
   connection.encrypted = !plain_ || (listening_.size() > 1 && port_of(descriptor) != port_of(listening_.front()));
+  connection.is_proven = orphans_ == 0;
   connection.since = steady_now();
   connection.queued = published_.load();
   if (for_nodes_ && connected_.size() > kCloselyProbed) probe_after(descriptor, kLongProbeSeconds);
@@ -141,6 +144,7 @@ void Listener::on_ended(int descriptor) {
   const auto ended = connected_.find(descriptor);
   if (ended == connected_.end()) return;
   ended->second->ended = true;
+  ++orphans_;
   if (named_.erase(ended->second->name) > 0 && !for_nodes_) gone_.push_back(ended->second->name);
   connected_.erase(ended);
 }
@@ -161,7 +165,10 @@ int Listener::receive(Frames& frames) {
 
 int Listener::read_message(Frames& frames) {
   const int count = frames.receive(watched_);
-  if (count == 0) return 0;
+  if (count == 0) {
+    orphans_ = 0;
+    return 0;
+  }
   const BytesView name = frames[0];
   const int descriptor = frames.connection();
   Connection* sender = find(descriptor);
@@ -171,8 +178,9 @@ int Listener::read_message(Frames& frames) {
     read_events();
     sender = find(descriptor);
   }
+  if (sender != nullptr && !sender->is_proven) sender->is_proven = orphans_ == 0;
   if (name.size() > kMaxRoutingIdBytes) {
-    if (sender != nullptr) reset(*sender);
+    if (sender != nullptr && sender->is_proven) reset(*sender);
     return 1;  // Callers drop a message without a payload as malformed.
   }
   if (sender == nullptr) return count;

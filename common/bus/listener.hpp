@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <ctime>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -50,7 +51,8 @@ class Listener {
   bool send(BytesView routing_id, BytesView payload);
   /// Call it for each message of a PUB.
   void count_published(std::size_t bytes) { published_ += static_cast<std::int64_t>(bytes) + kMessageOverhead; }
-  /// Resets the connections that hold too much memory. Returns whether to call receive() and take_gone().
+  /// Resets the connections that hold too much memory. Returns whether to call receive(), take_events()
+  /// and take_gone().
   bool check_memory();
 
   /// While others wait at the door, connections that have told no name for long make room. At most once a second.
@@ -63,7 +65,8 @@ class Listener {
     int descriptor = -1;
     bool encrypted = false;
     bool ended = false;
-    Bytes name;  ///< empty: not told yet
+    std::atomic<bool> is_proven = false;  ///< No orphan can pass for one of its messages any more.
+    Bytes name;                           ///< empty: not told yet
     TimePoint since;
     std::atomic<std::int64_t> delivered = 0;  ///< The bytes on the wire of all its received messages.
     std::atomic<std::int64_t> queued = 0;     ///< The bytes sent to it. For a PUB, `published_` when it last had room.
@@ -73,7 +76,6 @@ class Listener {
     std::int64_t unsent = 0;
     bool stuck = false;
     std::int64_t incomplete() const;
-    std::int64_t worst_case() const;  ///< The memory that the incomplete bytes may need.
   };
   using Connections = std::vector<std::shared_ptr<Connection>>;
   static constexpr Duration kSilence = 10s;
@@ -82,9 +84,18 @@ class Listener {
 
   /// Returns whether ZeroMQ holds anything for it. Only this function runs without the mutex.
   bool measure(Connection& connection) const;
-  /// Returns whether it has used the socket.
-  bool limit_router(Connections& busy);
+  std::int64_t weight(const Connection& connection) const;
+  /// The memory that its incomplete messages or its subscriptions may need.
+  std::int64_t worst_case(const Connection& connection) const;
+  std::int64_t input_budget() const;
+  bool is_endless(const Connection& connection) const;
+  void reset_largest(Connections& busy, std::int64_t budget,
+                     const std::function<std::int64_t(const Connection&)>& cost) const;
+  /// Moves complete messages to the backlog if a limit may be exceeded. Returns whether it has used the socket.
+  bool set_aside(const Connections& busy);
   void fill_backlog();
+  /// Drops the messages of the largest senders, and resets their connections.
+  void trim_backlog();
   int read_message(Frames& frames);
   void read_events();
   Connection* find(int descriptor);
@@ -112,6 +123,9 @@ class Listener {
   std::map<Bytes, Connection*, std::less<>> named_;       ///< of them
   std::deque<Frames> backlog_;  ///< The messages that check_memory() has received for a busy loop.
   std::int64_t backlog_bytes_ = 0;
+  /// The closed connections whose last messages, the orphans, may still be queued. An orphan names a descriptor that
+  /// may belong to a new connection.
+  std::size_t orphans_ = 0;
   std::clock_t checked_ = 0;
   TimePoint looked_ = kLongAgo;
   std::vector<Bytes> gone_;

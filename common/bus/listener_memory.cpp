@@ -7,9 +7,10 @@
 
 #include <algorithm>
 #include <functional>
-#include <limits>
 #include <ranges>
+#include <utility>
 
+#include "common/bus/clock.hpp"
 #include "common/bus/listener.hpp"
 
 namespace gavel::bus {
@@ -21,16 +22,17 @@ constexpr std::int64_t kMiB = 1024 * kKiB;
 /// ZeroMQ needs 64 bytes for an empty part of a message, which has 2 bytes on the wire, or 35 if it is encrypted.
 constexpr std::int64_t kPlainWeight = 32;
 constexpr std::int64_t kEncryptedWeight = 4;
-/// The worst case of memory for all incomplete messages of a socket, unless its largest frame needs more.
-constexpr std::int64_t kIncompleteBudget = 128 * kMiB;
+/// A subscription of a few bytes can add a table of 2 KiB to ZeroMQ's index. Encrypted ones need a node's or a
+/// listener's key, and a large cluster has many.
+constexpr std::int64_t kPlainSubscriptionWeight = 256;
+constexpr std::int64_t kEncryptedSubscriptionWeight = 16;
+/// The worst case of memory for a socket's incomplete messages or subscriptions, unless its largest frame needs more.
+constexpr std::int64_t kInputBudget = 128 * kMiB;
 /// ZeroMQ's read buffer and the handshake, in addition to one frame.
 constexpr std::int64_t kReadAheadBytes = 16 * kKiB;
-/// The handshake and ZMTP pings never become messages. A connection that has delivered one is forgiven this much.
-constexpr std::int64_t kForgivenBytes = 2 * kKiB;
-
+/// The handshake and ZMTP pings never become messages. A connection that has delivered one is forgiven this worst case.
+constexpr std::int64_t kForgivenMemory = 64 * kKiB;
 constexpr std::int64_t kBacklogBudget = 64 * kMiB;
-/// Only small frames may use the rest, so that a flood of large ones does not disconnect bidders.
-constexpr std::int64_t kLargeBacklogBudget = 48 * kMiB;
 
 constexpr std::int64_t kUnsentBudget = 96 * kMiB;
 /// The limit for one connection on which nothing was sent for kStuckMs.
@@ -39,16 +41,16 @@ constexpr std::uint32_t kStuckMs = 100;
 
 /// How much may be published while a subscriber's connection stays full.
 constexpr std::int64_t kMaxLagBytes = 64 * kMiB;
-/// All that a subscriber may send on one connection, which is enough for 12,000 groups.
-constexpr std::int64_t kMaxPlainSubscriptionBytes = 256 * kKiB;
-constexpr std::int64_t kMaxEncryptedSubscriptionBytes = 640 * kKiB;
+/// A PUB admits nobody while it keeps the last messages of this many closed connections for a busy loop.
+constexpr std::size_t kMaxOrphanedSubscribers = 8;
 
 }  // namespace
 
 std::int64_t Listener::Connection::incomplete() const { return std::max<std::int64_t>(read - delivered, 0); }
 
-std::int64_t Listener::Connection::worst_case() const {
-  return incomplete() * (encrypted ? kEncryptedWeight : kPlainWeight);
+std::int64_t Listener::weight(const Connection& connection) const {
+  if (publishes_) return connection.encrypted ? kEncryptedSubscriptionWeight : kPlainSubscriptionWeight;
+  return connection.encrypted ? kEncryptedWeight : kPlainWeight;
 }
 
 bool Listener::measure(Connection& connection) const {
@@ -61,11 +63,12 @@ bool Listener::measure(Connection& connection) const {
 
   const auto received = static_cast<std::int64_t>(info.tcpi_bytes_received);
   const std::int64_t rest = received - delivered;
-  const std::int64_t correction = delivered != connection.delivered_before && rest < kForgivenBytes ? rest : 0;
+  const bool is_little = rest * weight(connection) < kForgivenMemory;
+  const std::int64_t correction = delivered != connection.delivered_before && is_little ? rest : 0;
   connection.delivered += correction;
   connection.delivered_before = delivered + correction;
   int unread = 0;
-  if (rest >= kForgivenBytes) ::ioctl(connection.descriptor, FIONREAD, &unread);
+  if (!is_little) ::ioctl(connection.descriptor, FIONREAD, &unread);
   connection.read = received - unread;
 
   // A PUB does not tell who gets a message, so everything counts since the connection last had room.
@@ -74,7 +77,7 @@ bool Listener::measure(Connection& connection) const {
       queued - (publishes_ ? connection.queued.load() : static_cast<std::int64_t>(info.tcpi_bytes_acked));
   if (connection.unsent < 0) connection.queued -= connection.unsent;  // The kernel also counts ZMTP's headers.
   connection.stuck = info.tcpi_notsent_bytes > 0 && info.tcpi_last_data_sent >= kStuckMs;
-  return connection.incomplete() > 0 || connection.unsent > 0;
+  return connection.incomplete() > 0 || connection.unsent > 0 || !connection.is_proven;
 }
 
 bool Listener::check_memory() {
@@ -91,44 +94,52 @@ bool Listener::check_memory() {
   std::erase_if(busy, [this](const auto& connection) { return !measure(*connection); });
   lock.lock();
   read_events();  // It marks the connections whose descriptors have been reused in the meantime.
-  if (!publishes_) return limit_router(busy) || !gone_.empty();
-  for (const auto& connection : busy)
-    if (connection->unsent > kMaxLagBytes ||
-        connection->read > (connection->encrypted ? kMaxEncryptedSubscriptionBytes : kMaxPlainSubscriptionBytes))
-      reset(*connection);
-  return false;
+  const bool has_received = !publishes_ && set_aside(busy);
+  for (const auto& each : busy)
+    if (publishes_ ? each->unsent > kMaxLagBytes : is_endless(*each) || (each->stuck && each->unsent > kMaxStuckBytes))
+      reset(*each);
+  reset_largest(busy, input_budget(), [this](const Connection& each) { return worst_case(each); });
+  if (!publishes_) reset_largest(busy, kUnsentBudget, &Connection::unsent);
+  if (publishes_ && orphans_ >= kMaxOrphanedSubscribers) set_shut(true);
+  return has_received || orphans_ > 0 || !gone_.empty();
 }
 
-bool Listener::limit_router(Connections& busy) {
-  const auto total = [&](auto cost) {
-    std::int64_t sum = 0;
-    for (const auto& connection : busy) sum += connection->ended ? 0 : std::max<std::int64_t>(cost(connection), 0);
-    return sum;
-  };
-  const auto reset_largest = [&](auto cost, std::int64_t budget) {
-    std::int64_t excess = total(cost) - budget;
-    if (excess > 0) std::ranges::sort(busy, std::greater(), cost);
-    for (auto it = busy.begin(); excess > 0; ++it) {
-      if (!(*it)->ended) excess -= cost(*it);
-      reset(**it);
-    }
-  };
-  const auto worst_case = std::mem_fn(&Connection::worst_case);
-  const std::int64_t budget = std::max(kIncompleteBudget, max_frame_bytes_ * kPlainWeight * 3 / 2);
-  const auto is_endless = [&](const auto& each) { return each->incomplete() > max_frame_bytes_ + kReadAheadBytes; };
+std::int64_t Listener::input_budget() const { return std::max(kInputBudget, max_frame_bytes_ * kPlainWeight * 3 / 2); }
 
+std::int64_t Listener::worst_case(const Connection& connection) const {
+  // Credit that may come from orphans must not hide an incomplete message.
+  return connection.ended ? 0 : (connection.is_proven ? connection.incomplete() : connection.read) * weight(connection);
+}
+
+bool Listener::is_endless(const Connection& connection) const {
+  return !connection.ended && connection.incomplete() > max_frame_bytes_ + kReadAheadBytes;
+}
+
+void Listener::reset_largest(Connections& busy, std::int64_t budget,
+                             const std::function<std::int64_t(const Connection&)>& cost) const {
+  std::erase_if(busy, [](const auto& each) { return each->ended; });
+  std::int64_t excess = -budget;
+  for (const auto& each : busy) excess += std::max<std::int64_t>(cost(*each), 0);
+  if (excess > 0) std::ranges::sort(busy, std::greater(), [&](const auto& each) { return cost(*each); });
+  for (auto it = busy.begin(); excess > 0; ++it) {
+    excess -= cost(**it);
+    reset(**it);
+  }
+}
+
+bool Listener::set_aside(const Connections& busy) {
+  // ZeroMQ keeps the messages of closed connections, which no count of the kernel shows.
+  bool has_received = orphans_ > 0;
+  for (const TimePoint end = steady_now() + 50ms; orphans_ > 0 && steady_now() < end;) fill_backlog();
   // Complete messages look incomplete until they are received, so a busy loop alone must not convict anyone.
-  constexpr auto kUnknown = std::numeric_limits<std::int64_t>::max();
-  std::int64_t before = kUnknown;
-  while (total(worst_case) < before && (total(worst_case) > budget || std::ranges::any_of(busy, is_endless))) {
-    before = total(worst_case);
+  for (std::int64_t before = -1;; has_received = true) {
+    std::int64_t total = 0;
+    for (const auto& each : busy) total += worst_case(*each);
+    const bool is_over =
+        total > input_budget() || std::ranges::any_of(busy, [this](const auto& each) { return is_endless(*each); });
+    if (!is_over || total == std::exchange(before, total)) return has_received;
     fill_backlog();
   }
-  for (const auto& connection : busy)
-    if (is_endless(connection) || (connection->stuck && connection->unsent > kMaxStuckBytes)) reset(*connection);
-  reset_largest(worst_case, budget);
-  reset_largest(std::mem_fn(&Connection::unsent), kUnsentBudget);
-  return before != kUnknown;
 }
 
 void Listener::fill_backlog() {
@@ -138,13 +149,24 @@ void Listener::fill_backlog() {
     const int count = read_message(frames);
     if (count == 0) return;
     if (count != 2) continue;
-    if (backlog_bytes_ < (frames.bytes() > kLargeFrameBytes ? kLargeBacklogBudget : kBacklogBudget)) {
-      backlog_bytes_ += frames.bytes() + kMessageOverhead;
-      backlog_.push_back(std::move(frames));
-    } else if (Connection* sender = find(frames.connection())) {
-      reset(*sender);
-    }
+    backlog_bytes_ += frames.bytes() + kMessageOverhead;
+    backlog_.push_back(std::move(frames));
+    if (backlog_bytes_ > kBacklogBudget) trim_backlog();
   }
+}
+
+void Listener::trim_backlog() {
+  std::map<Bytes, std::int64_t, std::less<>> kept;
+  for (const Frames& frames : backlog_) kept[Bytes(frames[0])] += frames.bytes() + kMessageOverhead;
+  std::vector<std::pair<Bytes, std::int64_t>> senders(kept.begin(), kept.end());
+  std::ranges::sort(senders, std::greater(), [](const auto& sender) { return sender.second; });
+  for (const auto& [name, bytes] : senders) {
+    if (backlog_bytes_ <= kBacklogBudget * 3 / 4) break;
+    backlog_bytes_ -= bytes;
+    kept.erase(name);
+    if (const auto named = named_.find(name); named != named_.end() && named->second->is_proven) reset(*named->second);
+  }
+  std::erase_if(backlog_, [&](const Frames& frames) { return !kept.contains(frames[0]); });
 }
 
 }  // namespace gavel::bus

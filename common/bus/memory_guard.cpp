@@ -11,21 +11,28 @@
 #include "common/base/check.hpp"
 
 namespace gavel::bus {
+namespace {
+
+void guard_memory(const std::stop_token& stop, const std::vector<Listener*>& listeners, int fd) {
+  std::mutex mutex;
+  std::unique_lock lock(mutex);
+  std::condition_variable_any stopped;
+  while (!stopped.wait_for(lock, stop, 50ms, [&] { return stop.stop_requested(); }))
+    for (Listener* listener : listeners)
+      if (listener->check_memory()) ::eventfd_write(fd, 1);
+}
+
+}  // namespace
 
 MemoryGuard::MemoryGuard(std::span<Listener* const> listeners) : fd_(::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)) {
   GAVEL_CHECK(fd_ >= 0, "the kernel gives an eventfd");
-  thread_ =
-      std::jthread([fd = fd_, all = std::vector(listeners.begin(), listeners.end())](const std::stop_token& stop) {
-        sigset_t signals;  // They are for the program's own threads.
-        ::sigfillset(&signals);
-        ::pthread_sigmask(SIG_BLOCK, &signals, nullptr);
-        std::mutex mutex;
-        std::unique_lock lock(mutex);
-        std::condition_variable_any stopped;
-        while (!stopped.wait_for(lock, stop, 50ms, [&] { return stop.stop_requested(); }))
-          for (Listener* listener : all)
-            if (listener->check_memory()) ::eventfd_write(fd, 1);
-      });
+  // The thread inherits a mask that blocks all signals, which are for the program's own threads.
+  sigset_t blocked;
+  sigset_t usual;
+  ::sigfillset(&blocked);
+  ::pthread_sigmask(SIG_BLOCK, &blocked, &usual);
+  thread_ = std::jthread(guard_memory, std::vector(listeners.begin(), listeners.end()), fd_);
+  ::pthread_sigmask(SIG_SETMASK, &usual, nullptr);
 }
 
 MemoryGuard::~MemoryGuard() {

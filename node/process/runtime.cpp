@@ -451,7 +451,8 @@ void Runtime::on_client(BytesView routing_id, BytesView payload) {
   tap_->from_client(routing_id, payload);
   node_->on_client_frame(bus::now(), routing_id, payload, effects_);
   // One poll delivers a thousand requests, and the bus can limit only the responses that it has been given.
-  if (!effects_.clients.empty() && effects_.clients.back().frame.size() > kLargeResponseBytes) carry_out();
+  const bool is_large = !effects_.clients.empty() && effects_.clients.back().frame.size() > kLargeResponseBytes;
+  if (is_large && !effects_.takes_part) send_to_clients();
 }
 
 void Runtime::on_client_left(BytesView routing_id) { node_->on_client_unreachable(bus::now(), routing_id, effects_); }
@@ -616,14 +617,19 @@ void Runtime::submit_writes() {
   if (storage_->submit(unsubmitted_.back().ticket, std::move(operations))) unsubmitted_.clear();
 }
 
-/// Answers first: they end a wait, and an ack that leaves with them seldom does.
-void Runtime::carry_out_sends() {
+void Runtime::send_to_clients() {
   for (const auto& send : effects_.clients) {
     // A later event must not follow one that was dropped, or the watcher would not notice the gap.
     if (unreachable_.contains(send.routing_id)) continue;
     if (!bus_->send_client(send.routing_id, send.frame)) unreachable_.insert(send.routing_id);
     tap_->to_client(send.routing_id, send.frame);
   }
+  effects_.clients.clear();
+}
+
+/// Answers first: they end a wait, and an ack that leaves with them seldom does.
+void Runtime::carry_out_sends() {
+  send_to_clients();
   for (const auto& publish : effects_.publishes)
     bus_->publish(BytesView(publish.topic.data(), publish.topic.size()), publish.frame);
   for (const auto& send : effects_.peers) {

@@ -85,6 +85,7 @@ class Runtime final : private bus::Sink {
   /// Carries out what the node asked for.
   void carry_out();
   void carry_out_links();
+  void send_to_clients();
   void carry_out_sends();
   void keep_life();
   void submit_writes();

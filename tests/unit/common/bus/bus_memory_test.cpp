@@ -32,7 +32,7 @@ bool stall_until(const std::function<bool()>& done) {
 }
 
 /// Returns when the bus has checked the socket at `endpoint`, which it proves by resetting an endless message.
-void await_check(const std::string& endpoint, const std::string& type = "DEALER", std::size_t bytes = 300 * kKiB) {
+void await_check(const std::string& endpoint, const std::string& type = "DEALER", std::size_t bytes = 600 * kKiB) {
   RawPeer endless(endpoint, type);
   endless.send_parts(bytes);
   REQUIRE(stall_until([&] { return endless.is_reset(); }));
@@ -42,6 +42,13 @@ void require_served(TestNode& node, RawPeer& client, const Bytes& bytes = RawPee
   const std::size_t before = node.got.from_clients.size();
   client.send(bytes);
   REQUIRE(poll_until({&node}, [&] { return client.send(), node.got.from_clients.size() > before; }));
+}
+
+void flood(RawPeer& peer, int frames) {
+  for (; frames > 0 && !peer.is_reset(); --frames) {
+    peer.send(RawPeer::part(Bytes(100 * kKiB, 'x')));
+    REQUIRE(stall_until([&] { return peer.is_reset() || peer.has_sent_all(); }));
+  }
 }
 
 TEST_CASE("memory: an endless message ends its connection on every port, even while the loop stands still") {
@@ -121,18 +128,37 @@ TEST_CASE("memory: a loop that stands still loses no message of a client or a pe
   CHECK(std::ranges::equal(node.got.from_clients | std::views::drop(1) | std::views::values, sent));
 }
 
-TEST_CASE("memory: a flood of complete frames ends its connection while the loop stands still") {
+TEST_CASE("memory: a flood of complete frames ends only its own connection while the loop stands still") {
   TestNode node(1);
   RawPeer flooder(node.bus->endpoints().client, "DEALER");
-  RawPeer bidder(node.bus->endpoints().client, "DEALER");
-  for (int i = 0; i < 2000 && !flooder.is_reset(); ++i) {
-    flooder.send(RawPeer::part(Bytes(100 * kKiB, 'x')));
-    REQUIRE(stall_until([&] { return flooder.is_reset() || flooder.has_sent_all(); }));
-  }
+  RawPeer uploader(node.bus->endpoints().client, "DEALER");
+  const Bytes piece(60 * kKiB, 'u');
+  uploader.send(RawPeer::part(piece) + RawPeer::part(piece));
+  flood(flooder, 2000);
   CHECK(flooder.is_reset());
-  bidder.send(RawPeer::part("bid"));
-  await_check(node.bus->endpoints().client);
-  CHECK(poll_until({&node}, [&] { return std::ranges::contains(node.got.from_clients | std::views::values, "bid"); }));
+  uploader.send(RawPeer::part(piece) + RawPeer::part(piece) + RawPeer::part(piece));
+  REQUIRE(stall_until([&] { return uploader.is_reset() || uploader.has_sent_all(); }));
+  await_check(node.bus->endpoints().client, "DEALER", 5 * kMiB);
+  CHECK(
+      poll_until({&node}, [&] { return std::ranges::count(node.got.from_clients | std::views::values, piece) == 5; }));
+  CHECK_FALSE(uploader.is_reset());
+}
+
+TEST_CASE("memory: the messages of closed connections count towards the limit while the loop stands still") {
+  TestNode node(1);
+  for (int i = 0; i < 1000; ++i) {
+    RawPeer brief(node.bus->endpoints().client, "DEALER");
+    flood(brief, 1);
+    brief.finish();
+  }
+  await_check(node.bus->endpoints().client, "DEALER", 5 * kMiB);  // It inherits their descriptor, but not their credit.
+  RawPeer last(node.bus->endpoints().client, "DEALER");
+  last.send(RawPeer::part("last"));
+  REQUIRE(
+      poll_until({&node}, [&] { return std::ranges::contains(node.got.from_clients | std::views::values, "last"); }));
+  for (int i = 0; i < 3; ++i) node.bus->poll(kLongAgo, node.got);
+  CHECK(node.got.from_clients.size() > 400);
+  CHECK(node.got.from_clients.size() < 700);
 }
 
 TEST_CASE("memory: a client that does not read is reset, but one that is merely behind gets everything") {
@@ -173,7 +199,7 @@ TEST_CASE("memory: a peer may subscribe to 10,000 groups, but not without end") 
   REQUIRE(poll_until({&node}, [&] { return subscriber.send(), node.got.subscribed.size() == 10'000; }));
   await_check(node.bus->endpoints().pub, "SUB");
   CHECK_FALSE(subscriber.is_reset());
-  subscribe(10'000, 20'000);
+  subscribe(10'000, 40'000);
   CHECK(poll_until({&node}, [&] { return subscriber.is_reset(); }));
 }
 
@@ -185,6 +211,17 @@ TEST_CASE("memory: a routing ID of more than 255 bytes ends its connection") {
   CHECK(poll_until({&node}, [&] { return oversized.is_reset(); }));
   require_served(node, longest);
   CHECK(node.got.from_clients.size() == 1);
+}
+
+TEST_CASE("memory: a closed connection's last messages do not reset the next one on its descriptor") {
+  TestNode node(1);
+  RawPeer oversized(node.bus->endpoints().client, "DEALER", Bytes(256, 'b'));
+  oversized.send(RawPeer::part("one") + RawPeer::part("two"));
+  oversized.finish();
+  oversized.close();  // Both ends' descriptors are free again, and are reused in the same order.
+  RawPeer next(node.bus->endpoints().client, "DEALER");
+  require_served(node, next);
+  CHECK_FALSE(next.is_reset());
 }
 
 }  // namespace memory_test

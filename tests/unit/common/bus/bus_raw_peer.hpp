@@ -10,6 +10,7 @@
 #include <array>
 #include <catch2/catch.hpp>
 #include <string>
+#include <utility>
 
 #include "common/base/bytes.hpp"
 #include "common/bus/endpoint.hpp"
@@ -41,7 +42,7 @@ class RawPeer {
     REQUIRE(skip(1));  // ZeroMQ must have sent its READY before it gets a message.
     send(part("\x05READY\x0bSocket-Type" + sized(type, 4) + "\x08Identity" + sized(routing_id, 4), kCommand));
   }
-  ~RawPeer() { ::close(fd_); }
+  ~RawPeer() { close(); }
   RawPeer(const RawPeer&) = delete;
   RawPeer& operator=(const RawPeer&) = delete;
 
@@ -53,6 +54,12 @@ class RawPeer {
     const auto sent = ::send(fd_, unsent_.data(), unsent_.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
     if (sent > 0) unsent_.erase(0, static_cast<std::size_t>(sent));
   }
+  /// Returns when the other end has read everything and closed the connection.
+  void finish() const {
+    ::shutdown(fd_, SHUT_WR);
+    REQUIRE_FALSE(skip(1024));
+  }
+  void close() { ::close(std::exchange(fd_, -1)); }
   bool has_sent_all() const { return unsent_.empty(); }
   /// Starts a message with this many bytes of parts, and does not end it.
   void send_parts(std::size_t bytes) {
