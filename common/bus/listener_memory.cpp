@@ -35,9 +35,9 @@ constexpr std::int64_t kForgivenMemory = 64 * kKiB;
 constexpr std::int64_t kBacklogBudget = 64 * kMiB;
 
 constexpr std::int64_t kUnsentBudget = 96 * kMiB;
-/// The limit for one connection on which nothing was sent for kStuckMs.
-constexpr std::int64_t kMaxStuckBytes = 32 * kMiB;
-constexpr std::uint32_t kStuckMs = 100;
+/// The limit for one connection whose receiver has had no room for kStuckMs. A slow link does not cause that.
+constexpr std::int64_t kMaxStuckBytes = 24 * kMiB;
+constexpr std::uint32_t kStuckMs = 50;
 
 /// How much may be published while a subscriber's connection stays full.
 constexpr std::int64_t kMaxLagBytes = 64 * kMiB;
@@ -76,7 +76,7 @@ bool Listener::measure(Connection& connection) const {
   connection.unsent =
       queued - (publishes_ ? connection.queued.load() : static_cast<std::int64_t>(info.tcpi_bytes_acked));
   if (connection.unsent < 0) connection.queued -= connection.unsent;  // The kernel also counts ZMTP's headers.
-  connection.stuck = info.tcpi_notsent_bytes > 0 && info.tcpi_last_data_sent >= kStuckMs;
+  connection.stuck = info.tcpi_snd_wnd < info.tcpi_snd_mss && info.tcpi_last_data_sent >= kStuckMs;
   return connection.incomplete() > 0 || connection.unsent > 0 || !connection.is_proven;
 }
 
