@@ -344,6 +344,7 @@ export interface components {
             extra: number;
             sale: string;
             paddle: number;
+            outdated: boolean;
         };
         CashierSale: {
             sale: string;
@@ -370,6 +371,8 @@ export interface components {
             has_transfers: boolean;
             credited_before_restore: string[];
             lacks_tax_treatment: boolean;
+            /** @description Lots that left with `paddle` before their result changed */
+            earlier_handovers: components["schemas"]["CashierLine"][];
         };
         Catalogue: {
             lots: components["schemas"]["LotEntry"][];
@@ -514,6 +517,7 @@ export interface components {
             lot: components["schemas"]["LotView"] | null;
             leading: number;
             step: components["schemas"]["ClerkStep"] | null;
+            paused: components["schemas"]["Time"];
         };
         Destination: {
             sale: string;
