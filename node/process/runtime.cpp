@@ -555,7 +555,10 @@ void Runtime::on_signal() {
 
 void Runtime::carry_out() {
   node_->end_turn(bus::now(), effects_);
-  submit_writes();
+  // Starting a write on an idle disk takes as long as several sends, so the messages leave first, and the other voters
+  // start their writes meanwhile. A busy disk gets the writes first, or they could miss its next sync.
+  const bool disk_is_idle = settings_.durable && storage_->queue().batches == 0;
+  disk_is_idle ? keep_life() : submit_writes();
   while (storage_->has_news()) {  // what the store has done already, one in memory always: what follows leaves with it
     on_storage();
     node_->end_turn(bus::now(), effects_);
@@ -564,6 +567,7 @@ void Runtime::carry_out() {
   storage_checked_ = bus::steady_now();
   carry_out_links();
   carry_out_sends();
+  if (disk_is_idle) submit_writes();
   if (!effects_.payments.empty()) payments_.ask(bus::steady_now(), std::exchange(effects_.payments, {}));
   tell_people();
   if (effects_.exit) exit_ = std::move(effects_.exit);
@@ -618,7 +622,8 @@ void Runtime::submit_writes() {
 }
 
 void Runtime::send_to_clients() {
-  for (const auto& send : effects_.clients) {
+  for (auto& queued : effects_.clients) {
+    const host::SendClient send = std::move(queued);  // The bus makes a copy, so each frame is freed at once.
     // A later event must not follow one that was dropped, or the watcher would not notice the gap.
     if (unreachable_.contains(send.routing_id)) continue;
     if (!bus_->send_client(send.routing_id, send.frame)) unreachable_.insert(send.routing_id);
