@@ -145,7 +145,8 @@ class ManyRows(CountedRequests):
         web = self.admin_on_site()
 
         # Guest 1 has bid on lot 1, so the sale refuses that row and the client sends no later group of rows.
-        self.assertRegex(self.gavel("office", "ledger owner winter --seller person:1", REJECTED), rf"lot 1\b.*31 of the {LOTS} lots")
+        self.assertRegex(self.gavel("office", "ledger owner winter --seller person:1", REJECTED),
+                         r"lot 1\b.*These lots got the owner: " + ", ".join(map(str, range(2, 33))) + r"(?!,)")
         with self.without_waiting(LOTS - 31):
             self.assertEqual(len(web.post("sales/winter/owners", ownership="own")["lots"]), LOTS - 31)
         self.gavel("office", "sale raise winter 50 40 --yes")
