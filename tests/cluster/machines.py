@@ -96,8 +96,12 @@ class Machines:
     def write_hosts(self, number: int, lines: str) -> None:
         place = pathlib.Path("/etc/netns") / self.namespace(number)
         place.mkdir(parents=True, exist_ok=True)
-        (place / "nsswitch.conf").write_text("hosts: files\n")
-        (place / "hosts").write_text("127.0.0.1 localhost\n" + lines)
+        for name, text in (("nsswitch.conf", "hosts: files\n"), ("hosts", "127.0.0.1 localhost\n" + lines)):
+            # The file is mounted, so it cannot be replaced. A program that is starting must never find it empty.
+            (place / name).touch()
+            with (place / name).open("r+") as file:
+                file.write(text)
+                file.truncate()
 
     def filter(self, number: int, *rules: str) -> None:
         """nftables rules for what comes in at that machine; without any, all of its rules are gone."""
