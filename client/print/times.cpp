@@ -56,7 +56,10 @@ std::string iso(WallTime time) {
   const std::time_t seconds = seconds_of(time);
   std::tm parts{};
   if (::gmtime_r(&seconds, &parts) == nullptr) return "invalid time";
-  return written(parts, "%Y-%m-%dT%H:%M:%S") + millis_of(time) + "Z";
+  std::array<char, 96> text{};
+  char* end = text.data() + std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%S", &parts);
+  end = std::ranges::copy(millis_of(time) + 'Z', end).out;
+  return {text.data(), end};
 }
 
 std::string moment(WallTime time) { return here(time, "%Y-%m-%d %H:%M:%S", "", " %Z"); }

@@ -126,11 +126,10 @@ void BidderNames::add_column(office::Book& book) const {
   // An import would not know whether to read `bidder` or a column called `name` or `bidder_name`.
   book.columns += " real_name";
   for (office::FlatRow& row : book.rows) {
-    if (!row.contains(key)) continue;
-    if (const auto found = names.find(row.cell(lists_documents ? key : "paddle")); found != names.end())
-      row.field("real_name") = found->second;
-    else
-      row["real_name"] = row.value(key);
+    const office::FlatRow::Value* name = row.find(key);
+    if (name == nullptr) continue;
+    const auto found = names.find(row.cell(lists_documents ? key : "paddle"));
+    row.field("real_name") = found != names.end() ? office::FlatRow::Value(found->second) : *name;
   }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cwctype>
+#include <ranges>
 #include <stdexcept>
 
 #include "client/house/office/books/marketplaces.hpp"
@@ -88,7 +89,8 @@ std::vector<ledger::Statement> statements_of(const SaleRecords& records) {
 
 /// A journal's rows may differ in currency.
 Currency currency_of(const FlatRow& row, Currency otherwise) {
-  return Currency::parse(row.cell("currency")).value_or(otherwise);
+  const auto* code = std::get_if<std::string>(row.find("currency"));
+  return Currency::parse(code != nullptr ? *code : row.cell("currency")).value_or(otherwise);
 }
 
 Book catalogue_book(const SaleRecords& records) {
@@ -294,6 +296,7 @@ const BookType& book_type(std::string_view name) {
 Book some_bids(const SaleRecords& records, std::size_t skip, std::size_t limit) {
   Book book{"bids", "lot ordinal time paddle bidder amount currency maximum via voided", "there are no bids yet"};
   for (const auto& [lot, all] : records.bids) {
+    if (book.rows.size() == limit) break;
     for (std::size_t i = skip; i < all.bids.size() && book.rows.size() < limit; ++i) {
       SaleRow one = bid_row(all.bids[i], all, records.currency());
       book.rows.push_back(std::move(one.text("lot", lot).text("bidder", bidder_name(records, all.bids[i].paddle)).row));
@@ -320,22 +323,23 @@ sheet::Table as_table(const Book& book, Currency currency) {
       table.types.push_back(sheet::is_among(key, "date due time accepted") ? sheet::ColumnType::date
                             : key == "tax_rate"                            ? sheet::ColumnType::percent
                                                                            : sheet::ColumnType::text);
-  table.lines.resize(1 + book.rows.size());
-  for (sheet::Line& line : table.lines) line.cells.resize(keys.size());
-  for (std::size_t column = 0; column < keys.size(); ++column) {
-    const std::string& key = keys[column];
-    const std::string minor = key + "_minor";
-    for (std::size_t i = 0; i < book.rows.size(); ++i) {
-      const FlatRow& one = book.rows[i];
-      sheet::Cell& cell = table.lines[i + 1].cells[column];
+  std::vector<std::string> minors = keys;
+  for (std::string& minor : minors) minor += "_minor";
+  table.lines.reserve(1 + book.rows.size());
+  for (const FlatRow& one : book.rows) {
+    auto& cells = table.lines.emplace_back().cells;
+    cells.reserve(keys.size());
+    for (const auto& [key, minor] : std::views::zip(keys, minors)) {
+      const FlatRow::Value* found = one.find(key);
       if (one.contains(minor)) {
-        cell = {format_amount({one.value(minor).get<sale::Amount>(), currency_of(one, currency)}), true};
-      } else if (const auto* text = std::get_if<std::string>(one.find(key))) {
-        cell.text = *text;
+        cells.emplace_back(format_amount({one.value(minor).get<sale::Amount>(), currency_of(one, currency)}), true);
+      } else if (const auto* text = std::get_if<std::string>(found)) {
+        cells.emplace_back(*text);
+      } else if (const auto* count = std::get_if<std::uint64_t>(found)) {
+        cells.emplace_back(std::to_string(*count), true);
       } else {
         const cli::Row value = one.value(key);
-        cell.text = value.is_string() ? value.get<std::string>() : cli::cell(value);
-        cell.is_number = value.is_number();
+        cells.emplace_back(value.is_string() ? value.get<std::string>() : cli::cell(value), value.is_number());
       }
     }
   }
