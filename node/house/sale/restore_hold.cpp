@@ -17,8 +17,10 @@ namespace {
 constexpr Duration kClosingRunGap = std::chrono::minutes(5);
 constexpr const char* kHoldReason = "restored from a backup; later bids may be lost";
 constexpr const char* kLaterHoldReason = "some bids may be lost, so the lot waits for the auction house";
-/// An offer has at least this long after its release. So has a paused lot, unless it was scheduled for less.
+/// A paused lot has at least this long after its release, unless it was scheduled for less.
 constexpr Duration kTimeAfterRelease = std::chrono::minutes(15);
+/// An offer has at least this long, because its bidder learns of the release only by e-mail.
+constexpr Duration kOfferAfterRelease = std::chrono::hours(24);
 
 /// When each timed lot or offer ends, earliest first.
 std::vector<std::pair<WallTime, LotIndex>> coming_ends(const SaleBook& book) {
@@ -132,7 +134,7 @@ void SaleService::release(const Context& context, const std::vector<Release>& lo
     const LotRecord& lot = book_->lot(one.index).record();
     if (lot.state == State::paused || broken(Mistake::releases_without_time)) continue;
     if (lot.offered_to != 0) {
-      const Duration missing = context.time + kTimeAfterRelease - lot.until;
+      const Duration missing = context.time + kOfferAfterRelease - lot.until;
       if (missing <= Duration{}) continue;
       book_->change(one.index, [missing](Lot& offered) { offered.shift(missing); });
       tell(context, one.index, events, Note{context.slot, context.time, "offer extended", {}});

@@ -82,7 +82,10 @@ void SaleBook::note(LotIndex index) {
 
 void SaleBook::post_notices(LotIndex index, const LotView& before) {
   const LotView after = lot(index).view(now());
-  NoticeBoard::Change changed{index, lot(index), before, after};
+  // An offer with a later deadline is announced like a new one.
+  LotView earlier = before;
+  if (has(level_, Feature::released_lots) && after.offered_to != 0 && after.end > before.end) earlier.offered_to = 0;
+  NoticeBoard::Change changed{index, lot(index), earlier, after};
   if (has(level_, Feature::person_bids)) changed.leaders_paddles = paddles_with_same_owner(after.leader);
   notices_.post(record_.now, changed);
 }

@@ -598,7 +598,7 @@ export function drawBid(shown) {
   // Whatever happened to a later request, one of the winner's bids has counted.
   if (now.fate === 'won' && subject === lot && !unanswered) say('');
   // A message about an earlier phase is stale once the lot reopens or is offered to the visitor.
-  const phase = `${now.takesBids} ${isOffered}`;
+  const phase = `${now.takesBids} ${isOffered && now.view.end}`;
   if (phase !== $('bid').dataset.phase && (now.takesBids || isOffered)) say('');
   $('bid').dataset.phase = phase;
   if (account.hasEnded && !sending.has(lot)) reviewed = 0;

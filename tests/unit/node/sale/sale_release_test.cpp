@@ -133,11 +133,13 @@ TEST_CASE_METHOD(ThreeLots, "a second-chance offer does not expire before its sa
   CHECK(ask(accept).code == "sale_paused");
   act(Action::resume);
   CHECK_FALSE(waits());
-  CHECK(left("1") == 15min);
+  CHECK(left("1") == 24h);
+  const Notice notice = question<Notices>(AskNotices{"ann"}).notices.back();
+  CHECK(std::pair(notice.occasion, notice.end) == std::pair(Occasion::offered, view("1").end));
   CHECK(question<Story>(AskStory{"1"}).notes.back().what == "offer extended");
   const bool responds = GENERATE(true, false);
   if (responds) done(accept);
-  pass(15min);
+  pass(24h);
   CHECK(view("1").offered_to == 0);
   CHECK(view("1").state == (responds ? State::sold : State::passed));
 }
