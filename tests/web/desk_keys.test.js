@@ -157,6 +157,17 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await desk.setViewportSize({ width: 1280, height: 720 });
   });
 
+  await claim('a lowered start price is not offered as a step to undo', async () => {
+    await call('next');
+    await read(other, '#step', 'Opening of lot 4');
+    await other.keyboard.press('a');
+    await submit(other, { EUR: '50', 'Reason, if this is below the start price': 'no interest' });
+    await shows(other, '#main', 'Floor bid €50');
+    await other.locator('dialog').waitFor({ state: 'detached' });
+    assert.equal((await office.get(`${api}/desk`)).step.kind, 'opening');
+    await call('pass');
+  });
+
   await claim('Edit changes the paddle that it names, also after a merge', async () => {
     const ids = [];
     for (const [name, paddle] of [['Eva', 30], ['Ek', 31]]) {

@@ -289,6 +289,8 @@ function askAnother(view) {
       if (mayLower && price.minor < board.lots[view.number].start_price.minor) {
         if (!reason.trim()) throw new Error(t('Give a reason for opening below the start price.'));
         await putLot(api, view.number, lot => ({ ...lot, start_price: price }), reason);
+        // Undo cannot reverse that correction, so it becomes no step unless it also replaces an asking price.
+        if (view.enough === view.price.minor) return;
       }
       await tell(
         `${api}/desk`,
