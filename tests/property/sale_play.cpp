@@ -95,7 +95,7 @@ class Play {
   LotTerms lot() {
     LotTerms lot;
     lot.number = number();
-    lot.seller = "sam";
+    lot.seller = random_.chance(0.8) ? "sam" : "";
     lot.start_price.minor = 10 * random_.between(0, 12);
     lot.kind = static_cast<Kind>(random_.chance(0.6) ? 0 : random_.between(0, 3));
     if (lot.kind == Kind::dutch) {
@@ -113,6 +113,7 @@ class Play {
     const auto lot_number = number();
     switch (random_.between(0, 19)) {
       case 0:
+        if (random_.chance(0.1)) return RecordOwner{.lot = lot_number, .ownership = Ownership::own};
         return PutLot{lot(), reason()};
       case 1:
         if (random_.chance(0.2)) return RegisterBidders{{Register{bidder()}, Register{bidder()}}};

@@ -139,7 +139,7 @@ void send_receipts(Context& context, const TypedWords& typed) {
   std::vector<filing::SendReceipt> receipts;
   for (const std::string& number : sheet::split_at(typed["NUMBERS"], "\n")) receipts.push_back({number});
   const GroupId books = need(context.cluster().open_standing(std::string(ledger::kGroupName))).group;
-  auto all =
+  const auto all =
       staff::send_each(context.cluster(), books, receipts, [&](std::size_t i, const filing::DocumentsSent& sent) {
         const char* state = !sent.skipped.empty() ? "not an invoice with a payment"
                             : sent.queued.empty() ? "queued if the person has added an e-mail address"
@@ -148,7 +148,7 @@ void send_receipts(Context& context, const TypedWords& typed) {
       });
   // After a failure, the list shows the receipts that are known to be queued.
   if (all || !section.rows.empty()) context.output().list(section);
-  need(std::move(all));
+  need(all);
 }
 
 void send_documents(Context& context, const TypedWords& typed) {

@@ -2,6 +2,7 @@
 #include "common/base/random.hpp"
 #include "common/requests/batches.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/house/sale/parties.hpp"
 #include "tests/random_cases.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
 
