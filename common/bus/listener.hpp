@@ -17,7 +17,7 @@
 #include <vector>
 #include <zmq.hpp>
 
-#include "common/base/bytes.hpp"
+#include "common/base/bytes_map.hpp"
 #include "common/base/time.hpp"
 #include "common/bus/socket.hpp"
 
@@ -120,7 +120,7 @@ class Listener {
   mutable std::mutex mutex_;                              ///< For `events_`, a ROUTER in `watched_`, and what follows.
   std::vector<int> listening_;                            ///< descriptors on which the kernel takes connections
   std::map<int, std::shared_ptr<Connection>> connected_;  ///< by descriptor
-  std::map<Bytes, Connection*, std::less<>> named_;       ///< of them
+  BytesMap<Connection*> named_;                           ///< of them
   std::deque<Frames> backlog_;  ///< The messages that check_memory() has received for a busy loop.
   std::int64_t backlog_bytes_ = 0;
   /// The closed connections whose last messages, the orphans, may still be queued. An orphan names a descriptor that

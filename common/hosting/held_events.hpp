@@ -4,11 +4,10 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <utility>
 #include <vector>
 
-#include "common/base/bytes.hpp"
+#include "common/base/bytes_map.hpp"
 #include "common/base/time.hpp"
 
 namespace gavel::gateway {
@@ -19,8 +18,8 @@ class HeldEvents {
   /// The events of a topic with at most this many watchers are never held.
   static constexpr std::size_t kMaxUncrowded = 100;
   /// The pause between two batches grows with the crowd, so that their sends use a constant share of a core.
-  static constexpr Duration kPausePerClient = 200us;
-  static constexpr Duration kLongestPause = 250ms;
+  static constexpr Duration kPausePerClient = 300us;
+  static constexpr Duration kLongestPause = 300ms;
   /// A client's frames leave early once they have this size.
   static constexpr std::size_t kMaxBytes = 4096;
 
@@ -62,7 +61,7 @@ class HeldEvents {
     std::size_t bytes = 0;
   };
 
-  std::map<Bytes, Batch, std::less<>> batches_;
+  BytesMap<Batch> batches_;
   TimePoint released_at_ = kLongAgo;
 };
 
