@@ -148,8 +148,10 @@ std::vector<DocumentRow> DocumentTable::own_invoices(const std::string& sale, co
 }
 
 std::vector<Statement> DocumentTable::of_sale(const std::string& sale, Paddle only) const {
+  const std::vector<DocumentRow> rows = rows_of(sale, only);
   std::vector<Statement> all;
-  for (const DocumentRow& one : rows_of(sale, only)) all.push_back(statement(one));
+  all.reserve(rows.size());
+  for (const DocumentRow& one : rows) all.push_back(statement(one));
   return all;
 }
 

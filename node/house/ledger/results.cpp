@@ -1,6 +1,7 @@
 #include "node/house/ledger/results.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "common/house/sale/mistakes.hpp"
@@ -47,13 +48,13 @@ void Results::put(const SaleState& state) {
 }
 
 std::vector<PassedLot> Results::lots_of(const std::string& id) const {
+  std::vector<std::vector<PassedLot>> pages;
+  std::size_t count = 0;
+  pages_of_.each([&](const PageRow& row) { count += pages.emplace_back(decoded<ResultsPage>(row.lots).lots).size(); },
+                 id);
   std::vector<PassedLot> all;
-  pages_of_.each(
-      [&all](const PageRow& row) {
-        auto page = decoded<ResultsPage>(row.lots);
-        for (PassedLot& lot : page.lots) all.push_back(std::move(lot));
-      },
-      id);
+  all.reserve(count);  // A lot is large, so growing the vector would cost as much as decoding it.
+  for (std::vector<PassedLot>& page : pages) all.append_range(page | std::views::as_rvalue);
   return all;
 }
 

@@ -86,7 +86,9 @@ std::optional<Books> Store::books_of(const std::string& sale, Level level, Paddl
   auto state = results_.sale(sale);
   if (!state) return {};
   Books books{.terms = std::move(state->terms), .statements = documents_.of_sale(sale, only), .level = level};
-  for (PassedLot& lot : results_.lots_of(sale)) books.results.push_back(std::move(lot.result));
+  std::vector<PassedLot> lots = results_.lots_of(sale);
+  books.results.reserve(lots.size());
+  for (PassedLot& lot : lots) books.results.push_back(std::move(lot.result));
   if (sale::broken(sale::Mistake::rewrites_invoices))
     for (Statement& one : books.statements) one.document.letterhead = books.terms.letterhead;
   return books;
