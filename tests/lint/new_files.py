@@ -25,6 +25,7 @@ SUFFIXES = (".cpp", ".hpp", ".py")
 TOGETHER = 300  # files in one run of clang-tidy
 APART = ("tests/install/",)  # projects of their own, which include the installed headers
 ALONE = ("common/requests/table.cpp", "client/screen/terminal.cpp",  # Their macros change other headers.
+         "common/bus/listener_memory.cpp",  # <linux/tcp.h> clashes with <netinet/tcp.h>.
          # The constants of sniffer_frames.hpp are ambiguous beside those of sniffer_bus.hpp.
          "tests/unit/tools/sniffer/sniffer_keeping_test.cpp", "tests/unit/tools/sniffer/sniffer_services_test.cpp")
 HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
