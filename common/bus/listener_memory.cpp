@@ -41,7 +41,7 @@ constexpr std::uint32_t kStuckMs = 50;
 
 /// How much may be published while a subscriber's connection stays full.
 constexpr std::int64_t kMaxLagBytes = 64 * kMiB;
-/// A PUB admits nobody while it keeps the last messages of this many closed connections for a busy loop.
+/// A PUB accepts no new connections while the messages of this many closed ones wait for a busy loop.
 constexpr std::size_t kMaxOrphanedSubscribers = 8;
 
 }  // namespace
