@@ -3,6 +3,6 @@
 
 namespace gavel {
 
-inline constexpr const char* kVersion = "2.0.0";
+inline constexpr const char* kVersion = "3.0.0";
 
 }  // namespace gavel
