@@ -1,13 +1,16 @@
 """The Makefile's cluster targets, and the README's walk-through in tmux."""
 
+import argparse
 import pathlib
 import re
+import runpy
 import shlex
 import shutil
 import subprocess
 import tempfile
 import time
 import unittest
+from unittest import mock
 
 import sample_auction
 from harness import PATIENCE, ROOT
@@ -299,6 +302,23 @@ class MakeTargets(unittest.TestCase):
         self.assertIn("cannot find the leader of urn", self.make("kill-leader AUCTION=urn", code=2))
         killed, = re.findall(r"^killed (n\d), the leader of vase", self.make("kill-leader AUCTION=vase"))
         wait_until("a killed node is still replaced", lambda: state_of(killed) == "lost", PATIENCE, interval=0.5)
+
+    def test_isolate_during_a_transfer(self) -> None:
+        """isolate cuts off the new leader if the leadership moves while it prepares"""
+        def transfer(_cluster: LocalCluster) -> dict:
+            if client.leader("lamp") != "n1":
+                wait_until("a transfer", lambda: client.operate("cluster", "transfer-leader", "lamp", "n1"), PATIENCE, interval=0.5)
+                wait_until("n1 leads", lambda: client.leader("lamp") == "n1", PATIENCE)
+            return {}
+
+        self.make("up N=3")
+        client = LocalCluster.load(self.directory / "cluster").client()
+        client.start_auction(client.add_item("A lamp", "5.00", "0.50", "--id", "lamp"), 600)
+        client.wait_for_voters("lamp", ["n1", "n2", "n3"], PATIENCE)
+        isolate = runpy.run_path(str(ROOT / "tools/cluster/cluster"))["isolate"]
+        with mock.patch("partition_report.auction_voters", transfer):
+            isolate(argparse.Namespace(dir=self.directory / "cluster", node=None, auction=None))
+        self.assertEqual(self.live_nodes()[0].faults.blocked, [2, 3])
 
     def test_isolate_without_a_price(self) -> None:
         """make isolate sends no bid to an auction that would accept 0"""
