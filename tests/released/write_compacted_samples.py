@@ -12,11 +12,12 @@ import lzma
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import tempfile
 
 import released
-from write_samples import Failure, House, pack, wait_until
+from write_samples import Failure, House, pack, record, wait_until
 from local_cluster import Node
 
 SNAPSHOT_ENTRIES = 16
@@ -126,20 +127,39 @@ def write_locks(examples: pathlib.Path, directory: pathlib.Path) -> None:
         member.wait(60)
 
 
+def write_versions(service: pathlib.Path, directory: pathlib.Path, samples: pathlib.Path) -> None:
+    """One member starts with version 1 of a service's rules, and continues with version 2. A sniffer records that one."""
+    address = MEMBERS[0]
+    for release, key, reply in (({"OLD_RELEASE": "1"}, "old", "ok"), ({}, "new", "ok +")):
+        member = subprocess.Popen([service, "run", "--data", "versions", "--address", address], cwd=directory, env=os.environ | release)
+        try:
+            wait_until("the version is in force", lambda: send(service, "-", address, f"set {key} value") == reply, 60, interval=0.5)
+            if not release:
+                options = ["--cluster", "group", "--node", address, "--beacon-port", "7409"]  # It must record no other cluster.
+                record(samples, options, lambda: send(service, "-", address, "set new value"))
+                subprocess.run([service, "backup", "versions", "versions.backup"], cwd=directory, check=True)
+        finally:
+            member.terminate()
+            member.wait(60)
+
+
 def write_library_sample(examples: pathlib.Path, directory: pathlib.Path, samples: pathlib.Path) -> None:
     """library_test.cpp expects the result of these commands."""
     (directory / "hosts").write_text("localhost 127.0.0.1\n")
     os.environ["GAVEL_TEST_HOSTS"] = str(directory / "hosts")  # example_service resolves only the names in this file.
     write_stores(examples / "example_service", directory)
     write_locks(examples, directory)
-    samples.mkdir()
-    pack(samples / "data.tar.xz", directory, ["key", "client.key", "group.backup", "m0", "m1", "m2", "locks"])
+    (directory / "samples").mkdir()
+    write_versions(examples / "versioned_service", directory, directory / "samples")
+    names = ["key", "client.key", "group.backup", "m0", "m1", "m2", "locks", "versions", "versions.backup"]
+    pack(directory / "samples/data.tar.xz", directory, names)
+    shutil.move(directory / "samples", samples)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("programs", type=pathlib.Path, help="the directory with all programs of the release")
-    parser.add_argument("examples", type=pathlib.Path, help="the directory with its example_service and example_locks")
+    parser.add_argument("examples", type=pathlib.Path, help="the directory with its example_service, example_locks and versioned_service")
     parser.add_argument("samples", type=pathlib.Path, help="the directory in which to create the fixtures that it lacks")
     arguments = parser.parse_args()
     programs, samples = arguments.programs.resolve(), arguments.samples.resolve()

@@ -20,7 +20,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -306,12 +306,45 @@ sale start salon --live
 ledger bank import advances.csv --yes
 """
 
+ATTIC = """
+ledger advance add person:16 30 --currency EUR --by cheque --reference 100234
+ledger advance add person:16 20 --currency USD --by cash
+ledger advance add person:16 5 --currency EUR --by cash
+ledger advance remove 3
+sale add attic "Attic sale"
+lot add attic/1 --title Trunk --start 100 --seller person:16
+sale register attic --person 9 --paddle 1
+sale register attic --person 3 --paddle 2
+lot sell attic/1 --paddle 1 --price 100 --reason Sheet
+sale cashier attic 1 --bill --pay cash
+ledger collected attic 1
+"""
+
+QUAY = """
+sale bill attic --despite already_handed_over
+sale cashier attic 2 --pay cash
+ledger collected attic 1 --despite already_handed_over
+ledger settle attic
+
+sale add quay "Harbour sale"
+lot add quay/1 --title Anchor --start 100 --ownership own
+lot add quay/2 --title Bell --start 50 --ownership own --live yes
+sale photos quay front
+sale start quay --duration 1h
+cluster backup --to quay.gavel
+cluster restore quay.gavel quay --force
+cluster settings --accounts free
+sale register quay --bidder walter
+sale register quay --accept --as walter
+"""
+
 # The pauses keep the lots open on any later date.
 LAST_BIDS = """
 sale register storm --bidder person:9 --limit 500
 bid storm/1 --max 300 --bidder person:9
 sale pause storm --reason Repairs
 sale pause dawn --reason Repairs
+sale pause quay --reason Repairs
 """
 
 # The output of these commands must not depend on the date.
@@ -327,6 +360,8 @@ QUERIES = [
     "ledger bank lines --closed", "sale bidders viewing",
     "sale show relic", "sale show salon", "sale bidders salon", "sale moves stock", "lot show salon/1", "lot bids salon/1",
     "person show 9", "person terms 15", "person bank 15", "person show 16",
+    "ledger advance list", "sale export attic payments", "ledger pickup attic --all",
+    "sale bidders quay", "lot show quay/1", "lot show quay/2", "lot bids quay/2", "lot photos quay/1",
     *(f"ledger payouts {what}" for what in ("address", "list", "show 1", "show 2", "show 3")),
     *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
                                     "pickup winter --all", "shop", "summary", "tax show")),
@@ -420,6 +455,30 @@ class House:
         (cheque,) = (line for line in self.gavel("ledger bank lines") if line["amount"] == "-61.00 EUR")
         self.gavel(f"ledger bank advance {cheque['id']} person:15")
 
+    def bid_with_the_public_key(self) -> None:
+        stranger = self.cluster.client(prefix=["env", f"XDG_STATE_HOME={self.directory}/stranger"])  # It has no login.
+        stranger.options[-1] = str(self.directory / "house.pub")
+        for line in ("sale register quay --accept", "bid quay/1 100"):
+            stranger.ask(*line.split(), "--as", "wanda", "--timeout", 60, timeout=180)
+        self.gavel("cluster settings --accounts required")
+
+    def correct_and_bid_online(self) -> None:
+        """Gives a collected lot another buyer. Then an online bid ends an asking price of 60, which a clerk can still undo."""
+        with self.web_site() as user:
+            user.log_in("account/sign-in", "office", PASSWORD)
+            result = {"lot": "1", "paddle": 2, "price": 10000, "seen": {"paddle": 1, "price": 10000}}
+            user.post("sales/attic/results", results=[result], reason="Misread", replace=True, despite=["already_handed_over"])
+            self.run_lines(QUAY)
+            self.bid_with_the_public_key()
+            self.output_of("sale clerk quay", typed="ngq")
+            self.gavel("lot pause quay/2 --reason Query")
+            self.output_of("sale clerk quay", typed="r60aq")
+            user.sign_up("nora")
+            user.post("person", details={"name": "Nora Quist", "email": "nora@example.org"})
+            user.sign_up("nora2", email="nora@example.org")  # This logs in to the first account.
+            user.post("sales/quay/register", revision=user.get("sales/quay")["sale"]["revision"])
+            user.post("sales/quay/lots/2/bids", amount={"minor": 6000, "currency": "EUR"})
+
     def reconcile(self) -> None:
         """Books a payout, and dismisses a credit and the two debits that fit nothing. It then reopens one of those."""
         lines = {line["text"] or line["amount"]: line["id"] for line in self.gavel("ledger bank lines")}
@@ -464,6 +523,8 @@ class House:
             (self.directory / name).write_text(text)
         for photograph in ("bottle.jpg", "violin.jpg"):
             shutil.copy(ROOT / "tools/docs/sample" / photograph, self.directory)
+        (self.directory / "front").mkdir()
+        shutil.copy(self.directory / "bottle.jpg", self.directory / "front/1.jpg")
         for name, role in ROLES.items():
             self.gavel(f"account add {name} --role {role}")
         self.log_in()
@@ -493,6 +554,8 @@ class House:
         self.run_lines(SALON)
         self.sell_below_reserve()
         self.mark_advance()
+        self.run_lines(ATTIC)
+        self.correct_and_bid_online()
         self.run_lines(LAST_BIDS)
         wait_until("the purchase is invoiced", lambda: self.gavel("ledger list --shop"), 60, interval=0.3)
         self.gavel("ledger settle --shop")
@@ -522,6 +585,24 @@ def pack(archive: pathlib.Path, directory: pathlib.Path, names: list[str]) -> No
     subprocess.run(["tar", "-I", "xz -9", "-cf", archive, "--sparse", "--exclude=payment.json", "-C", directory, *names], check=True)
 
 
+def record(samples: pathlib.Path, options: list[str], send: Callable[[], object], *filters: str) -> None:
+    """Records the bus, and repeats `send` until the recording has a request that matches the filters."""
+    sniffer = os.path.join(os.environ["GAVEL_BIN"], "gavel-sniff")
+
+    def has_request() -> bool:
+        send()
+        read = subprocess.run([sniffer, "--read", file, "--requests", "-o", "jsonl", *filters], capture_output=True, check=False)
+        return bool(read.stdout)
+    with tempfile.TemporaryDirectory(prefix="gavel-samples-") as folder:
+        file = pathlib.Path(folder, "bus.gsniff")
+        recorder = Process.start([sniffer, *options, "--record", str(file)], file.with_suffix(".log"), tied=True)
+        try:
+            wait_until("the recording has the request", has_request, 60, interval=1)
+        finally:
+            recorder.end(30)
+        (samples / "bus.gsniff.xz").write_bytes(lzma.compress(file.read_bytes()))
+
+
 def vector_fingerprints() -> str:
     """Lists the wire vectors of this checkout, as fingerprint_of() in wire_vectors_test.cpp identifies them."""
     lines = []
@@ -540,6 +621,8 @@ def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
         (samples / "receipt.json").write_text(json.dumps(house.gavel("lot receipt get winter/1 --as ann")) + "\n")
         for name in ("statement.csv", "both-ways.csv", "payouts.xml"):
             shutil.copy(directory / name, samples)
+        labelled = "sale watchlist --add winter/2 --as ann --label till"
+        record(samples, house.cluster.client().options, lambda: house.gavel(labelled), "label=till")
         queries = [*QUERIES, *(f"ledger show {row['document']}" for row in house.gavel("ledger list"))]
         answers = {query: house.gavel(query) for query in queries}
         (samples / "answers.json").write_text(json.dumps(answers, indent=1, ensure_ascii=False) + "\n")
