@@ -20,7 +20,7 @@ FORMAT_9 = FORMAT_1.with_name("format-9")
 FORMAT_10 = FORMAT_1.with_name("format-10")
 NEWEST = FORMAT_10
 COMPACTED = FORMAT_1.with_name("format-9-compacted")
-PREVIOUS_LEVEL = 9  # The feature level of the previous release.
+PREVIOUS_LEVEL = 10  # The feature level of the previous release.
 CLUSTER = "local-509e825c"  # of the data directories
 DESK_ENDS = datetime.datetime(2027, 12, 17, 20, 28, 42, tzinfo=datetime.timezone.utc)  # the auction that runs
 # The names that the programs of formats 1 and 2 have for the commands that the tests give to both them and today's.
@@ -79,7 +79,7 @@ def previous_programs() -> pathlib.Path:
     """The folder with all programs of the previous release. They are not in the repository."""
     folder = os.environ.get("GAVEL_RELEASED_BIN")
     if not folder:
-        raise unittest.SkipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.8.0")
+        raise unittest.SkipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 2.0.0")
     return pathlib.Path(folder).resolve()
 
 
