@@ -89,7 +89,7 @@ class Photographs(PhotographTest):
 
         self.assertRegex(self.typed("sale photos winter b"), "(?s)lot 2: photograph 1 is also named 2.jpg.*kept 1 earlier photograph")
         self.assertEqual(widths(), [[21, 23], [22, 24]])
-        self.assertIn("0 added, 1 replaced, 0 unchanged", self.typed("sale photos winter new"))
+        self.assertIn("0 added, 1 replaced, 0 unchanged", self.typed("sale photos winter new --replace-photos"))
         self.assertNotIn("kept", self.typed("sale photos winter b"))
         self.assertNotIn("replaced", self.typed("sale photos winter b --replace-photos"))
         self.assertEqual(widths(), [[25, 23], [22, 24]])

@@ -228,6 +228,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#notice', /^Done Photographs added: 1 of 1$/);
     const [front, back] = await viewsOf(1);
     await addFolder('retouched', 'front/1.png');
+    // The folders may have been swapped, so only staff know which view this is.
+    await shows(page, 'dialog', 'Lot 1: retouched/front/1.png');
+    const { photos } = (await admin.get('/api/sales/views/catalogue', { lot: 1, alone: true })).lots[0];
+    assert.deepEqual(photos.map(photo => photo.folders.length), [0, 1, 2]);
+    await submit(page, { 'Lot 1': true });
     await shows(page, '#notice', 'Done Photographs added: 0 of 1. Replaced: 1');
     const after = await viewsOf(1);
     assert.deepEqual([after.length, after.includes(front), after[1]], [2, false, back]);

@@ -77,7 +77,11 @@ PhotosAfterImport replace_earlier_photos(TaskCall& call, const ImportedPhotos& r
   if (merged == present) return {.unclear = unclear};
   sale::SetPhotos set{.lot = lot, .append = true, .lot_id = request.lot_id, .seen = std::vector<PhotoRef>()};
   if (merged.size() < present.size()) set.reason = reason;
-  for (const Photo& photo : merged) set.order.push_back({photo.hash});
+  for (const Photo& photo : merged) {
+    set.order.push_back({photo.hash});
+    // The sale forgets the folders of a known photograph that arrives under another name.
+    if (!std::ranges::contains(present, photo)) set.photos.emplace_back(photo).name.clear();
+  }
   for (const Photo& photo : present) set.seen->push_back({photo.hash});
   return {.lot = must(sale.call(set)).lot, .replaced = replaced, .unclear = unclear};
 }

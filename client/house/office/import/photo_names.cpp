@@ -84,6 +84,18 @@ PhotoOrigin compare_origins(const sale::LotTerms& lot, const Photo& one, const P
                                                                                   : PhotoOrigin::unclear;
 }
 
+/// If the lot has a namesake of `earlier`, staff may have swapped their folders, and `later` may be the namesake's new
+/// version. Replacing `earlier` is safe only if the import also has a file for each namesake.
+bool may_be_swapped(const sale::LotEntry& lot, const Photos& named, const Photo& earlier, const Photo& later) {
+  return std::ranges::any_of(lot.photos, [&](const Photo& other) {
+    const auto stands_for_other = [&](const Photo& file) {
+      return is_same_original(file.hash, other.hash) ||
+             (file.hash != later.hash && compare_origins(lot.terms, other, file) == PhotoOrigin::same);
+    };
+    return other.hash != earlier.hash && other.name == earlier.name && std::ranges::none_of(named, stands_for_other);
+  });
+}
+
 }  // namespace
 
 bool has_picture_extension(const std::string& name) {
@@ -130,29 +142,38 @@ PhotoMerge merged_photos(const sale::LotEntry& lot, const Photos& named, const s
     if (!has(merge.photos, photo)) merge.photos.push_back(photo);
   };
   std::set<Bytes> replacing;
+  std::vector<PhotoReplacement> of_same_path;
   for (const Photo& photo : lot.photos) {
     const auto renewed = std::ranges::find(named, photo_id(photo.hash), &Photo::hash);
     if (renewed != named.end() || has(named, photo)) {
       add(renewed != named.end() ? *renewed : photo);
       continue;
     }
-    const Photo* kept = &photo;
+    Photo earlier = photo;
+    const Photo* kept = &earlier;
     for (const Photo& later : named) {
       const PhotoReplacement pair{.earlier = {photo.hash}, .later = {later.hash}};
-      const PhotoOrigin origin = compare_origins(lot.terms, photo, later);
+      PhotoOrigin origin = compare_origins(lot.terms, photo, later);
+      if (origin == PhotoOrigin::same && may_be_swapped(lot, named, photo, later)) {
+        origin = PhotoOrigin::unclear;
+        of_same_path.push_back(pair);
+        earlier.folders.clear();  // The path now belongs to `later`, so the next import must not replace both.
+      }
       if (origin == PhotoOrigin::same || (origin == PhotoOrigin::unclear && std::ranges::contains(chosen, pair)))
         kept = &later;
       else if (origin == PhotoOrigin::unclear)
         merge.unclear.push_back(pair);
     }
-    if (kept != &photo) {
+    if (kept != &earlier) {
       ++merge.replaced;
       replacing.insert({photo.hash, kept->hash});
     }
     add(*kept);
   }
   std::erase_if(merge.unclear, [&](const PhotoReplacement& pair) {
-    return replacing.contains(pair.earlier.hash) || replacing.contains(pair.later.hash);
+    const bool has_likelier_pair = std::ranges::contains(of_same_path, pair.later, &PhotoReplacement::later) &&
+                                   !std::ranges::contains(of_same_path, pair);
+    return has_likelier_pair || replacing.contains(pair.earlier.hash) || replacing.contains(pair.later.hash);
   });
   if (std::ranges::all_of(merge.photos, [&](const Photo& photo) { return has(named, photo); })) merge.photos.clear();
   std::ranges::for_each(named, add);

@@ -40,8 +40,9 @@ struct PhotoMerge {
 };
 
 /// A lot's photographs after an import of `named`. An import removes none, except that a changed file replaces the
-/// photograph of the same path, or the one that staff have `chosen` among the unclear ones. The order of `named`
-/// applies if it covers all that the lot has.
+/// photograph of the same path, or the one that staff have `chosen` among the unclear ones. The same path is unclear
+/// too if `named` omits a namesake, and the photograph then loses its folders. The order of `named` applies if it
+/// covers all that the lot has.
 PhotoMerge merged_photos(const sale::LotEntry& lot, const Photos& named,
                          const std::vector<PhotoReplacement>& chosen = {});
 

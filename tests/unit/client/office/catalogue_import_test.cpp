@@ -120,8 +120,17 @@ TEST_CASE("a changed file replaces only the photograph of its path, or the one t
   CHECK(office::merged_photos(lot, {back}, {{{front.hash}, {back.hash}}}).photos == Photos{back});
   lot.photos = {from("", "of release 2.0.0")};
   check(from("", "loose"), {lot.photos[0], from("", "loose")}, 1);
+  lot.photos = {front};
+  check(from("Front\\", "new"), {from("front/", "new")}, 0);
+
+  // Staff may have swapped the two folders, so the new file may be the retouched back. Its neighbour settles that.
   lot.photos = {front, back};
-  check(from("Front\\", "new"), {from("front/", "new"), back}, 0);
+  const Photo changed = from("front/", "new");
+  check(changed, {from("", "front"), back, changed}, 1);
+  CHECK(office::merged_photos(lot, {changed}, {{{front.hash}, {changed.hash}}}).photos == Photos{changed, back});
+  CHECK(office::merged_photos(lot, {changed, back}).photos == Photos{changed, back});
+  CHECK(office::merged_photos(lot, {changed, from("back/", "other")}).replaced == 2);
+  CHECK(office::merged_photos(lot, {changed, front}).photos == Photos{front, back, changed});
   check(from("new/", "new"), {front, back, from("new/", "new")}, 2);
 
   for (const Names& row : {Names{"front/1.jpg", "back/1.jpg"}, Names{"C:/all/front/1.jpg", "C:/all/back/1"}}) {
@@ -130,7 +139,8 @@ TEST_CASE("a changed file replaces only the photograph of its path, or the one t
     check(back, {front, back}, 0);
     CHECK(office::merged_photos(lot, {back}, {{{front.hash}, {back.hash}}}).photos == Photos{front, back});
     lot.photos = {front, back};
-    check(from("all/front/", "new"), {from("all/front/", "new"), back}, 0);
+    check(from("all/front/", "new"), {from("", "front"), back, from("all/front/", "new")}, 1);
+    CHECK(office::merged_photos(lot, {from("all/front/", "new"), back}).replaced == 1);
   }
   lot.terms.picture_files = Names{"large/1.jpg"};
   lot.photos = {from("shoot/front/large/", "front")};
