@@ -47,6 +47,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual([people[0].details.email, people[0].email_verified], ['nia@example.org', false]);
   });
 
+  await claim('a sign-up with a mistyped password does not hide the account that is in use', async () => {
+    const email = 'uma@example.org';
+    const [uma, mistyped] = [await signUp(email), await signUp(email, `${password}y`)];
+    await uma.client.command('/api/person', { details: { email, name: 'Uma Roth' } });
+    await mistyped.client.command('/api/person', { details: { email } });
+    assert.equal((await signUp(email)).account, uma.account);
+  });
+
   const email = 'ann@example.org';
   const ann = await signUp(email);
   await ann.client.command('/api/person', { details: { email } });

@@ -34,7 +34,7 @@ Links::Links(SQLite::Database& database, shop::RowSum& sum, Records& records, ma
       unverified_(database, "WHERE address = ? AND NOT verified ORDER BY account LIMIT ?"),
       latest_(database,
               "WHERE address = ? ORDER BY (SELECT id FROM people WHERE people.account = login_addresses.account) DESC "
-              "LIMIT 1"),
+              "LIMIT ?"),
       links_of_(database, "WHERE account = ? ORDER BY hash"),
       first_links_(database, "ORDER BY until, hash LIMIT ?"),
       first_requests_(database, "ORDER BY until, subject LIMIT ?") {}
@@ -176,9 +176,16 @@ LinkOutcome Links::on(const Context& context, const IssueLink& issue) {
   return {};
 }
 
+/// A mistyped password leaves a later sign-up without a name, which must not hide the account that the visitor uses.
 LinkOwner Links::on(const AskAddressOwner& ask) const {
+  constexpr std::size_t kMostSignUps = 16;
   auto owner = verified_owner(ask.email);
-  if (const auto row = !owner && ask.or_latest ? latest_.first(ask.email) : std::nullopt) owner = person_at(*row);
+  if (!owner && ask.or_latest)
+    for (const AddressRow& row : latest_.all(ask.email, kMostSignUps)) {
+      const auto person = person_at(row);
+      if (person && (!person->details.name.empty() || !person->details.company.empty())) return {person->account};
+      if (!owner) owner = person;
+    }
   return {owner ? owner->account : std::string()};
 }
 
