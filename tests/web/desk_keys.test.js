@@ -168,6 +168,22 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await call('pass');
   });
 
+  await claim('after an undone opening, the desk and the bidder see that an exact bid waits', async () => {
+    await house.saleWithoutGuests('undone', 1, '--patience', '1h');
+    await house.gavel('sale start undone --live');
+    await ann.command('/api/sales/undone/register', { revision: (await ann.get('/api/sales/undone')).sale.revision });
+    await other.goto(`${url}/sales/undone/desk`);
+    await office.command('/api/sales/undone/desk', { call: 'next' });
+    await ann.command('/api/sales/undone/lots/1/bids', { amount: eur(120) });
+    await office.command('/api/sales/undone/desk', { call: 'undo' });
+    await shows(other, '#who', 'Bids: 1');
+    const bidder = await open(`${url}/sales/undone/lots/1`);
+    await press(bidder, 'Log in');
+    await logIn(bidder, 'ann');
+    await shows(bidder, '#standing', 'Your highest bid is €120.');
+    await bidder.close();
+  });
+
   await claim('Edit changes the paddle that it names, also after a merge', async () => {
     const ids = [];
     for (const [name, paddle] of [['Eva', 30], ['Ek', 31]]) {

@@ -430,7 +430,8 @@ function drawLot(view) {
   fill($('what'), isOver ? timeLeft(view) : t('Asking price'));
   set(fill($('asking'), figure), { '--n': figure.length || 1 });
   fill($('have'), view.bids > 0 && amount(view.price.minor));
-  fill($('who'), view.bids || view.leader ? holderOf(view.leader) : t('No bids'));
+  const waiting = view.state === 'planned' && bookOf(view).length;
+  fill($('who'), view.bids || view.leader ? holderOf(view.leader) : waiting ? t('Bids: {0}', waiting) : t('No bids'));
   fill($('call'), timeLeft(view));
   fill(
     $('bids'),

@@ -2192,6 +2192,7 @@ export default {
   'Your details': 'Ihre Angaben',
   'Your details, bids, invoices and purchases in one JSON file.':
     'Ihre Angaben, Gebote, Rechnungen und Käufe in einer JSON-Datei.',
+  'Your highest bid is {0}.': 'Ihr höchstes Gebot beträgt {0}.',
   'Your highest bid was {0}.': 'Ihr höchstes Gebot war {0}.',
   'Your income': 'Ihre Erlöse',
   'Your invoice will appear here once the auction house issues it.':

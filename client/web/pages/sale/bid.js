@@ -362,7 +362,8 @@ function hintFor(minor, now) {
 /** Describes the visitor's bid while it leads or waits. @param {Situation} now */
 function ownBidSentence({ view, fate, highest, isEnglish }) {
   if (!isEnglish) return highest > 0 && t('Your bid is {0}.', amount(highest));
-  if (fate !== 'leads' || !isCurrent()) return highest > 0 && t('Your maximum bid is {0}.', amount(highest));
+  if (fate !== 'leads') return highest > 0 && t('Your highest bid is {0}.', amount(highest));
+  if (!isCurrent()) return highest > 0 && t('Your maximum bid is {0}.', amount(highest));
   // The page may not have read a maximum bid yet that came from another device or from staff.
   const lead =
     highest > 0 && highest >= view.price.minor

@@ -109,6 +109,8 @@ function afterStanding({ terms, view }) {
   if (!highest || !fate || hasEnded(view)) return '';
   if (fate === 'outbid') return t('Your highest bid was {0}.', amount(highest));
   if (terms.kind !== 'english') return t('Your bid is {0}.', amount(highest));
+  // After an undone opening, a waiting bid may be an exact one.
+  if (fate === 'waits') return t('Your highest bid is {0}.', amount(highest));
   return highest >= view.price.minor && t('Your maximum bid is {0}.', amount(highest));
 }
 
