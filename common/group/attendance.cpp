@@ -366,6 +366,7 @@ HostStatus Attendance::status(const order::Replica* replica) const {
     row.role = member.voter ? Role::follower : Role::learner;
     if (!replica->held()) row.alive = member.heard;  // A held replica ignores heartbeats.
     row.lag = newest.since(member.applied);
+    row.is_lag_known = member.applied != Slot{};
     row.diverged = member.uid == self_.uid ? known.repairing || replica->disputed()
                                            : !known.repairing && replica->differs_from(member.uid);
   }

@@ -78,8 +78,7 @@ void ClientServer::on_frame(BytesView routing_id, BytesView frame) {
   const Bytes key = settings_.keys.empty() ? Bytes() : bus_->client_key();
   const bus::Lock* lock = lock_for(key);
   if (lock == nullptr && !settings_.keys.empty())
-    return refuse(routing_id, not_understood("this group serves only its client key; ask its operator to run `gavel "
-                                             "cluster keygen --from GROUP-KEY --client client.key`"));
+    return refuse(routing_id, not_understood("this group serves only its client key; ask its operator for that key"));
   const TimePoint at = bus::steady_now();
   auto received = front_.receive(at, routing_id, frame);
   if (!received) return refuse(routing_id, std::move(received.error().refusal), received.error().level);

@@ -23,13 +23,15 @@ struct HostStatus {
     Uid id = {};  ///< 0 until it has responded. A new data directory has a new ID.
     Role role = Role::none;
     bool alive = false;
-    /// How many log entries it has applied fewer than the most advanced member. All entries count if it has not
-    /// reported in this term.
+    /// How many log entries it has applied fewer than the most advanced member. Without `is_lag_known`, all entries
+    /// count, so that a silent member never seems to have caught up.
     std::uint64_t lag = 0;
     /// This member's own state is disputed or being replaced, or another's last digest differs from this one's.
     bool diverged = false;
     /// The newest version of the service that its program implements. 0 until it has responded.
     order::ServiceVersion newest_version = 0;
+    /// False until it has reported an applied entry in this term.
+    bool is_lag_known = false;
   };
 
   std::string leader;  ///< Its address, or empty if this member has no leader.

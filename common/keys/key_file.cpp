@@ -62,7 +62,8 @@ Result<bus::Pass> read_client_key(const std::string& path) {
   if (!file) return tl::unexpected<Error>(file.error());
   if (file->key.holder != Holder::clients)
     return fail(path + " is " + what_is(file->key.holder) +
-                ", but a client needs the client key; run `gavel cluster keygen --from GROUP-KEY --client client.key`");
+                ", but a client needs the client key; derive it with the server's command `keygen GROUP-KEY "
+                "client.key`, or with `gavel cluster keygen --from GROUP-KEY --client client.key`");
   return pass_of(file->key);
 }
 

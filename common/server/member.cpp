@@ -95,7 +95,9 @@ class OperatorCommands {
   Result<Response> set_members(const Addresses& members) {
     const std::lock_guard lock(members_mutex_);
     const auto change = [&]() -> Result<void> {
-      const auto before = host_.status().members;
+      auto before = host_.status().members;
+      // A member that has not responded since this one started has a second row, which has only its ID.
+      std::erase_if(before, [](const auto& one) { return one.address.empty(); });
       const auto kept =
           std::ranges::count_if(before, [&](const auto& one) { return std::ranges::contains(members, one.address); });
       if (kept > 0 && 2 * kept < std::ssize(before))

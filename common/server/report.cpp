@@ -17,7 +17,7 @@ Json status_of(const group::Host& host, const group::Settings& settings) {
     members.push_back({{"address", member.address},
                        {"role", kRoles.at(std::to_underlying(member.role))},
                        {"up", member.alive},
-                       {"lag", member.lag},
+                       {"lag", member.is_lag_known ? Json(member.lag) : Json()},
                        {"diverged", member.diverged},
                        {"newest_version", member.newest_version}});
   return {{"group", settings.name},
@@ -47,7 +47,7 @@ std::string status_text(const Json& status) {
   for (const Json& member : status.at("members")) {
     const char* state = member.at("diverged") == true ? "diverged" : "up";
     row(member.at("address") == "" ? "unknown" : text(member.at("address")), text(member.at("role")),
-        member.at("up") == true ? state : "down", text(member.at("lag")),
+        member.at("up") == true ? state : "down", member.at("lag").is_null() ? "unknown" : text(member.at("lag")),
         member.at("newest_version") == 0 ? "unknown" : text(member.at("newest_version")));
   }
   if (status.at("trouble") != "") out += "Trouble: " + text(status.at("trouble")) + "\n";
@@ -89,7 +89,9 @@ std::string metrics_of(const group::Host& host, const Logger& log) {
   out.sample(counters.syncs);
   using Member = group::HostStatus::Member;
   for_each_member("up", "1 if the member responds.", &Member::alive);
-  for_each_member("lag", "Log entries that the member is behind the most advanced one.", &Member::lag);
+  out.gauge("gavel_member_peer_lag", "Log entries that the member is behind the most advanced one, if that is known.");
+  for (const auto& member : status.members)
+    if (!member.address.empty() && member.is_lag_known) out.sample(member.lag, {{"member", member.address}});
   for_each_member("diverged", "1 if the member's state is disputed or being replaced.", &Member::diverged);
   return out.take();
 }

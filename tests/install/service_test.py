@@ -119,6 +119,7 @@ class ServiceTest(MembersTest):
             leader = self.matching("a", "status", r"(\w)\.test:\d+ +leader")
             self.members[leader].end()
             serve("abc".replace(leader, ""))
+            self.matching("abc".replace(leader, "")[0], "status", rf"{leader}\.test:\d+ +follower +down +unknown")
             if new_machine:
                 self.place(leader, new_machine)
             self.start(leader, "abc")
@@ -147,6 +148,13 @@ class ServiceTest(MembersTest):
         for name, (key, record) in itertools.product("abcde", records.items()):
             applied = self.matching(name, f"get {key}", r"^([\d,]+),$").split(",")
             self.assertEqual(discrepancies(record, applied), [], f"{key} on {name}")
+
+        # After its restart, c knows each dead member both by its address and by its ID. They still count as two of five.
+        for name in "abc":
+            self.members[name].end()
+        self.start("c", "abcde")
+        self.matching("c", "status", r"(?m)^unknown +follower +down")
+        self.offline("members", "c", *self.addresses("cde"))
 
     def test_after_two_of_three_disks_are_lost_a_backup_and_the_survivor_each_restore_the_group(self) -> None:
         records: dict[str, dict[str, str]] = {f"{name}{thread}": {} for name in "abc" for thread in range(THREADS - 1)}
@@ -326,7 +334,10 @@ class ServiceTest(MembersTest):
         self.matching("a", "get lamp", "none")
         for request, reply in (("set lamp 25 EUR", "ok"), ("get lamp", "25 EUR")):
             self.assertEqual(self.launch("client", [PROGRAM, "send", "client.key", request, *self.addresses("a")]).receive(), reply)
-        self.assertIn("needs the client key", self.offline("send", "key", "get lamp", f"127.0.0.1:{self.port}", code=1))
+        request = ("get lamp", f"127.0.0.1:{self.port}")
+        self.assertRegex(self.offline("send", "key", *request, code=1), "needs the client key.*`keygen GROUP-KEY client.key`")
+        self.assertIn("ask its operator for that key", self.offline("send", "-", *request, code=1))
+        self.assertIn("with --name", self.offline("send", "client.key", *request, "--name", "other", code=1))
         self.assertIn("members cannot use",
                       self.offline("run", "--key", "client.key", "--data", "b", "--address", f"127.0.0.2:{self.port}", code=1))
         self.assertEqual(self.invoke("send", "client.key", "--query", "lamp", *self.addresses("a")).stdout, "25 EUR\n")

@@ -135,8 +135,8 @@ TEST_CASE("a member with a key serves only the client key") {
     settings.allow_plaintext = allow_plaintext;
   });
   for (const auto holder : {keys::Holder::everybody, keys::Holder::operators, keys::Holder::web})
-    CHECK_THAT(members.send(*members.client(pass_for(holder)), "a"), Contains("refused: ") && Contains("--client"));
-  CHECK_THAT(members.send(*members.client(), "a"), Contains("refused: ") && Contains("--client"));
+    CHECK_THAT(members.send(*members.client(pass_for(holder)), "a"), Contains("refused: ") && Contains("client key"));
+  CHECK_THAT(members.send(*members.client(), "a"), Contains("refused: ") && Contains("client key"));
   CHECK(members.send(*members.client(pass_for(keys::Holder::clients)), "b") == "2");
   CHECK(members.list(0) == "own,b");
 }

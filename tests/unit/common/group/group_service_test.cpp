@@ -365,7 +365,7 @@ TEST_CASE("the status and the leadership events show a dead leader and its succe
     const auto lost = seen_by(members, one, dead), live = seen_by(members, one, other);
     return announced[members.address(one)].leader == members.address(leader) &&
            seen_by(members, one, leader).role == Role::leader && lost.role == Role::follower && !lost.alive &&
-           lost.lag > 0 && live.alive && live.lag == 0 && !live.diverged;
+           lost.lag > 0 && !lost.is_lag_known && live.alive && live.is_lag_known && live.lag == 0 && !live.diverged;
   }));
   members.kill(other);
   CHECK(members.until([&] { return announced[members.address(one)].leader.empty(); }));
