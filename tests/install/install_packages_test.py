@@ -29,6 +29,9 @@ class InstallPackages(unittest.TestCase):
         self.assertEqual(code, 0)
         self.assertIn("--no-install-recommends tool-package\n", output)
 
+    def test_it_waits_for_another_installation(self) -> None:
+        self.assertIn("DPkg::Lock::Timeout", self.run_with({"apt-get": "echo $*", "id": "echo 0"})[1])
+
     def test_an_optional_package_is_installed_only_where_it_exists(self) -> None:
         packages = "[one]\nplugin?\ntool-package tool\n"
         root = {"apt-get": 'echo "$*"', "id": "echo 0", "apt-cache": "exit 100"}
