@@ -164,6 +164,10 @@ class Slips(OneUserTest):
         clerk.wait_for(r"(?s)\A(?!.*latest)")
         clerk.type("2400au260ah")  # The clerk's own step needs no reading time.
         clerk.wait_for("(?s)high bid 200.00.*which paddle")
+        self.script("sale pause winter --reason fire")
+        clerk.wait_for("(?s)the sale is paused.*which paddle")
+        self.script("sale resume winter --reason smoke")
+        clerk.wait_for(r"(?s)\A(?!.*the sale is paused).*which paddle")
         self.script("sale clerk winter", stdin="uuut")
         clerk.wait_for("u undoes the telephone bid of 200.00")
         clerk.type("1\r")

@@ -489,11 +489,8 @@ class ClerksDesk {
     });
     line(next == board_.lots().end() ? "" : "next: " + next->terms.number + "  " + next->terms.title, Ink::faint);
     const std::string& outage = context_.cluster().connection().outage();
-    const bool shows_pause = message_.empty() && opened_.view.paused != WallTime{};
-    const std::string notice = !outage.empty()    ? "NOT CONNECTED: " + outage
-                               : shows_pause      ? "the sale is paused"
-                               : message_.empty() ? hint_
-                                                  : message_;
+    const std::string notice = !outage.empty() ? "NOT CONNECTED: " + outage : message_.empty() ? hint_ : message_;
+    if (opened_.view.paused != WallTime{}) line("the sale is paused", Ink::bad);
     for (const std::string& part : screen::wrap(notice, extent.columns)) line(part, Ink::bad);
     while (!frame.lines.empty() && frame.lines.size() >= extent.rows) frame.lines.erase(frame.lines.begin());
     entry_.draw(frame, "> ", extent.columns);
