@@ -31,7 +31,9 @@ std::map<GroupId, bool> ask_through(const Settings& settings, const std::string&
   const Duration patience = std::min(settings.timeout, kPatience);
   const TimePoint until = bus::steady_now() + patience;
   const TimePoint last_question = until - patience / 2;  // whoever is asked has time to answer
-  Connection connection(settings, endpoint);
+  Settings labelled = settings;
+  labelled.label = "gavel-health";  // The nodes' taps report other clients' empty queries as malformed.
+  Connection connection(labelled, endpoint);
   std::size_t under_way = 0;
   for (auto next = groups.begin(); !interrupted();) {
     const TimePoint now = bus::steady_now();

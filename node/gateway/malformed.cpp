@@ -80,7 +80,6 @@ std::string explain_malformed_frame(BytesView frame, const std::string& cluster)
 
 std::string explain_malformed_call(const wire::Call& call) {
   if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark) return {};
-  if (call.kind == wire::CallKind::query && call.body.empty()) return {};  // This is the probe of `gavel health`.
   const bool is_command = call.kind == wire::CallKind::command;
   if (is_command && !call.session) return malformed_because("Call.session: 1 or more expected");
   if (is_command && !call.number) return malformed_because("Call.number: 1 or more expected");

@@ -16,6 +16,7 @@ from slow_test import ANSWER, CALL, MARK
 from tmux import Tmux
 from zmtp import Gateway
 
+QUERY = 3  # a kind of call
 VOTER = re.compile(r"(?m)^(n\d) +(?:no )?[a-z]+ +(\d+) +(\d+) ")
 
 
@@ -143,7 +144,7 @@ class Notices(ScreenTest):
         node = self.cluster.nodes[0]
         screen = self.open_screen()
         screen.wait_for("OK: no faults in 1 node", PATIENCE)
-        self.client.run("health")
+        self.client.run("--label", "ann", "health")
         self.client.ask("bid", auction, 25, "--as", "ann")
         self.assertNotRegex(screen.wait_for("bid 25.00 .* accepted"), "malformed|health")
         screen.type("/health\rh")
@@ -151,6 +152,10 @@ class Notices(ScreenTest):
         screen.press("Escape")
 
         group = self.client.members(auction)[node.name]["id"]
+        with Gateway(node.address(), self.cluster.name, timeout=PATIENCE) as bot:
+            bot.ask(CALL, ANSWER, group, QUERY, 0, 0, b"")
+        self.expect(screen, r"refused \(malformed")
+
         os.kill(screen.pid(), signal.SIGSTOP)
         try:
             with Gateway(node.address(), self.cluster.name, timeout=PATIENCE) as gateway:

@@ -41,13 +41,16 @@ void Tap::announce_label(BytesView routing_id, ClientId client) {
   publish(wire::TappedLabel{.client = client, .label = std::string(label)}, wire::kExtendedTapTopic);
 }
 
-void Tap::explain(const wire::Call& call, wire::TappedClient& tapped) {
+void Tap::explain(BytesView routing_id, const wire::Call& call, wire::TappedClient& tapped) {
+  const bool is_check = is_health_check(call, label_of_(routing_id));
+  if (is_check) tapped.request = wire::kHealthCheck;
   if (pending_calls_.size() >= kMostClients) pending_calls_.clear();
-  pending_calls_.insert_or_assign({tapped.client, call.id},
-                                  PendingCall{tapped.request, call.group, gateway::explain_malformed_call(call)});
+  pending_calls_.insert_or_assign(
+      {tapped.client, call.id},
+      PendingCall{tapped.request, call.group, is_check ? "" : gateway::explain_malformed_call(call)});
 }
 
-void Tap::explain(const wire::Answer& answer, wire::TappedClient& tapped) {
+void Tap::explain(BytesView /*routing_id*/, const wire::Answer& answer, wire::TappedClient& tapped) {
   auto entry = pending_calls_.extract({tapped.client, answer.id});
   if (!entry || !is_refusal(answer)) return;
   auto& [kind, group, mistake] = entry.mapped();
@@ -57,13 +60,13 @@ void Tap::explain(const wire::Answer& answer, wire::TappedClient& tapped) {
 }
 
 template <class Message>
-void Tap::publish_identities(const Message& message, const wire::TappedClient& frame) {
+void Tap::publish_identities(BytesView routing_id, const Message& message, const wire::TappedClient& frame) {
   const auto publish_one = [&](const auto& one, std::size_t share) {
     wire::TappedClient tapped = frame;
     tapped.kind = std::remove_cvref_t<decltype(one)>::kKind;
     tapped.size = frame.size / share;
     note_identity(one, tapped);
-    if constexpr (requires { explain(one, tapped); }) explain(one, tapped);
+    if constexpr (requires { explain(routing_id, one, tapped); }) explain(routing_id, one, tapped);
     publish(std::move(tapped));
   };
   if constexpr (std::same_as<Message, wire::Calls>)
@@ -91,7 +94,7 @@ void Tap::copy_client(BytesView routing_id, BytesView frame, bool incoming) {
       clients_.insert_or_assign(Bytes(routing_id), tapped.client);
       announce_label(routing_id, tapped.client);
     }
-    const auto publish_each = [&](const auto& message) { publish_identities(message, tapped); };
+    const auto publish_each = [&](const auto& message) { publish_identities(routing_id, message, tapped); };
     if (incoming) {
       if (const auto message = opened->body<wire::FromClient>()) return std::visit(publish_each, *message);
     } else if (const auto message = opened->body<wire::ToClient>()) {

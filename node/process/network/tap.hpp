@@ -53,11 +53,11 @@ class Tap {
   template <class Message>
   void publish(Message message, BytesView topic = wire::kTapTopic);
   /// Remembers what is wrong with a call, and adds that to the copy of its refusal.
-  void explain(const wire::Call& call, wire::TappedClient& tapped);
-  void explain(const wire::Answer& answer, wire::TappedClient& tapped);
+  void explain(BytesView routing_id, const wire::Call& call, wire::TappedClient& tapped);
+  void explain(BytesView routing_id, const wire::Answer& answer, wire::TappedClient& tapped);
   /// One for each call or answer that gathered in the frame.
   template <class Message>
-  void publish_identities(const Message& message, const wire::TappedClient& frame);
+  void publish_identities(BytesView routing_id, const Message& message, const wire::TappedClient& frame);
 
   const wire::Envelope self_;
   bus::Bus& bus_;

@@ -29,6 +29,12 @@ inline bool is_refusal(const wire::Answer& answer) {
          (answer.status == wire::AnswerStatus::ok && !wire::refusal_code_in(answer.body).empty());
 }
 
+/// A health check is an empty query. Only its client's label distinguishes it from a request that lacks its body.
+inline bool is_health_check(const wire::Call& call, std::string_view label) {
+  return call.kind == wire::CallKind::query && call.body.empty() &&
+         (label.starts_with("gavel-health") || label.starts_with("gavel-web"));
+}
+
 template <class Message>
 void note_identity(const Message& message, wire::TappedClient& out) {
   if constexpr (requires { message.id; }) out.id = message.id;
@@ -39,7 +45,6 @@ inline void note_identity(const wire::Call& call, wire::TappedClient& out) {
   out.id = call.id;
   out.group = call.group;
   out.request = wire::claimed_kind(call.body).value_or(0);
-  if (call.kind == wire::CallKind::query && call.body.empty()) out.request = wire::kHealthCheck;
   if (call.kind != wire::CallKind::command) return;
   out.session = call.session;
   out.number = call.number;

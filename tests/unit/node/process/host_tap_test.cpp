@@ -93,11 +93,15 @@ TEST_CASE("the explanation of a malformed call names the field, and never a valu
   CHECK(explained("\x4d") == "malformed: Call.body: [kind, fields] expected");
 }
 
-TEST_CASE("the empty query of a health check is not malformed") {
+TEST_CASE("an empty query is a health check only from Gavel's own probes") {
   wire::Call call{.group = {}, .kind = wire::CallKind::query, .session = {1}, .number = {1}, .body = {}};
-  CHECK(gateway::explain_malformed_call(call).empty());
-  call.kind = wire::CallKind::command;
+  CHECK(is_health_check(call, "gavel-health"));
+  CHECK(is_health_check(call, "gavel-web-3f2a"));
+  CHECK_FALSE(is_health_check(call, "bot-3f2a"));
+  CHECK_FALSE(is_health_check(call, ""));
   CHECK(gateway::explain_malformed_call(call) == "malformed: Call.body: msgpack expected");
+  call.kind = wire::CallKind::command;
+  CHECK_FALSE(is_health_check(call, "gavel-health"));
 }
 
 TEST_CASE("the explanation of a request to the wrong group names its kind and the group") {
