@@ -10,6 +10,7 @@
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"
 #include "client/cli/house/sale/lots.hpp"
+#include "client/print/list_writer.hpp"
 #include "client/print/rows.hpp"
 
 namespace gavel::cli {
@@ -109,16 +110,18 @@ void list_history(Context& context, const HistoryOptions& options) {
     bids = options.file.empty() ? bids_of_survivor(options) : auction_in(options.file, options.auction).bids;
     std::erase_if(bids, [&](const auto& bid) { return bid.ordinal < options.from; });
   }
+  std::erase_if(bids, [&](const auto& bid) {
+    return (options.session != 0 && bid.session.value != options.session) ||
+           (options.number != 0 && bid.request.value != options.number);
+  });
   Section section = history_section();
-  for (const auto& bid : bids) {
-    if (options.session != 0 && bid.session.value != options.session) continue;
-    if (options.number != 0 && bid.request.value != options.number) continue;
-    section.rows.push_back(row(bid));
-  }
   const bool searched = options.session != 0 || options.number != 0;
   if (searched) section.if_empty.clear();
-  context.output().list(section);
-  if (searched && section.rows.empty()) fail_with(Exit::not_found, "no accepted bid matches, as of " + as_of);
+  // A row needs far more memory than its bid, so only one exists at a time.
+  ListWriter writer(*context.out, section, context.settings.format, context.output().coloured());
+  for (const auto& bid : bids) writer.add(std::vector<Row>(1, row(bid)));
+  writer.finish();
+  if (searched && bids.empty()) fail_with(Exit::not_found, "no accepted bid matches, as of " + as_of);
 }
 
 /// "; for the item's previous auction, run: gavel auction result cup.1". An item is auctioned again only when that one
