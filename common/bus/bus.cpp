@@ -253,6 +253,8 @@ void Bus::Impl::dispatch_ready(Sink& sink) {
       guard->acknowledge();
       sockets.at_pub.take_events();
       from_peers.may_have_more = from_clients.may_have_more = true;
+      for (Listener* each : sockets.listeners())
+        if (const auto report = each->take_report()) sink.on_reset(*report);
     } else {
       peers.on_readable(fd, on_lost);
     }

@@ -81,6 +81,9 @@ struct Sink {
   virtual void on_peer_lost(Uid /*peer*/) {}
   virtual void on_beacon(BytesView /*datagram*/, const std::string& /*from*/) {}
   virtual void on_fd(int /*fd*/) {}
+  /// A line for the log, which names a connection that was reset and the memory limit that it exceeded. Each socket
+  /// reports at most once in five seconds.
+  virtual void on_reset(const std::string& /*report*/) {}
 };
 
 /// Since the bus was opened.

@@ -1,20 +1,24 @@
 #include "common/bus/listener.hpp"
 
 #include <linux/filter.h>
+#include <netdb.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <zmq.h>
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <format>
 #include <string>
 #include <utility>
 
 #include "common/base/check.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/endpoint.hpp"
 #include "common/bus/keepalive.hpp"
 #include "common/bus/socket.hpp"
 
@@ -53,6 +57,17 @@ std::uint16_t port_of(int descriptor) {
   socklen_t length = sizeof own;
   const bool known = ::getsockname(descriptor, reinterpret_cast<sockaddr*>(&own), &length) == 0;
   return known && (own.sin6_family == AF_INET || own.sin6_family == AF_INET6) ? own.sin6_port : std::uint16_t{0};
+}
+
+std::string remote_address(int descriptor) {
+  sockaddr_in6 remote{};  // An IPv4 address has its port at the same offset.
+  socklen_t length = sizeof remote;
+  auto* const address = reinterpret_cast<sockaddr*>(&remote);
+  std::array<char, NI_MAXHOST> host{};
+  if (::getpeername(descriptor, address, &length) != 0 ||
+      ::getnameinfo(address, length, host.data(), host.size(), nullptr, 0, NI_NUMERICHOST) != 0)
+    return "an unknown address";
+  return to_text({.host = host.data(), .port = ntohs(remote.sin6_port)});
 }
 
 }  // namespace
@@ -126,10 +141,26 @@ void Listener::end(int descriptor) const {
 }
 
 /// After a shutdown, ZeroMQ would still read the megabytes in the kernel's buffer. Disconnecting discards them.
-void Listener::reset(Connection& connection) const {
+void Listener::reset(Connection& connection, std::string_view reason) {
   const sockaddr nowhere{.sa_family = AF_UNSPEC, .sa_data = {}};
   if (std::exchange(connection.ended, true) || !is_ours(connection.descriptor)) return;
+  if (unreported_++ == 0)
+    report_ = std::format("reset the connection from {} to port {}, because {}", remote_address(connection.descriptor),
+                          ntohs(port_of(connection.descriptor)), reason);
   if (::connect(connection.descriptor, &nowhere, sizeof nowhere) != 0) end(connection.descriptor);
+}
+
+bool Listener::has_report() const {
+  const std::scoped_lock lock(mutex_);
+  return unreported_ > 0 && steady_now() >= reported_ + kReportInterval;
+}
+
+std::optional<std::string> Listener::take_report() {
+  if (!has_report()) return {};
+  const std::scoped_lock lock(mutex_);
+  reported_ = steady_now();
+  const std::size_t others = std::exchange(unreported_, 0) - 1;
+  return others == 0 ? report_ : std::format("{} (and {} more on this socket)", report_, others);
 }
 
 void Listener::end_silent(TimePoint now) {
@@ -180,7 +211,8 @@ int Listener::read_message(Frames& frames) {
   }
   if (sender != nullptr && !sender->is_proven) sender->is_proven = orphans_ == 0;
   if (name.size() > kMaxRoutingIdBytes) {
-    if (sender != nullptr && sender->is_proven) reset(*sender);
+    if (sender != nullptr && sender->is_proven)
+      reset(*sender, std::format("its routing ID has more than {} bytes", kMaxRoutingIdBytes));
     return 1;  // Callers drop a message without a payload as malformed.
   }
   if (sender == nullptr) return count;

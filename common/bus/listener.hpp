@@ -14,6 +14,9 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
+#include <string>
+#include <string_view>
 #include <vector>
 #include <zmq.hpp>
 
@@ -54,6 +57,10 @@ class Listener {
   /// Resets the connections that hold too much memory. Returns whether to call receive(), take_events()
   /// and take_gone().
   bool check_memory();
+  /// Whether take_report() has a line for the log. One line covers all resets since the last, so that a flood of
+  /// connections cannot fill the log.
+  bool has_report() const;
+  std::optional<std::string> take_report();
 
   /// While others wait at the door, connections that have told no name for long make room. At most once a second.
   void end_silent(TimePoint now);
@@ -69,7 +76,7 @@ class Listener {
     Bytes name;                           ///< empty: not told yet
     TimePoint since;
     std::atomic<std::int64_t> delivered = 0;  ///< The bytes on the wire of all its received messages.
-    std::atomic<std::int64_t> queued = 0;     ///< The bytes sent to it. For a PUB, `published_` when it last had room.
+    std::atomic<std::int64_t> queued = 0;     ///< The bytes sent to it. For a PUB, the published ones that it skipped.
     // Only check_memory() uses the rest.
     std::int64_t delivered_before = 0;
     std::int64_t read = 0;  ///< By ZeroMQ from the kernel.
@@ -79,6 +86,7 @@ class Listener {
   };
   using Connections = std::vector<std::shared_ptr<Connection>>;
   static constexpr Duration kSilence = 10s;
+  static constexpr Duration kReportInterval = 5s;
   static constexpr std::int64_t kMessageOverhead = 256;
   static constexpr std::int64_t kLargeFrameBytes = 4096;
 
@@ -89,8 +97,8 @@ class Listener {
   std::int64_t worst_case(const Connection& connection) const;
   std::int64_t input_budget() const;
   bool is_endless(const Connection& connection) const;
-  void reset_largest(Connections& busy, std::int64_t budget,
-                     const std::function<std::int64_t(const Connection&)>& cost) const;
+  void reset_largest(Connections& busy, std::int64_t budget, const std::function<std::int64_t(const Connection&)>& cost,
+                     const std::function<std::string(const Connection&)>& reason);
   /// Moves complete messages to the backlog if a limit may be exceeded. Returns whether it has used the socket.
   bool set_aside(const Connections& busy);
   void fill_backlog();
@@ -103,7 +111,7 @@ class Listener {
   void on_ended(int descriptor);
   bool is_ours(int descriptor) const;
   void end(int descriptor) const;
-  void reset(Connection& connection) const;
+  void reset(Connection& connection, std::string_view reason);
   void set_shut(bool shut);
 
   zmq::socket_t& watched_;
@@ -129,6 +137,9 @@ class Listener {
   std::clock_t checked_ = 0;
   TimePoint looked_ = kLongAgo;
   std::vector<Bytes> gone_;
+  std::string report_;  ///< The first reset that has not been reported.
+  std::size_t unreported_ = 0;
+  TimePoint reported_ = kLongAgo;
 };
 
 }  // namespace gavel::bus

@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <format>
 #include <functional>
 #include <ranges>
 #include <utility>
@@ -39,7 +40,7 @@ constexpr std::int64_t kUnsentBudget = 96 * kMiB;
 constexpr std::int64_t kMaxStuckBytes = 24 * kMiB;
 constexpr std::uint32_t kStuckMs = 50;
 
-/// How much may be published while a subscriber's connection stays full.
+/// How far a subscriber may fall behind while its connection stays full.
 constexpr std::int64_t kMaxLagBytes = 64 * kMiB;
 /// A PUB accepts no new connections while the messages of this many closed ones wait for a busy loop.
 constexpr std::size_t kMaxOrphanedSubscribers = 8;
@@ -71,11 +72,15 @@ bool Listener::measure(Connection& connection) const {
   if (!is_little) ::ioctl(connection.descriptor, FIONREAD, &unread);
   connection.read = received - unread;
 
-  // A PUB does not tell who gets a message, so everything counts since the connection last had room.
-  if (publishes_ && info.tcpi_notsent_bytes == 0) connection.queued = queued;
-  connection.unsent =
-      queued - (publishes_ ? connection.queued.load() : static_cast<std::int64_t>(info.tcpi_bytes_acked));
-  if (connection.unsent < 0) connection.queued -= connection.unsent;  // The kernel also counts ZMTP's headers.
+  connection.unsent = queued - static_cast<std::int64_t>(info.tcpi_bytes_acked);
+  if (publishes_) {
+    // A PUB does not tell who gets a message, so all that was published since the connection last had room counts,
+    // less what the subscriber has received since. A slow link can stay full although its subscriber keeps pace.
+    if (info.tcpi_notsent_bytes == 0) connection.queued = connection.unsent;
+    connection.unsent -= connection.queued;
+  } else if (connection.unsent < 0) {
+    connection.queued -= connection.unsent;  // The kernel also counts ZMTP's headers.
+  }
   connection.stuck = info.tcpi_snd_wnd < info.tcpi_snd_mss && info.tcpi_last_data_sent >= kStuckMs;
   return connection.incomplete() > 0 || connection.unsent > 0 || !connection.is_proven;
 }
@@ -95,11 +100,24 @@ bool Listener::check_memory() {
   lock.lock();
   read_events();  // It marks the connections whose descriptors have been reused in the meantime.
   const bool has_received = !publishes_ && set_aside(busy);
-  for (const auto& each : busy)
-    if (publishes_ ? each->unsent > kMaxLagBytes : is_endless(*each) || (each->stuck && each->unsent > kMaxStuckBytes))
-      reset(*each);
-  reset_largest(busy, input_budget(), [this](const Connection& each) { return worst_case(each); });
-  if (!publishes_) reset_largest(busy, kUnsentBudget, &Connection::unsent);
+  for (const auto& each : busy) {
+    if (publishes_ && each->unsent > kMaxLagBytes)
+      reset(*each, std::format("this subscriber fell over {} MiB behind", kMaxLagBytes / kMiB));
+    if (!publishes_ && is_endless(*each))
+      reset(*each, std::format("its incomplete message exceeds {} KiB", (max_frame_bytes_ + kReadAheadBytes) / kKiB));
+    if (!publishes_ && each->stuck && each->unsent > kMaxStuckBytes)
+      reset(*each, std::format("it stopped reading while over {} MiB of responses waited", kMaxStuckBytes / kMiB));
+  }
+  const auto input_reason = [this](const Connection& each) {
+    return std::format("all {} together exceed {} KiB", publishes_ ? "subscriptions" : "incomplete messages",
+                       input_budget() / weight(each) / kKiB);
+  };
+  const auto unsent_reason = [](const Connection& /*each*/) {
+    return std::format("all unsent responses together exceed {} MiB", kUnsentBudget / kMiB);
+  };
+  reset_largest(
+      busy, input_budget(), [this](const Connection& each) { return worst_case(each); }, input_reason);
+  if (!publishes_) reset_largest(busy, kUnsentBudget, &Connection::unsent, unsent_reason);
   if (publishes_ && orphans_ >= kMaxOrphanedSubscribers) set_shut(true);
   return has_received || orphans_ > 0 || !gone_.empty();
 }
@@ -116,14 +134,15 @@ bool Listener::is_endless(const Connection& connection) const {
 }
 
 void Listener::reset_largest(Connections& busy, std::int64_t budget,
-                             const std::function<std::int64_t(const Connection&)>& cost) const {
+                             const std::function<std::int64_t(const Connection&)>& cost,
+                             const std::function<std::string(const Connection&)>& reason) {
   std::erase_if(busy, [](const auto& each) { return each->ended; });
   std::int64_t excess = -budget;
   for (const auto& each : busy) excess += std::max<std::int64_t>(cost(*each), 0);
   if (excess > 0) std::ranges::sort(busy, std::greater(), [&](const auto& each) { return cost(*each); });
   for (auto it = busy.begin(); excess > 0; ++it) {
     excess -= cost(**it);
-    reset(**it);
+    reset(**it, reason(**it));
   }
 }
 
@@ -164,7 +183,8 @@ void Listener::trim_backlog() {
     if (backlog_bytes_ <= kBacklogBudget * 3 / 4) break;
     backlog_bytes_ -= bytes;
     kept.erase(name);
-    if (const auto named = named_.find(name); named != named_.end() && named->second->is_proven) reset(*named->second);
+    if (const auto named = named_.find(name); named != named_.end() && named->second->is_proven)
+      reset(*named->second, std::format("over {} MiB of messages waited for this busy process", kBacklogBudget / kMiB));
   }
   std::erase_if(backlog_, [&](const Frames& frames) { return !kept.contains(frames[0]); });
 }

@@ -19,7 +19,7 @@ void guard_memory(const std::stop_token& stop, const std::vector<Listener*>& lis
   std::condition_variable_any stopped;
   while (!stopped.wait_for(lock, stop, 50ms, [&] { return stop.stop_requested(); }))
     for (Listener* listener : listeners)
-      if (listener->check_memory()) ::eventfd_write(fd, 1);
+      if (listener->check_memory() || listener->has_report()) ::eventfd_write(fd, 1);
 }
 
 }  // namespace

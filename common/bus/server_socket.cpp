@@ -58,6 +58,7 @@ class ServerSocket::Impl {
         door.take_events();
       } else if (fd == guard->fd()) {
         guard->acknowledge();
+        if (const auto report = door.take_report()) sink.on_reset(*report);
         may_have_more = true;
       }
     }

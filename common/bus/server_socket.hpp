@@ -37,6 +37,8 @@ struct ServerSink {
   /// `routing_id` names the connection that it came by, and where the answer goes.
   virtual void on_message(BytesView routing_id, BytesView payload) = 0;
   virtual void on_fd(int /*fd*/) {}
+  /// See Sink::on_reset in bus.hpp.
+  virtual void on_reset(const std::string& /*report*/) {}
 };
 
 class ServerSocket {

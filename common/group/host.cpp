@@ -156,6 +156,7 @@ class Host::Impl final : private bus::Sink {
   void on_client_left(BytesView routing_id) override { clients_.on_left(routing_id); }
   void on_subscribed(BytesView prefix, bool wanted) override { tap_.on_subscribed(prefix, wanted); }
   void on_fd(int fd) override;
+  void on_reset(const std::string& report) override { say(report); }
   void on_frame(BytesView frame);
   void on_storage();
 

@@ -68,6 +68,7 @@ class Runtime final : private bus::Sink {
   void on_peer_lost(Uid peer) override;
   void on_beacon(BytesView datagram, const std::string& from) override;
   void on_fd(int fd) override;
+  void on_reset(const std::string& report) override { log_.warn(report); }
   void on_storage();
   void time_syncs(const store::Storage::Report& report);
   void on_hashed();

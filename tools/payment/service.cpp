@@ -135,6 +135,8 @@ void Service::on_reconciled(const std::string& key) {
   ::eventfd_write(reconciled_fd_, 1);
 }
 
+void Service::on_reset(const std::string& report) { say(report, "warn"); }
+
 void Service::on_fd(int fd) {
   if (fd != reconciled_fd_) {
     stopped_ = true;

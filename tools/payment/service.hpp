@@ -54,6 +54,7 @@ class Service final : private bus::ServerSink {
   void hold(const Caller& caller, const Request& request);
   void on_message(BytesView routing_id, BytesView payload) override;
   void on_fd(int fd) override;
+  void on_reset(const std::string& report) override;
   void take(const Caller& caller, Request request, TimePoint now);
   FaultsSet set_faults(const SetFaults& faults, TimePoint now);
   Result<void> serve();

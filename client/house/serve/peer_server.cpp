@@ -6,6 +6,7 @@
 #include <array>
 
 #include "client/house/serve/journals.hpp"
+#include "client/house/serve/supervisor.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::serve {
@@ -66,6 +67,8 @@ directory::PaymentHost PeerServer::payment_host() {
   const std::lock_guard lock(mutex_);
   return host_;
 }
+
+void PeerServer::on_reset(const std::string& report) { log("serve", report); }
 
 Bytes PeerServer::respond_to(const AgentRequest& request) {
   if (request.action == "alerts") return alerts_.report();

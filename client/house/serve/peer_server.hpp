@@ -21,6 +21,7 @@ class PeerServer final : private bus::ServerSink {
 
  private:
   void on_message(BytesView routing_id, BytesView payload) override;
+  void on_reset(const std::string& report) override;
   Bytes respond_to(const AgentRequest& request);
   void relay_webhook();
   directory::PaymentHost payment_host();

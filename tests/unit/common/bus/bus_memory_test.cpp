@@ -44,6 +44,12 @@ void require_served(TestNode& node, RawPeer& client, const Bytes& bytes = RawPee
   REQUIRE(poll_until({&node}, [&] { return client.send(), node.got.from_clients.size() > before; }));
 }
 
+bool reports(TestNode& node, std::string_view reason) {
+  return poll_until({&node}, [&] {
+    return std::ranges::any_of(node.got.resets, [&](const auto& report) { return report.contains(reason); });
+  });
+}
+
 void flood(RawPeer& peer, int frames) {
   for (; frames > 0 && !peer.is_reset(); --frames) {
     peer.send(RawPeer::part(Bytes(100 * kKiB, 'x')));
@@ -59,6 +65,19 @@ TEST_CASE("memory: an endless message ends its connection on every port, even wh
   await_check(at.peer, "DEALER", 5 * kMiB);
   await_check(at.pub, "SUB");
   require_served(node, bystander);
+}
+
+TEST_CASE("memory: a reset is reported with its address and limit, and a flood of them in one line") {
+  TestNode node(1);
+  const std::string& at = node.bus->endpoints().client;
+  for (int i = 0; i < 3; ++i) await_check(at);
+  REQUIRE(reports(node, "reset the connection from 127.0.0.1:"));
+  CHECK(node.got.resets.front().ends_with(
+      " to port " + at.substr(at.rfind(':') + 1) +
+      ", because its incomplete message exceeds 144 KiB (and 2 more on this socket)"));
+  await_check(at);
+  CHECK_FALSE(poll_until(
+      {&node}, [&] { return node.got.resets.size() > 1; }, 150ms));
 }
 
 TEST_CASE("memory: earlier messages earn no credit for an endless one") {
@@ -84,6 +103,7 @@ TEST_CASE("memory: incomplete messages share a budget, also before the handshake
   while (greedy.size() < (encrypted ? 14U : 3U)) greedy.emplace_back(port, type).send(frame.substr(0, 4 * kMiB));
   CHECK(stall_until([&] { return std::ranges::count_if(greedy, &RawPeer::is_reset) >= 2; }));
   CHECK_FALSE(modest.is_reset());
+  CHECK(reports(node, encrypted ? "incomplete messages together exceed 49152 KiB" : "together exceed 6144 KiB"));
 }
 
 TEST_CASE("memory: the largest frame may arrive slowly, again and again") {
@@ -187,6 +207,21 @@ TEST_CASE("memory: a subscriber that falls far behind is reset") {
   CHECK_FALSE(stuck.skip(80 * kMiB));
 }
 
+TEST_CASE("memory: a subscriber that keeps pace is not reset, although its connection is always full") {
+  TestNode node(1);
+  RawPeer steady(node.bus->endpoints().pub, "SUB");
+  steady.send(RawPeer::part("\x01"));
+  REQUIRE(poll_until({&node}, [&] { return !node.got.subscribed.empty(); }));
+  const Bytes payload(kMiB, 'x');
+  for (int i = 0; i < 40; ++i) node.bus->publish("t", payload);
+  for (int i = 0; i < 80; ++i) {
+    node.bus->publish("t", payload);
+    REQUIRE(steady.skip(kMiB));
+  }
+  await_check(node.bus->endpoints().pub, "SUB");
+  CHECK(steady.skip(40 * kMiB));
+}
+
 TEST_CASE("memory: a peer may subscribe to 10,000 groups, but not without end") {
   TestNode node(1);
   RawPeer subscriber(node.bus->endpoints().pub, "SUB");
@@ -209,6 +244,7 @@ TEST_CASE("memory: a routing ID of more than 255 bytes ends its connection") {
   RawPeer oversized(node.bus->endpoints().client, "DEALER", Bytes(256, 'b'));
   oversized.send(RawPeer::part("hello"));
   CHECK(poll_until({&node}, [&] { return oversized.is_reset(); }));
+  CHECK(reports(node, "its routing ID has more than 255 bytes"));
   require_served(node, longest);
   CHECK(node.got.from_clients.size() == 1);
 }

@@ -24,7 +24,9 @@ struct Recorder : Sink {
   std::vector<Uid> lost;
   std::vector<std::string> beacons;
   std::vector<int> fds;
+  std::vector<std::string> resets;
 
+  void on_reset(const std::string& report) override { resets.push_back(report); }
   void on_published(BytesView topic, BytesView payload) override { published.emplace_back(topic, payload); }
   void on_subscribed(BytesView prefix, bool wanted) override { subscribed.emplace_back(prefix, wanted); }
   void on_peer(BytesView payload) override { from_peers.emplace_back(payload); }
