@@ -138,7 +138,7 @@ TEST_CASE("reads that exceed the rate limit leave the allowance for bids") {
 }
 
 TEST_CASE("only a valid login of staff gets fifty times the rate limit") {
-  GuardedHouse house(1, true, 1);
+  GuardedHouse house(1, true, 1, kIdleSlowdown);
   house.require_accounts();
   const shop::Caller admin = house.account("boss", shop::AccountRole::house);
   const shop::Caller former = house.log_in("boss");
@@ -174,6 +174,9 @@ TEST_CASE("only a valid login of staff gets fifty times the rate limit") {
   Visitor leaving = house.visit(1, 'z');
   house.tell(leaving, house.people, customers::LogOut{former});
   CHECK(burst_of(former) <= 5);  // Only the request that reveals the logout has the rate of staff.
+
+  house.world.run(customers::kIdle + 2min);
+  CHECK(burst_of(admin) == usual);  // The login has expired.
 }
 
 }  // namespace
