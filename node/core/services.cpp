@@ -85,6 +85,8 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
   host::Hold hold() const override {
     if (!service() || !service()->book().waits_after_restore()) return host::Hold::none;
     const sale::SaleBook& book = service()->book();
+    // A held sale stays paused after staff have ended its lots one by one, but nothing waits any more.
+    if (!book.was_unfinished_at(book.record().now) && !book.has_held_offer()) return host::Hold::none;
     return book.is_held() || !book.held_lots().empty() || book.has_held_offer() ? host::Hold::paused
                                                                                 : host::Hold::pending;
   }

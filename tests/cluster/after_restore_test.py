@@ -70,7 +70,7 @@ class AfterRestore(FileStoreTest):
         [warning] = mail_service.messages_in(inbox)
         self.assertEqual(warning["Subject"], "Check your bids in Winter")
         self.assertRegex(mail_service.text_of(warning), r"Bids placed after \d{4}-.* may be missing")
-        self.gavel("sale end winter --reason checked")
+        self.gavel("lot end winter/1 --reason checked")
         self.gavel("mail release")
         until("the invoice is sent", lambda: any(b"autumn-0001.pdf" in file.read_bytes() for file in inbox.glob("*.eml")))
         until("health reports no hold", lambda: not self.holds())
