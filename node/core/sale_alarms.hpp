@@ -24,7 +24,7 @@ inline void add_sale_alarms(const Hosted& hosted, Now now, TimePoint web_server_
     alarms.push_back(
         {wire::finding::kSaleHeld,
          std::format("sale {0} {1} after a restore or a recovery, because its latest bids may be lost. Check "
-                     "it, then run gavel sale resume {0} --reason restored, or gavel lot end",
+                     "it, then release it with: gavel sale resume {0} --reason restored",
                      id, hold == Hold::paused ? "has lots on hold" : "will pause its lots instead of closing them"),
          id, hold == Hold::pending});
   if (sale.needs_web_server() && has_closing(hosted) && now.at > web_server_heard + kWebServerGone)

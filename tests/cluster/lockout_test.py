@@ -56,7 +56,7 @@ class Lockout(SaleTest):
         self.assertIn("gavel sale resume later", self.typed("health --wait 60s"))
         self.typed("cluster restore before.gavel winter --force")
         self.wait_for("winter", "paused")
-        self.assertIn("sale winter has lots on hold", self.health())
+        self.assertRegex(self.health(), "sale winter has lots on hold.* release it with: gavel sale resume winter")
         self.typed("bid winter/1 --max 900 --as bob", REJECTED)
         self.typed("sale resume winter --reason checked")
         self.typed("bid winter/1 --max 900 --as bob")
