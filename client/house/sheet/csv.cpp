@@ -1,4 +1,4 @@
-// Reads CSV with libcsv, and writes it.
+// Reads and writes CSV with libcsv.
 #include <csv.h>
 
 #include <algorithm>
@@ -23,6 +23,13 @@ std::string as_it_shows(std::string text) {
   if (text.size() > 2 && text.starts_with("=\"") && text.ends_with('"'))
     return text.substr(2, text.size() - 3);  // Exports write ="007" to keep leading zeros.
   return text;
+}
+
+void append_quoted(Bytes& out, std::string_view text) {
+  const std::size_t start = out.size();
+  out.resize_and_overwrite(start + 2 * text.size() + 2, [&](char* data, std::size_t size) {
+    return start + csv_write(data + start, size - start, text.data(), text.size());
+  });
 }
 
 class RecordParser {
@@ -97,13 +104,12 @@ Bytes write_csv(const Table& table, char separator, char decimal_mark) {
     for (const Cell& cell : line.cells) {
       if (&cell != &line.cells.front()) out += separator;
       const std::size_t start = out.size();
-      if (cell.is_number) {
+      if (cell.is_number)
         std::ranges::replace(std::span(out += cell.text).subspan(start), '.', decimal_mark);
-      } else if (!cell.text.empty()) {
-        out.append(looks_like_formula(cell.text) ? "\"'" : "\"").append(cell.text);
-        for (auto at = out.find('"', start + 1); at != Bytes::npos; at = out.find('"', at + 2)) out.insert(at, 1, '"');
-        out += '"';
-      }
+      else if (looks_like_formula(cell.text))
+        append_quoted(out, "'" + cell.text);
+      else if (!cell.text.empty())
+        append_quoted(out, cell.text);
     }
     out += "\r\n";
   }

@@ -133,6 +133,10 @@ TEST_CASE("text that looks like a formula stays text in a CSV file, and comes ba
   for (std::size_t i = 0; i < 5; ++i) CHECK(cells.at(i).text == table.lines[0].cells[i].text);
 }
 
+TEST_CASE("a CSV file doubles the quotes in a text, and leaves an empty cell bare") {
+  CHECK(write_csv({{}, {{1, {{"12\" vase"}, {""}, {"\"\""}}}}}, ',', '.') == "\ufeff\"12\"\" vase\",,\"\"\"\"\"\"\r\n");
+}
+
 TEST_CASE("a time is meant in its zone, where it may not exist or come twice") {
   const auto utc = [](const char* text) {
     const auto time = cli::parse_time(text, "Europe/Berlin");
