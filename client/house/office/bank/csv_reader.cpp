@@ -89,7 +89,8 @@ bool is_labelled_total(const sheet::SheetRow& row, std::string_view date) {
   const auto names_total = [](const std::string& word) {
     return sheet::is_among(word,
                            "total totals subtotal sum turnover available summe summen gesamt gesamtsumme gesamtbetrag "
-                           "zwischensumme tagessaldo totaal totale totaux summa");
+                           "zwischensumme tagessaldo totaal totale totaux summa brought carried saldovortrag "
+                           "crediteur debiteur contabile poczatkowe koncowe");
   };
   const auto fits_label = [&](const std::string& word) {
     return names_total(word) || sign_of_marker(word) != 0 ||
@@ -97,7 +98,8 @@ bool is_labelled_total(const sheet::SheetRow& row, std::string_view date) {
                word,
                "grand sub net daily page of for the period amount balance money paid debits credits deposits "
                "withdrawals payments transactions der umsatze buchungen gutschriften belastungen eingange "
-               "ausgange einnahmen ausgaben des mouvements operations");
+               "ausgange einnahmen ausgaben des mouvements operations forward at end entries saldo solde au iniziale "
+               "finale euro movimenti movimientos");
   };
   if (is_account_label(date)) return true;
   for (const std::string& word : words_in(date))
@@ -106,6 +108,8 @@ bool is_labelled_total(const sheet::SheetRow& row, std::string_view date) {
   for (const std::size_t column : row.cells.filled())
     if (const std::string_view text = row.cells.text(column); !parse_amount(text) && !Currency::parse(text))
       words.append_range(words_in(text));
+  // These labels have a date or a count. Any other number may be a transfer's reference.
+  if (std::ranges::contains(words, "solde") || std::ranges::contains(words, "entries")) std::erase_if(words, has_digit);
   return std::ranges::any_of(words, names_total) && std::ranges::all_of(words, fits_label);
 }
 

@@ -502,9 +502,11 @@ TEST_CASE_METHOD(BankDesk, "bank: a credit with a future date is not a match") {
 
 TEST_CASE("bank: a row with an amount but no date stops the import until staff skip it") {
   const std::string top = "Date,Name,Text,Amount\n2026-12-01,Bank,Interest,12.40\n";
-  for (const char* row : {",Hanna Horn,Proceeds,-1250.00", ",,winter-0003,250.00", ",,,12.40",
-                          "ditto,Hanna Horn,,-5.00", "Mon 28 Dec 2026,,,-5.00", ",Total Antiques,,-5.00",
-                          ",Hanna Horn,Total,-5.00", ",,Balance,-5.00", ",,Processing fee,-5.00", ",,,-5.0.0"}) {
+  for (const char* row :
+       {",Hanna Horn,Proceeds,-1250.00", ",,winter-0003,250.00", ",,,12.40", "ditto,Hanna Horn,,-5.00",
+        "Mon 28 Dec 2026,,,-5.00", ",Total Antiques,,-5.00", ",Hanna Horn,Total,-5.00", ",,Balance,-5.00",
+        ",,Balance at end,-5.00", ",,Forward,-5.00", ",,Total 2026-0003,250.00", ",Ann,Brought forward,-5.00",
+        ",,Processing fee,-5.00", ",,,-5.0.0"}) {
     CAPTURE(row);
     const StatementFile stopped = read_statement_file(top + row, {"EUR"});
     CHECK_THAT(stopped.problem, Catch::Contains("1 row with an amount but no date, starting with row 3"));
@@ -523,6 +525,9 @@ TEST_CASE("bank: a row with an amount but no date stops the import until staff s
 TEST_CASE("bank: labelled totals and pending rows need no date") {
   for (const char* row :
        {"Total for December,,,12.40", ",,Total credits,12.40 EUR", ",Summe Umsätze,,12.40", ",,Closing balance,12.40",
+        ",,Brought forward,12.40", ",,Saldovortrag,12.40", ",,Totals (2 entries),12.40",
+        ",,Totals at end of period,12.40", ",,Solde créditeur au 31/12/2026,12.40",
+        ",,Saldo contabile finale in Euro,12.40", ",,Total movimientos,12.40", ",,#Saldo końcowe,12.40",
         "Number of transactions,,,1", "Account number,,,12345678", ",,Fee waived,0.00", "Pending,Ann,,-5.00",
         ",Ann,PENDING - card,-5.00", "Pending transactions\n,Ann,,-5.00\n,Bo,,7.00"})
     CHECK(outline(std::string("Date,Name,Text,Amount\n2026-12-01,Bank,Interest,12.40\n") + row) == "12-01 12.40, ?");
