@@ -10,6 +10,7 @@
 #include "common/requests/row.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/transfers.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/kinds.hpp"
 #include "common/wire/services/refusals.hpp"
@@ -88,6 +89,19 @@ void fit_archived_documents(Bytes& reply, Level level) {
   reply = wire::encode_as<sale::Answer>(*documents);
 }
 
+/// An older client takes every handover in the reply for this buyer's. A query does not know its client's level.
+void omit_other_buyers_handovers(Bytes& reply) {
+  const wire::Decoded<ledger::TransferAnswer> answer(reply);
+  auto* found = answer.get_if<ledger::BuyerSales>();
+  if (found == nullptr) return;
+  const auto paddle_of = [](const ledger::Statement& one) { return one.document.paddle; };
+  for (ledger::BuyerSale& sale : found->sales)
+    std::erase_if(sale.deliveries, [&](const ledger::Delivery& one) {
+      return !std::ranges::contains(sale.documents, one.paddle, paddle_of);
+    });
+  reply = wire::encode_as<ledger::TransferAnswer>(*found);
+}
+
 }  // namespace
 
 void fit_to_level(wire::Answer& response, Level level) {
@@ -100,6 +114,7 @@ void fit_reply_to_level(Bytes& reply, Level level) {
   static const std::map<std::uint64_t, GrownReply> kGrownReplies = grown_replies();
   const std::uint64_t kind = wire::claimed_kind(reply).value_or(0);
   if (kind == sale::ArchivedDocuments::kKind) fit_archived_documents(reply, level);
+  if (kind == ledger::BuyerSales::kKind && !has(level, Feature::doubts)) omit_other_buyers_handovers(reply);
   const auto grown = kGrownReplies.find(kind);
   if (grown == kGrownReplies.end() || !grown->second.may_exceed(reply, level)) return;
   const wire::FamilyTable& family = *grown->second.family;

@@ -8,6 +8,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/transfers.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/gateway/older_clients.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
@@ -92,6 +93,15 @@ TEST_CASE("older clients: each can decode the documents of an archived sale") {
   const wire::Decoded<sale::Answer> received(fitted(wire::encode_as<sale::Answer>(documents), 6));
   REQUIRE(received);
   CHECK(decodes_at(6, received.get_if<sale::ArchivedDocuments>()->page));
+}
+
+TEST_CASE("older clients: a buyer's sales list no handover to another buyer") {
+  ledger::BuyerSale sale{.deliveries = {{.lot = "1", .paddle = 7}, {.lot = "2", .paddle = 8}}};
+  sale.documents.emplace_back().document.paddle = 7;
+  const Bytes reply = wire::encode_as<ledger::TransferAnswer>(ledger::BuyerSales{.sales = {sale}});
+  CHECK(fitted(reply, 11) == reply);
+  sale.deliveries.pop_back();
+  CHECK(fitted(reply, 10) == wire::encode_as<ledger::TransferAnswer>(ledger::BuyerSales{.sales = {sale}}));
 }
 
 TEST_CASE("a client whose routing ID looks like a node's gets no response") {
