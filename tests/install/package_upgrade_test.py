@@ -95,8 +95,10 @@ class Upgrade(unittest.TestCase):
         return self.root / name
 
     def install(self, version: str) -> "subprocess.CompletedProcess[str]":
-        return subprocess.run(["dpkg", f"--root={self.root}", "--log=/dev/null", "--force-script-chrootless", "--force-not-root",
-                               "--force-unsafe-io", "--install", *(self.folder / f"{one}-{version}.deb" for one in PACKAGES)],
+        # dpkg changes the mode of its log, so /dev/null would become read-only for other users.
+        return subprocess.run(["dpkg", f"--root={self.root}", f"--log={self.folder}/dpkg.log", "--force-script-chrootless",
+                               "--force-not-root", "--force-unsafe-io", "--install",
+                               *(self.folder / f"{one}-{version}.deb" for one in PACKAGES)],
                               env=ENVIRONMENT, capture_output=True, text=True, check=False)
 
     def installed(self) -> set[str]:
