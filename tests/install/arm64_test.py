@@ -17,7 +17,7 @@ PATIENCE = 120
 SLOW_TIMERS = ["--heartbeat", "2s", "--suspect", "10s"]
 
 
-class Arm64(formats_test.Format10):
+class Arm64(formats_test.Format11):
     def emulated(self, program: str) -> pathlib.Path:
         command = ["qemu-aarch64", "-cpu", "cortex-a72", "-L", f"{ROOT}/build/arm64-sysroot", f"{ROOT}/build/arm64/bin/{program}"]
         script = self.directory / program

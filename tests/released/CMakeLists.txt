@@ -14,7 +14,7 @@ add_test(NAME "released: nodes go on with the data of released ones"
 set_tests_properties("released: nodes go on with the data of released ones" PROPERTIES LABELS cluster TIMEOUT 120
                      RESOURCE_LOCK cluster-timed ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set(format 2)
-foreach(version IN ITEMS 1.0.0 1.1.0 1.2.0 1.3.0 1.4.0 1.5.0 1.6.0 1.7.0 2.0.0)
+foreach(version IN ITEMS 1.0.0 1.1.0 1.2.0 1.3.0 1.4.0 1.5.0 1.6.0 1.7.0 2.0.0 3.0.0)
   set(name "released: the data of version ${version} opens unchanged")
   add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/formats_test.py Format${format})
   set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 720 RESOURCE_LOCK cluster-patient

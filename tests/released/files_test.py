@@ -63,6 +63,12 @@ class Files(unittest.TestCase):
         self.assertEqual(released.lost(released.answer("bus"), dict(counts)), [])
         self.assertEqual(released.lost(released.answer("election"), [json.loads(line) for line in elected]), [])
 
+    def test_a_recording_keeps_labels_and_the_names_of_members(self):
+        for samples, column, value in (("format-11", "label", "till"), ("format-11-library", "via", "localhost:7410")):
+            with self.subTest(samples):
+                rows = self.run_program(SNIFF, "--read", f"../{samples}/bus.gsniff.xz", "--requests", "-o", "jsonl").splitlines()
+                self.assertIn(value, [json.loads(row)[column] for row in rows])
+
     def test_each_election_of_a_recording_can_be_drawn(self):
         packed = released.FORMAT_1 / "bus.gsniff.xz"
         elections = [json.loads(line) for line in self.run_program(SNIFF, "--read", packed, "--list", "-o", "jsonl").splitlines()]

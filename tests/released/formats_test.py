@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Today's programs on the data of each release from 1.0.0. Each class also runs the checks of the previous one.
 
-    formats_test.py [Format10]   (the programs: $GAVEL_BIN, or build/bin)
+    formats_test.py [Format11]   (the programs: $GAVEL_BIN, or build/bin)
 """
 
 import datetime
@@ -18,7 +18,8 @@ from typing import Any
 
 import released
 
-sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("tools/cluster", "tests/cluster")]
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / folder) for folder in ("tools/cluster", "tests/cluster")]
 
 from corruption_reports import fail_on_corruption  # noqa: E402
 from patient_cluster import COMMAND_LIMIT, PATIENCE, PatientCluster, PatientPayment  # noqa: E402
@@ -389,7 +390,7 @@ class Format10(Format9):
     timed_mail = {*Format9.timed_mail, "invitation/salon"}
 
     def test_nodes_continue_from_snapshots(self) -> None:
-        compacted = self.samples.with_name("format-10-compacted")
+        compacted = self.samples.with_name(f"{self.samples.name}-compacted")
         for name in ("n1", "n2", "n3"):
             shutil.rmtree(self.directory / name)
         released.unpack("data.tar.xz", self.directory, compacted)
@@ -400,15 +401,17 @@ class Format10(Format9):
         self.assertGreater(len(answers), 50)
         for command, answer in answers.items():
             self.assertEqual(released.lost(answer, self.answer_to(command)), [], command)
-        self.continue_the_salon()
-        self.explain_the_debits()
+        self.continue_the_later_records()
         for group in self.groups:
             self.gavel("cluster", "verify", group)
 
     def continue_the_books(self) -> None:
+        self.continue_the_later_records()
+        super().continue_the_books()
+
+    def continue_the_later_records(self) -> None:
         self.continue_the_salon()
         self.explain_the_debits()
-        super().continue_the_books()
 
     def continue_the_salon(self) -> None:
         queued = {row["kind"] for row in self.answer_to("mail list")}
@@ -441,6 +444,62 @@ class Format10(Format9):
             self.answer_to(payout)
         self.assertNotIn("may have paid", str(refusal.exception))
         self.answer_to(f"{payout} --despite open_debit")
+
+
+class Format11(Format10):
+    """Recorded advances and a restored sale as version 3.0.0 left them."""
+
+    samples = released.FORMAT_11
+    groups = [*Format10.groups, "attic", "quay"]
+    mail_about_accounts = {*Format10.mail_about_accounts, "verify"}
+
+    def continue_the_later_records(self) -> None:
+        super().continue_the_later_records()
+        self.deduct_the_waiting_advance()
+        self.continue_the_restored_sale()
+        self.replace_the_photograph()
+        self.bid_with_the_public_key()
+
+    def deduct_the_waiting_advance(self) -> None:
+        for line in ("sale add export Export --currency USD", "lot add export/1 --title Sled --start 100 --seller person:16",
+                     "sale register export --person 9 --paddle 1", "lot sell export/1 --paddle 1 --price 100 --reason Sheet",
+                     "sale cashier export 1 --bill --pay cash"):
+            self.answer_to(line)
+        (settlement,) = self.answer_to("ledger settle export")
+        self.assertEqual(self.answer_to(f"ledger show {settlement['settlement']}")["paid_minor"], 2000)
+
+        self.answer_to("ledger advance add person:16 7 --currency CHF --by cash")
+        self.assertEqual([row["id"] for row in self.answer_to("ledger advance list")], [4], "the removed advance keeps its ID")
+
+    def findings_about_the_quay(self) -> set[str]:
+        _, output, _ = self.cluster.client().run("-o", "json", "--timeout", PATIENCE, "health", timeout=COMMAND_LIMIT)
+        return {row["code"] for row in json.loads(output)["findings"] if "sale quay " in str(row)}
+
+    def continue_the_restored_sale(self) -> None:
+        # This ends the staff's own pause, which releases no lot. After a second restore, the pause is that restore's hold.
+        self.answer_to("sale resume quay --reason Repaired")
+        expected = {"no_web_server"} if self.is_restored else {"no_web_server", "sale_held"}
+        wait_until(f"health reports {expected}", lambda: self.findings_about_the_quay() == expected, PATIENCE, interval=0.5)
+
+        # The first Undo reverses the asking price that the online bid has ended, and the second one the opening.
+        steps = [json.loads(line) for line in self.output_of("sale", "clerk", "quay", typed="uuq").splitlines()]
+        self.assertEqual([lot["state"] for lot in steps], ["open", "planned"])
+
+    def replace_the_photograph(self) -> None:
+        """Only the stored folder shows that the new file has the old one's path."""
+        front = self.directory / "front"
+        front.mkdir()
+        shutil.copy(ROOT / "tools/docs/sample/ring.jpg", front / "1.jpg")
+        self.assertEqual(self.gavel("sale", "photos", "quay", front)["replaced"], 1)
+
+    def bid_with_the_public_key(self) -> None:
+        self.answer_to("cluster settings --accounts free")
+        stranger = self.cluster.client(prefix=["env", f"XDG_STATE_HOME={self.directory}/stranger"])  # It has no login.
+        stranger.options[-1] = str(self.directory / "house.pub")
+        bid = ("--timeout", PATIENCE, "bid", "quay/1", "--max", 200, "--as")
+        self.assertIn("name_reserved", stranger.run("-o", "json", *bid, "walter", timeout=COMMAND_LIMIT)[2])
+        stranger.ask(*bid, "wanda", timeout=COMMAND_LIMIT)
+        self.answer_to("cluster settings --accounts required")
 
 
 if __name__ == "__main__":

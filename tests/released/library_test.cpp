@@ -29,7 +29,7 @@ Bytes lines_of(const Values& values) {
 }
 
 /// Has the commands, replies, digest and snapshot format of that example, which may have changed since.
-class Store final : public order::StateMachine {
+class Store : public order::StateMachine {
  public:
   std::uint16_t kind() const override { return 1001; }
   Bytes apply(const order::CommandContext& /*context*/, BytesView command, Events& /*events*/) override {
@@ -62,6 +62,25 @@ class Store final : public order::StateMachine {
 
  private:
   Values values_;
+};
+
+/// Takes the place of versioned_service.cpp, whose version 2 adds a '+' to each value, and a header to each snapshot.
+class VersionedStore final : public Store {
+ public:
+  order::ServiceVersions service_versions() const override { return {.oldest = 1, .newest = 2}; }
+  void on_service_version(order::ServiceVersion version) override { header_ = version >= 2 ? "format 2\n" : ""; }
+  Bytes apply(const order::CommandContext& context, BytesView command, Events& events) override {
+    return Store::apply(context, Bytes(command) + (context.version >= 2 ? "+" : ""), events);
+  }
+  Rope snapshot() const override { return header_ + query({}); }
+  Result<void> restore(BytesView snapshot) override {
+    if (!snapshot.starts_with(header_)) return fail("the snapshot lacks its header");
+    return Store::restore(snapshot.substr(header_.size()));
+  }
+  Digest digest() const override { return {Store::digest().value + header_.size()}; }
+
+ private:
+  Bytes header_;
 };
 
 /// Takes the place of the example `locks`, whose log starts from an empty state.
@@ -144,7 +163,7 @@ class Sample {
 };
 
 TEST_CASE_METHOD(Sample, "released library members continue from their snapshots and log tails") {
-  unpack(GENERATE(9, 10));
+  unpack(GENERATE(9, 10, 11));
   const std::array stores{&start(settings_of(0)), &start(settings_of(1)), &start(settings_of(2))};
   Values values = written();
   for (std::size_t member = 0; member < stores.size(); ++member) {
@@ -159,7 +178,7 @@ TEST_CASE_METHOD(Sample, "released library members continue from their snapshots
 }
 
 TEST_CASE_METHOD(Sample, "a stopped library member of a released version can be backed up") {
-  unpack(GENERATE(9, 10));
+  unpack(GENERATE(9, 10, 11));
   const auto backup = backup_stopped_member(settings_of(GENERATE(0U, 1U, 2U)), std::make_unique<Store>());
   REQUIRE(backup);
   const auto state = wire::decode<order::AppliedState>(*backup->snapshot.state.joined()).value();
@@ -167,7 +186,7 @@ TEST_CASE_METHOD(Sample, "a stopped library member of a released version can be 
 }
 
 TEST_CASE_METHOD(Sample, "a library backup of a released version starts a new group") {
-  unpack(GENERATE(9, 10));
+  unpack(GENERATE(9, 10, 11));
   Settings settings = settings_of(0);
   settings.data = path("restored");
   settings.name = "restored";
@@ -177,8 +196,8 @@ TEST_CASE_METHOD(Sample, "a library backup of a released version starts a new gr
   CHECK(ask(0) == lines_of(written()));
 }
 
-TEST_CASE_METHOD(Sample, "a library member of 2.0.0 keeps the owners and replies of its clients' sessions") {
-  unpack(10);
+TEST_CASE_METHOD(Sample, "a released library member keeps the owners and replies of its clients' sessions") {
+  unpack(GENERATE(10, 11));
   const Backup backup = backup_stopped_member(settings_of(2), std::make_unique<Store>()).value();
   const auto state = wire::decode<order::AppliedState>(*backup.snapshot.state.joined()).value();
   const auto is_clients = [](const order::Session& session) {
@@ -187,8 +206,8 @@ TEST_CASE_METHOD(Sample, "a library member of 2.0.0 keeps the owners and replies
   CHECK(std::ranges::count_if(state.sessions.sessions, is_clients) == 451);  // One for each command.
 }
 
-TEST_CASE_METHOD(Sample, "the client key of 2.0.0 reaches the members") {
-  unpack(10);
+TEST_CASE_METHOD(Sample, "a released client key reaches the members") {
+  unpack(GENERATE(10, 11));
   for (std::size_t member = 0; member < 3; ++member) {
     Settings settings = settings_of(member);
     settings.clients.emplace();
@@ -203,14 +222,29 @@ TEST_CASE_METHOD(Sample, "the client key of 2.0.0 reaches the members") {
   CHECK(*reply == lines_of(written()));
 }
 
-TEST_CASE_METHOD(Sample, "a timer of 2.0.0 is replayed at its time, and without a session") {
-  unpack(10);
+TEST_CASE_METHOD(Sample, "a released member's timer is replayed at its time, and without a session") {
+  unpack(GENERATE(10, 11));
   const auto& log = start<Recorder>({.data = path("locks"), .members = {"localhost:7410"}, .self = "localhost:7410"});
   ask(0);
   REQUIRE(log.commands == std::vector<Bytes>{"lock door ann 1", "tick", "lock door bob 3600"});
   CHECK(log.contexts[0].session != SessionId{});
   CHECK(log.contexts[1].session == SessionId{});
   CHECK(log.contexts[1].time >= log.contexts[0].time + 1s);
+}
+
+TEST_CASE_METHOD(Sample, "a released log and backup keep the service's version") {
+  unpack(11);
+  Settings settings{.data = path("versions"), .members = {"localhost:7410"}, .self = "localhost:7410"};
+  if (const bool restores = GENERATE(false, true); restores) {
+    settings.data = path("restored");
+    settings.name = "restored";
+    REQUIRE(restore_backup(path("versions.backup"), settings, std::make_unique<VersionedStore>()));
+  }
+  const auto refused = Host::open(settings, std::make_unique<Store>());
+  REQUIRE(!refused);
+  CHECK_THAT(refused.error().message, Catch::Contains("too old"));
+  start<VersionedStore>(settings);
+  CHECK(ask(0) == "new value+\nold value\n");
 }
 
 }  // namespace
