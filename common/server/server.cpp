@@ -131,11 +131,6 @@ Result<void> send(const Service& service, const Arguments& given) {
   return group::Client::open(settings)
       .and_then(
           [&](const auto& client) { return given.query || has_prefix ? client->query(body) : client->command(body); })
-      .map_error([](Error error) {
-        if (error.message.starts_with("the sender is in cluster"))
-          error.message += "; pass the group's name with --name";
-        return error;
-      })
       .transform([](const group::Reply& reply) { std::cout << reply.body << '\n'; });
 }
 

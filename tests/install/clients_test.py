@@ -161,7 +161,7 @@ class ClientsTest(MembersTest):
         self.start_group("sequencer")
         self.leader()
         for key in (None, "group.pub", "group.key"):
-            with self.python_client(key=key) as client, self.assertRaisesRegex(gavel.Refused, "--client client.key"):
+            with self.python_client(key=key) as client, self.assertRaisesRegex(gavel.Refused, "only its client key"):
                 client.command(GROUP, b"add")
         with self.python_client() as client:
             self.assertEqual(client.query(GROUP, b"count").body, b"0")

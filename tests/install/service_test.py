@@ -337,7 +337,6 @@ class ServiceTest(MembersTest):
         request = ("get lamp", f"127.0.0.1:{self.port}")
         self.assertRegex(self.offline("send", "key", *request, code=1), "needs the client key.*`keygen GROUP-KEY client.key`")
         self.assertIn("ask its operator for that key", self.offline("send", "-", *request, code=1))
-        self.assertIn("with --name", self.offline("send", "client.key", *request, "--name", "other", code=1))
         self.assertIn("members cannot use",
                       self.offline("run", "--key", "client.key", "--data", "b", "--address", f"127.0.0.2:{self.port}", code=1))
         self.assertEqual(self.invoke("send", "client.key", "--query", "lamp", *self.addresses("a")).stdout, "25 EUR\n")
