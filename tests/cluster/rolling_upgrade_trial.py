@@ -144,8 +144,8 @@ class UpgradeWithBooks(CliTest, RollingUpgradeTest):
         self.uses_released_client = False
         self.work("autumn")
         self.assertEqual(self.levels(), {released.PREVIOUS_LEVEL})
-        for line in ("sale audit autumn", "sale export autumn bids"):
-            self.gavel(line, code=REJECTED)
+        refusal = self.run_as("office", "-o json ledger write-off summer-0002 1 --reason Rounding", REJECTED)
+        self.assertIn("needs_upgrade", refusal.stderr)
         self.uses_released_client = True
         before = self.books()
         self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [22, 6, 3])
@@ -181,7 +181,7 @@ class FirstNodeBack(OldViewTest, RollingUpgradeTest):
         self.kill(first, *others)
         self.restart(first)
         self.assertIn("view of the cluster is", self.client.run("--timeout", 20, "cluster", "nodes")[2])
-        self.start_web()
+        self.site = self.start_web()
         self.assertEqual([self.get(path)[0] for path in ("/api/sales", "/api/sales/may")], [503, 503])
         self.assertEqual(self.client.run("--timeout", 1, "auction", "show", "may")[0], UNAVAILABLE)
 
