@@ -115,11 +115,12 @@ class ServiceTest(MembersTest):
         for name in "abc":
             add(name, "abc")
         serve("abc")
-        for new_machine in (None, None, 99):
+        for kills, new_machine in enumerate((None, None, 99)):
             leader = self.matching("a", "status", r"(\w)\.test:\d+ +leader")
             self.members[leader].end()
             serve("abc".replace(leader, ""))
-            self.matching("abc".replace(leader, "")[0], "status", rf"{leader}\.test:\d+ +follower +down +unknown")
+            if kills == 0:  # A member that has just restarted may not know the dead leader's address.
+                self.matching("abc".replace(leader, "")[0], "status", rf"{leader}\.test:\d+ +follower +down +unknown")
             if new_machine:
                 self.place(leader, new_machine)
             self.start(leader, "abc")
