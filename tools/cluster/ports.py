@@ -2,7 +2,7 @@
 
 A process owns a block of ports while it listens on the block's first port, so the kernel ends the claim when the process exits.
 The blocks are below 20000. Nodes and outgoing connections pick higher ports, so they cannot take a stopped server's port.
-tests/web/ports.js claims the same blocks.
+tests/web/ports.js and tests/own_ports.hpp claim the same blocks.
 """
 
 import contextlib

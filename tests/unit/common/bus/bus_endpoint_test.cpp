@@ -1,6 +1,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/bus/bus.hpp"
+#include "tests/own_ports.hpp"
 
 using namespace gavel;
 using namespace gavel::bus;
@@ -55,16 +56,11 @@ TEST_CASE("listening fails with the address and the reason") {
 TEST_CASE("a node listens where it was told to") {
   BusOptions options;
   options.beacon.enabled = false;
-  std::string base;
-  {
-    const auto first = Bus::open(options);
-    REQUIRE(first);
-    base = (*first)->endpoints().client;
-  }
-  options.listen = base.substr(6);
+  options.listen = ports::own_address();
+  REQUIRE(Bus::open(options));
   const auto again = Bus::open(options);
   REQUIRE(again);
-  CHECK((*again)->endpoints().client == base);
+  CHECK((*again)->endpoints().client == "tcp://" + options.listen);
 }
 
 TEST_CASE("others are told what a node advertises, and not where it listens") {
@@ -86,10 +82,10 @@ TEST_CASE("others are told what a node advertises, and not where it listens") {
 TEST_CASE("a node takes the ports that it had, unless somebody else has them now") {
   BusOptions options;
   options.beacon.enabled = false;
-  options.preferred_port = 19'470;
+  options.preferred_port = ports::own_ports();
   const auto first = Bus::open(options);
   REQUIRE(first);
-  CHECK((*first)->endpoints().client == "tcp://127.0.0.1:19470");
+  CHECK((*first)->endpoints().client == "tcp://127.0.0.1:" + std::to_string(options.preferred_port));
   const auto second = Bus::open(options);
   REQUIRE(second);
   CHECK((*second)->endpoints().client != (*first)->endpoints().client);

@@ -11,6 +11,7 @@
 
 #include "common/bus/link_watch.hpp"
 #include "common/bus/socket.hpp"
+#include "tests/own_ports.hpp"
 #include "tests/unit/common/bus/bus_recorder.hpp"
 
 using namespace gavel;
@@ -174,8 +175,8 @@ TEST_CASE("a peer that was never there is not reported lost") {
 
 TEST_CASE("a peer that comes back on the same ports is connected again, without stale messages") {
   BusOptions options = quiet_options(2);
+  options.listen = ports::own_address();
   auto first = std::make_unique<TestNode>(options);
-  options.listen = first->bus->endpoints().client.substr(std::strlen("tcp://"));
   TestNode node(1);
   node.bus->subscribe("g");
   node.connect(*first);

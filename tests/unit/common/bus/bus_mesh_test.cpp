@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "tests/own_ports.hpp"
 #include "tests/unit/common/bus/bus_recorder.hpp"
 
 using namespace gavel;
@@ -140,9 +141,9 @@ TEST_CASE("a node that draws a new uid at the same address is still heard when t
 
 TEST_CASE("a peer that started again is reached, however its old connection and the new one meet") {
   TestNode a(1);
-  auto b = std::make_unique<TestNode>(2);
   auto options = quiet_options(2);
-  options.listen = b->bus->bound().client.substr(6);
+  options.listen = ports::own_address();
+  auto b = std::make_unique<TestNode>(options);
   a.connect(*b);
   for (int turn = 0; turn < 80; ++turn) {
     INFO(turn);

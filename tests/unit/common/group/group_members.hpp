@@ -11,6 +11,7 @@
 #include "common/bus/bus.hpp"
 #include "common/group/host.hpp"
 #include "common/keys/key.hpp"
+#include "tests/own_ports.hpp"
 #include "tests/unit/common/order/order_pipe.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 
@@ -22,17 +23,8 @@ inline bus::Lock key_of(char secret) { return keys::lock_of(keys::key_from(Bytes
 
 /// Each has six consecutive free ports, which is enough for a key.
 inline std::vector<std::string> free_addresses(std::size_t count) {
-  std::vector<std::unique_ptr<bus::Bus>> taken;
-  std::vector<std::string> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    bus::BusOptions options;
-    options.self = {i + 1};
-    options.incarnation = {1};
-    options.locks = {key_of('k')};
-    options.beacon.enabled = false;
-    taken.push_back(std::move(*bus::Bus::open(options)));
-    out.push_back(taken.back()->endpoints().client.substr(6));
-  }
+  std::vector<std::string> out(count);
+  std::ranges::generate(out, ports::own_address);
   std::sort(out.begin(), out.end());
   return out;
 }

@@ -9,6 +9,7 @@
 #include "common/bus/clock.hpp"
 #include "common/wire/envelope.hpp"
 #include "node/process/network/payment_client.hpp"
+#include "tests/own_ports.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 #include "tools/payment/service.hpp"
 
@@ -24,12 +25,11 @@ const Money kAmount{1250, {}};
 struct Market {
   explicit Market(const SetFaults& faults = {}) {
     settings.data_directory = directory.path();
-    settings.listen = "127.0.0.1";
+    settings.listen = ports::own_address();
     settings.chances.percent = 100;
     settings.faults = faults;
     settings.allow_faults = true;
     open();
-    settings.listen = service->endpoint().substr(std::string("tcp://").size());
     client = std::make_unique<PaymentClient>(node::PaymentService{service->endpoint(), "gavel", Uid{7}}, 1,
                                              outbox::PaymentOptions{.first_repeat = 100ms, .last_repeat = 200ms});
   }
