@@ -26,7 +26,7 @@ class AwkwardBucket(http.server.ThreadingHTTPServer):
             return f"<IsTruncated>true</IsTruncated><NextContinuationToken>{TOKEN}{query.get('start-after', '')}</NextContinuationToken>"
         after = query["continuation-token"].removeprefix(TOKEN)
         return "".join(f"<Contents><Key>{key}</Key><Size>{len(data)}</Size><LastModified>2026-01-01T00:00:00Z</LastModified></Contents>"
-                       for key, data in sorted(self.objects.items()) if key.startswith(query.get("prefix", "")) and key > after)
+                       for key, data in sorted(self.objects.copy().items()) if key.startswith(query.get("prefix", "")) and key > after)
 
     def respond(self, method: str, target: str, authorization: str, body: bytes) -> tuple[int, bytes]:
         path, _, query = target.partition("?")
