@@ -127,7 +127,7 @@ build: ## build the optimized programs into build/bin/
 	@$(call targets,release,$(shipped) gavel-sim,$(with_tests))
 
 quick: deps-tests ## build unoptimized programs, or TARGETS="gavel unit_sale"
-	@$(call targets,quick,$(or $(TARGETS),$(shipped)),$(with_tests))
+	@$(call targets,quick,$(or $(TARGETS),$(shipped) contract_driver),$(with_tests))
 
 .PHONY: bus test-bus
 bus: deps-quick ## build only the node, the client and the sniffer
@@ -305,6 +305,7 @@ thorough-tests: test-programs
 
 cluster-tests: deps modules build
 	@$(install) webkit
+	@cmake --build --preset release -j $(call compilers,release) --target contract_driver
 	@$(call ctest,build/release,$(busier)) -L '^cluster$$'
 
 sim-tests: deps build
