@@ -181,7 +181,15 @@ export class House {
 export const inHouse = (options, claims) => test('in a house', async t => {
   const house = new House();
   try {
-    await claims(await house.open(options), (name, claim) => t.test(name, claim));
+    // Node prints the errors last, so a test that ctest stops at its time limit would show none.
+    await claims(await house.open(options), (name, claim) => t.test(name, async context => {
+      try {
+        await claim(context);
+      } catch (error) {
+        console.error(error);
+        throw error;
+      }
+    }));
   } finally {
     await house.close();
   }

@@ -54,15 +54,17 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.ok((await onScreen()).length >= 5);
     // The page makes up for a taller heading when it next paints. At the top, it cannot make up for a notice that goes away.
     const before = await until(() => page.locator(row(4)).evaluate(async card => {
-      await new Promise(painted => requestAnimationFrame(() => setTimeout(painted)));
       scrollTo(0, 0);
-      return !document.querySelector('.pinned').offsetHeight && card.getBoundingClientRect().top;
+      const { top } = card.getBoundingClientRect();
+      await new Promise(painted => requestAnimationFrame(() => setTimeout(painted)));
+      return !document.querySelector('.pinned').offsetHeight && scrollY === 0 && card.getBoundingClientRect().top === top && top;
     }));
     const top = async () => (await page.locator(row(4)).boundingBox()).y;
     await bid(ben, 4, 110);
     await shows(page, row(4), /€110.*Outbid/);
     await shows(page, '#outbid', 'Lot 4');
-    await until(async () => Math.abs(await top() - before) < 3);
+    await until(async () => Math.abs(await top() - before) < 3).catch(async () =>
+      assert.fail(`the row moved from ${before} to ${await top()}, at a scroll position of ${await page.evaluate(() => scrollY)}`));
     await page.tap(`${row(4)} .act`);
     await read(page, '.sheet #yes', 'Place bid €120');
     await picture('confirm');
