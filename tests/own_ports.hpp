@@ -44,9 +44,9 @@ inline int claim_block() {
 
 /// Returns the first of a node's six ports. The ports repeat after 16 calls.
 inline std::uint16_t own_ports() {
-  static const int block = claim_block();
+  static const int kClaimed = claim_block();
   static int calls = 0;
-  return static_cast<std::uint16_t>(block + 1 + kNodePorts * (calls++ % (kBlock / kNodePorts)));
+  return static_cast<std::uint16_t>(kClaimed + 1 + kNodePorts * (calls++ % (kBlock / kNodePorts)));
 }
 
 inline std::string own_address() { return "127.0.0.1:" + std::to_string(own_ports()); }
