@@ -2,7 +2,7 @@
 add_executable(contract_driver driver.cpp ../install/partition.cpp)
 target_link_libraries(contract_driver PRIVATE gavel_group gavel_group_client)
 set_target_properties(contract_driver PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
-gavel_optimize_less(contract_driver -O0)
+gavel_optimize_less(contract_driver -Og)
 add_dependencies(quick-tests contract_driver)
 
 function(gavel_add_contract_test name script)

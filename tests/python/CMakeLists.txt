@@ -2,7 +2,7 @@
 add_executable(print_schemas ${PROJECT_SOURCE_DIR}/tools/python/print_schemas.cpp)
 target_link_libraries(print_schemas PRIVATE gavel_requests)
 set_target_properties(print_schemas PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
-gavel_optimize_less(print_schemas -O0)
+gavel_optimize_less(print_schemas -Og)
 add_dependencies(quick-tests print_schemas)
 
 function(gavel_add_python_test name)
