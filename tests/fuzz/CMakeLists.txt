@@ -47,6 +47,7 @@ if(GAVEL_FUZZ)
   file(GLOB importer CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/house/office/import/*.cpp ${PROJECT_SOURCE_DIR}/client/house/sheet/*.cpp)
   target_sources(text_fuzz PRIVATE ${importer})
   foreach(part IN ITEMS client/house/office/lot_fields client/house/office/rates client/house/office/books/sale_row common/unicode/unicode
+          client/house/office/books/flat_row
           common/unicode/decoding common/unicode/names client/print/glyphs client/print/output client/print/paint client/print/times client/print/zones
           client/web/route client/web/api/request_routes client/web/api/shape client/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
