@@ -89,8 +89,12 @@ void Cluster::with_outboxes(Group& of, const Work& work) {
   for (const auto& call : calls) send(of, call);
 }
 
-void Cluster::list_jobs(Group& of) {
+void Cluster::run_timer(Group& of) {
   if (const Bytes command = of.machine->overdue(time_); !command.empty()) apply(of, command, {});
+}
+
+void Cluster::list_jobs(Group& of) {
+  run_timer(of);
   if (of.kind == ServiceKind::ledger || provider_.journal.empty())
     provider_ = std::get<payment::Provider>(call_provider(payment::AskProvider{}));
   with_outboxes(of, [](outbox::Outbox& box, outbox::Turn& next) { box.run(next); });

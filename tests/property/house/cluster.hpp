@@ -50,6 +50,8 @@ class Cluster {
 
   /// Moves only the calendar, so that no job times out.
   void pass_days(std::int64_t days) { time_ = time_ + std::chrono::days(days); }
+  /// Applies the command for the group's deadline, if that has passed.
+  void run_timer(Group& of);
   /// Runs some of the jobs, with faults.
   void turn();
   /// Runs only one group's jobs, without faults. Returns false if `done` never becomes true.

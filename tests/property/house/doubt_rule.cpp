@@ -154,6 +154,8 @@ Bytes send_with_doubts(World& world, Group& to, BytesView command) {
       foreseen.merge(foresee(world, one));
   };
   if (doubt_answers::edited(command, look_at).empty()) return world.cluster.submit(to, command);
+  // Any command closes the lots whose time is up, even if it is refused.
+  if (to.kind == ServiceKind::sale) world.cluster.run_timer(to);
   Bytes reply = DoubtfulCommand(world, to, command).send(foreseen, backs_down);
   if (wire::refusal_code_in(reply).empty()) world.doubts.accepted.emplace(command);
   return reply;

@@ -43,9 +43,13 @@ struct Identity {
   bool changed_paddle = false;
   bool asked_for_deletion = false;
   Identity* unlinked_account = nullptr;  ///< What this account became when staff took it from its record.
+  /// A deletion erased the link to `unlinked_account`, so a restored sale may give its paddle to that account.
+  bool may_be_account_again = false;
 
-  /// A restore lost its confirmation, and it has had another paddle. The house cannot tell it from a namesake.
-  bool is_in_doubt() const { return confirmed_as != nullptr && joined == nullptr && changed_paddle; }
+  /// That, or a restore lost its confirmation and it has had another paddle, so that it looks like a namesake.
+  bool is_in_doubt() const {
+    return may_be_account_again || (confirmed_as != nullptr && joined == nullptr && changed_paddle);
+  }
   /// Two identities have the same root once the house has been told that they are one party.
   Identity* root() { return joined != nullptr ? joined->root() : this; }
   /// The same, without what the house was told in this round, which jobs may still be passing on.

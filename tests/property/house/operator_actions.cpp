@@ -43,6 +43,8 @@ bool restore_sale(World& world) {
   for (Object* object : lost.donated) object->donated = in.facts.donated.contains(object);
   for (Identity* typed : lost.confirmed)
     if (!in.facts.confirmed.contains(typed)) typed->joined = nullptr;
+  for (const auto& [paddle, holder] : in.facts.paddles)
+    holder->may_be_account_again |= holder->unlinked_account != nullptr && holder->root()->asked_for_deletion;
   for (auto& [title, fee] : world.fees) fee.may_lapse = fee.may_lapse || fee.sale == in.id();
   for (AgreedTerm& term : world.terms)
     if (term.sale == in.id() && lost.confirmed.contains(term.with) && term.with->joined == nullptr)

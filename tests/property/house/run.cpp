@@ -130,10 +130,7 @@ class Director {
       for (const auto& [paddle, holder] : std::map(in.facts.paddles)) {
         if (in.book().has_paddle(paddle)) continue;
         in.facts.paddles.erase(paddle);
-        // A deletion erases the person's former link. A backup from before that link gives the paddle to the account.
-        const bool is_back_with_account =
-            in.restored_in_round != 0 && holder->unlinked_account != nullptr && holder->root()->asked_for_deletion;
-        const Identity* account = is_back_with_account ? holder->unlinked_account->root() : nullptr;
+        const Identity* account = holder->may_be_account_again ? holder->unlinked_account->root() : nullptr;
         const auto is_same_person = [root = holder->root(), account](const auto& other) {
           return other.second->root() == root || other.second->root() == account;
         };
