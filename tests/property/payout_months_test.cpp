@@ -37,6 +37,8 @@ struct Tally {
 class Months : StatementRoom {
  public:
   Months(std::uint64_t seed, Tally& tally) : random_(seed), tally_(tally) {
+    // At this level, a debit that fits only an amount holds the settlements that have it, and does not stop the run.
+    if (seed % 2 == 0) level = level_of(Feature::explained_debits);
     // Staff pay parts in cash whatever the bank shows, and charge the same fee again.
     intended = {"unpaid_lots", "open_debit", "dismissed_debit", "entry_repeated"};
     for (const Consignor& one : people_) add_person(one.name);
@@ -217,7 +219,8 @@ class Months : StatementRoom {
     if (const std::string code = try_run(opened, false); !code.empty()) {
       REQUIRE(code == "debits_unexplained");
       ++tally_.refused_runs;
-      for (const ledger::StatementLine& line : unexplained()) {
+      for (const ledger::StatementLine& line : has(level, Feature::doubts) ? books().lines : unexplained()) {
+        if (line.state != ledger::BankLineState::open || !ledger::is_unmatched_debit(line)) continue;
         Debit& debit = *std::ranges::find(debits_, line.id, &Debit::line);
         if (debit.is_advance)
           REQUIRE(mark_advance(line.id, debit.payee) == "");

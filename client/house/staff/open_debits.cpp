@@ -81,23 +81,9 @@ cli::ClusterResult<DebitWarning> check_open_debits(cli::Cluster& cluster) {
   if (std::ranges::none_of(*open, ledger::is_unmatched_debit)) return DebitWarning();
   const auto unexplained = read_unexplained_debits(cluster);
   if (!unexplained) return cli::fail(unexplained.error());
-  DebitWarning warning;
-  std::vector<std::string> by_amount;
-  for (const ledger::StatementLine& line : *open) {
-    if (!ledger::is_unmatched_debit(line)) continue;
-    warning.lines.push_back(line.id);
-    if (!std::ranges::binary_search(*unexplained, line.id, {}, &ledger::StatementLine::id))
-      by_amount.push_back(std::to_string(line.id) + " (" + format({-line.amount.minor, line.amount.currency}) + " on " +
-                          line.day + ')');
-  }
-  if (!unexplained->empty()) warning.message = ledger::describe_unexplained(*unexplained);
-  if (!by_amount.empty())
-    warning.message +=
-        std::string(unexplained->empty() ? "" : ". Also, ") +
-        "a debit that fits only a settlement's amount may be an advance to another consignor: bank line " +
-        cli::joined(by_amount, ", line ") +
-        ". Finish it with gavel ledger bank book ID SETTLEMENT, gavel ledger bank advance ID PERSON or gavel ledger "
-        "bank dismiss ID";
+  DebitWarning warning{.message = ledger::describe_unmatched(*open, *unexplained)};
+  for (const ledger::StatementLine& line : *open)
+    if (ledger::is_unmatched_debit(line)) warning.lines.push_back(line.id);
   return warning;
 }
 

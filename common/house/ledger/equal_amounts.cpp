@@ -114,21 +114,40 @@ std::vector<std::string> EqualAmounts::held_by(const StatementLine& debit) const
   return own.empty() ? find(debit, end_of_day, false) : own;
 }
 
+namespace {
+
+std::string summary_of(const StatementLine& debit) {
+  return std::to_string(debit.id) + " (" + format({-debit.amount.minor, debit.amount.currency}) + " on " + debit.day +
+         ')';
+}
+
 std::string describe_unexplained(const std::vector<StatementLine>& debits) {
   constexpr std::size_t kMaxListed = 10;
   std::string text = debits.size() == 1 ? "1 open debit fits" : std::to_string(debits.size()) + " open debits fit";
   text += " nothing and may have paid a consignor already: ";
   // The latest ones come first, because they are the most likely to concern a due settlement.
   const std::size_t listed = std::min(debits.size(), kMaxListed);
-  for (std::size_t i = 1; i <= listed; ++i) {
-    const StatementLine& line = debits[debits.size() - i];
-    text += (i == 1 ? "bank line " : ", line ") + std::to_string(line.id) + " (" +
-            format({-line.amount.minor, line.amount.currency}) + " on " + line.day + ')';
-  }
+  for (std::size_t i = 1; i <= listed; ++i)
+    text += (i == 1 ? "bank line " : ", line ") + summary_of(debits[debits.size() - i]);
   if (listed < debits.size()) text += " and " + std::to_string(debits.size() - listed) + " more";
   return text +
          ". Book a payout with gavel ledger bank book ID SETTLEMENT, or mark an advance with gavel ledger bank advance "
          "ID PERSON. Dismiss wages and other costs with gavel ledger bank dismiss ID or --before DATE";
+}
+
+}  // namespace
+
+std::string describe_unmatched(const std::vector<StatementLine>& open, const std::vector<StatementLine>& unexplained) {
+  std::string by_amount;
+  for (const StatementLine& line : open)
+    if (is_unmatched_debit(line) && !std::ranges::binary_search(unexplained, line.id, {}, &StatementLine::id))
+      by_amount += (by_amount.empty() ? "bank line " : ", line ") + summary_of(line);
+  const std::string text = unexplained.empty() ? "" : describe_unexplained(unexplained);
+  if (by_amount.empty()) return text;
+  return text + (text.empty() ? "" : ". Also, ") +
+         "a debit that fits only a settlement's amount may be an advance to another consignor: " + by_amount +
+         ". Finish it with gavel ledger bank book ID SETTLEMENT, gavel ledger bank advance ID PERSON or gavel ledger "
+         "bank dismiss ID";
 }
 
 }  // namespace gavel::ledger

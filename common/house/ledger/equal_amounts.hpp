@@ -57,7 +57,8 @@ class EqualAmounts {
   std::multimap<std::pair<Amount, Currency>, Sum> sums_;
 };
 
-/// Lists the open debits that fit nothing, and says how to finish them. It continues "cannot ..., because ".
-std::string describe_unexplained(const std::vector<StatementLine>& debits);
+/// Lists the `open` debits that fit nothing or only an amount, and says how to finish them. `unexplained` are those
+/// that fit nothing, ordered by ID. The text continues "cannot ..., because ", and is empty if there is no such debit.
+std::string describe_unmatched(const std::vector<StatementLine>& open, const std::vector<StatementLine>& unexplained);
 
 }  // namespace gavel::ledger

@@ -104,9 +104,13 @@ class PayoutBook::Runs {
       return fail("house_account_missing"_code,
                   "a SEPA file needs the house's IBAN and account holder. Set them with gavel ledger house --iban IBAN "
                   "--account-holder NAME");
-    if (has(context.level, Feature::explained_debits))
-      if (const auto debits = UnexplainedDebits(store_).among(store_.lines().open_debits()); !debits.empty())
-        return fail("debits_unexplained"_code, "cannot create the run, because " + describe_unexplained(debits));
+    if (has(context.level, Feature::explained_debits)) {
+      const auto open = store_.lines().open_debits();
+      const auto unexplained = UnexplainedDebits(store_).among(open);
+      const std::string reason =
+          describe_unmatched(has(context.level, Feature::doubts) ? open : unexplained, unexplained);
+      if (!reason.empty()) return fail("debits_unexplained"_code, "cannot create the run, because " + reason);
+    }
     const auto plan = plan_payout_run(store_, create, context.time);
     if (!plan) return tl::unexpected(plan.error());
     if (const auto payable = check_not_held(context, create); !payable) return tl::unexpected(payable.error());

@@ -137,6 +137,10 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   }
 }
 
+TEST_CASE("the model passes a refusal after a deadline, a cheque for a corrected lot, and a restore after a deletion") {
+  for (const std::uint64_t seed : {382U, 1068U, 1956U}) check_seeds(seed, seed);
+}
+
 TEST_CASE("the consignors of an archived sale are paid after an account is unlinked") {
   replay_case({442}, {"\nBob (account smith) consigns vase 4 to winter", "\nstaff archive, with open balances, winter",
                       "\nBob (account smith) enters details", "\nstaff unlink Bob (account smith)",

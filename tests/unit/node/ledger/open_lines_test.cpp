@@ -105,6 +105,19 @@ TEST_CASE("a debit holds the settlements that have its amount, whatever its name
   CHECK(room.euros_open("winter-S0001") == 0);
 }
 
+TEST_CASE("a debit that fits only an amount stops the runs of other consignors, because it may be their advance") {
+  BankRoom room;
+  room.type("winter-S0002", 40);
+  room.import_rows({"-60.00,,Cheque 12"});
+  REQUIRE(room.held() == Texts{"winter-S0002"});
+  const payouts::CreatePayoutRun pay_jan{.day = room.today(),
+                                         .transfers = {{1, {"Jan Roe", "1234"}, {{"winter-S0001", 10'000}}}}};
+  CHECK(room.submit<payouts::Command>(pay_jan) == "debits_unexplained");
+  SECTION("until it is booked") { REQUIRE(room.book_line({1, "", {"winter-S0002"}}) == ""); }
+  SECTION("except in an older entry") { room.level = level_of(Feature::explained_debits); }
+  CHECK(room.submit<payouts::Command>(pay_jan) == "");
+}
+
 TEST_CASE("a debit holds by a consignor's sum, also after a later sale, and not by the sum of two consignors") {
   BankRoom room;
   room.trade("3", "person:1", "person:3");
