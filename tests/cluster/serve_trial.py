@@ -140,6 +140,17 @@ keep = 2
         backups = [north.ask(f"serve {north.folder} --back-up")["backup"] for _ in range(3)]
         self.assertEqual(sorted(map(str, north.folder.glob("backups/backup-*"))), backups[1:])
 
+    def test_new_name_and_address(self) -> None:
+        """the payment service stays on a machine whose name and address change together"""
+        machine = Served(self, "north").start("--address 127.0.0.1")
+        until("payment runs", lambda: "gavel-payment" in machine.children())
+        machine.stop()
+        machine.name = "east"
+        machine.start("--address 127.0.0.2")
+        until("payment runs again", lambda: "gavel-payment" in machine.children())
+        host = machine.ask("cluster move-payment")
+        self.assertEqual((host["node"], host["address"].split(":")[0]), ("east", "127.0.0.2"))
+
     def test_maintenance(self) -> None:
         """a house can come from a plain backup, use its own certificate, rename its node and rotate its key"""
         old = Served(self, "old").start()

@@ -1,5 +1,7 @@
 #include "client/house/serve/payment_role.hpp"
 
+#include <format>
+
 #include "client/house/serve/findings.hpp"
 #include "client/house/serve/journals.hpp"
 #include "client/house/serve/programs.hpp"
@@ -11,6 +13,17 @@ namespace {
 
 constexpr Duration kJournalCopyInterval = 10min;
 constexpr Duration kTimeToMove = 60s;
+
+/// This file names the host as which this machine last started the service.
+fs::path host_record(const House& house) { return house.data() / "payment-host"; }
+
+std::string text_of(const directory::PaymentHost& host) {
+  return std::format("{} {} {}\n", host.revision, host.node, host.address);
+}
+
+bool was_host(const House& house, const directory::PaymentHost& host) {
+  return fs::exists(host_record(house)) && read_file(host_record(house)) == text_of(host);
+}
 
 }  // namespace
 
@@ -31,7 +44,8 @@ void PaymentRole::turn() {
   server_.publish(host_);
   if (is_here() && has_address) return run_service();
   // The journal is here if this machine has created or restored the cluster, or has been renamed.
-  const bool inherits = (host_.node.empty() || has_address) && fs::exists(live_journals(house_));
+  const bool inherits =
+      (host_.node.empty() || has_address || was_host(house_, host_)) && fs::exists(live_journals(house_));
   if (is_here() || inherits) return take_over();
   if (!host_.address.empty()) stand_by();
 }
@@ -57,6 +71,7 @@ void PaymentRole::install_journals() {
 void PaymentRole::run_service() {
   if (supervisor_.has("payment")) return;
   install_journals();
+  if (!was_host(house_, host_)) write_file(host_record(house_), text_of(host_));
   start_optional(house_, supervisor_, "payment", payment_program);
 }
 
