@@ -5,9 +5,10 @@
     new_files.py --released COMMIT   prints what belongs into released.txt: what was there at COMMIT, by its name of today
 
 Exit code 1 if something was found. Most of the time goes into the headers that files share, so as many as get along are read
-together.
+together. Files that have passed clang-tidy are not read again until they, their headers or the settings change.
 """
 
+import hashlib
 import json
 import os
 import pathlib
@@ -30,6 +31,7 @@ ALONE = ("common/requests/table.cpp", "client/screen/terminal.cpp",  # Their mac
          "tests/unit/tools/sniffer/sniffer_keeping_test.cpp", "tests/unit/tools/sniffer/sniffer_services_test.cpp")
 HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
 MODULES = f"{ROOT}/tools/cluster"  # where Python programs have their modules
+PASSED = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "gavel-tidy"
 
 
 class Unit(NamedTuple):
@@ -102,16 +104,44 @@ def units(new: list[str]) -> list[list[str]]:
     return [unit.files for unit in found]
 
 
+def source_of(files: list[str]) -> str:
+    # Debian 12's SQLiteCpp omits <cstdint>. The build has it in the precompiled headers.
+    return "#include <cstdint>\n" + "".join(f'#include "{ROOT / name}"\n' for name in files)
+
+
+def digest_of_inputs(files: list[str], flags: list[str]) -> str | None:
+    """Covers everything that clang-tidy's result depends on. None if the preprocessor fails."""
+    rule = subprocess.run(["clang++-22", *flags, "-M", "-MT", "unit", "-x", "c++", "-"], input=source_of(files),
+                          capture_output=True, text=True, check=False)
+    if rule.returncode != 0:
+        return None
+    version = subprocess.run(["clang-tidy-22", "--version"], capture_output=True, text=True, check=True).stdout
+    paths = [__file__, str(ROOT / ".clang-tidy"), *shlex.split(rule.stdout.replace("\\\n", " "))[1:]]
+    contents = {path: hashlib.sha256(pathlib.Path(path).read_bytes()).hexdigest() for path in paths}
+    return hashlib.sha256(json.dumps([version, files, flags, contents]).encode()).hexdigest()
+
+
+def tidy_unless_passed(files: list[str], flags: list[str]) -> str:
+    digest = digest_of_inputs(files, flags)
+    if digest and (PASSED / digest).exists():
+        return ""
+    found = tidy(files, flags)
+    if digest and not found and digest == digest_of_inputs(files, flags):  # A file can change during the run.
+        PASSED.mkdir(parents=True, exist_ok=True)
+        (PASSED / digest).touch()
+    return found
+
+
 def tidy(files: list[str], flags: list[str]) -> str:
     """What clang-tidy says of these files, and of no other."""
     with tempfile.NamedTemporaryFile("w", suffix=".cpp") as source:
-        source.write("#include <cstdint>\n")  # Debian 12's SQLiteCpp omits it. The build has it in the precompiled headers.
-        source.write("".join(f'#include "{ROOT / name}"\n' for name in files))
+        source.write(source_of(files))
         source.flush()
         only = json.dumps([{"name": name} for name in files])
         said = subprocess.run(["clang-tidy-22", "--quiet", f"--config-file={ROOT / '.clang-tidy'}",
                                "--header-filter=.*", f"--line-filter={only}", source.name, "--", *flags],
-                              capture_output=True, text=True, check=False)
+                              capture_output=True, text=True, check=False,
+                              env={**os.environ, "GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"})
     if said.returncode == 0:
         return ""
     if len(files) > 1 and "clang-diagnostic-error" in said.stdout:  # they do not get along after all
@@ -119,7 +149,7 @@ def tidy(files: list[str], flags: list[str]) -> str:
         print(f"read apart, which takes longer: {errors[0]}", file=sys.stderr)
         apart = [name for name in files[1:] if any(name in error for error in errors)] or files[len(files) // 2:]
         return tidy([name for name in files if name not in apart], flags) + tidy(apart, flags)
-    return said.stdout or said.stderr
+    return said.stdout or said.stderr or f"clang-tidy exited with code {said.returncode} for {files[0]} and its unit\n"
 
 
 def check_python(new: list[str]) -> str:
@@ -146,7 +176,7 @@ def main() -> int:
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         compiled = json.loads((pathlib.Path(sys.argv[1]) / "compile_commands.json").read_text())
         flags = flags_of([entry["command"] for entry in compiled])
-        found += "".join(pool.map(lambda files: tidy(files, flags), units(new)))
+        found += "".join(pool.map(lambda files: tidy_unless_passed(files, flags), units(new)))
     print(found, end="")
     print(f"new files: {len(new)} checked, {'something' if found else 'nothing'} found", file=sys.stderr)
     return 1 if found else 0

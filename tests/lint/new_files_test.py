@@ -2,8 +2,10 @@
 """What new_files.py runs fires on a new file with a fault, and keeps quiet about a released one beside it."""
 
 import pathlib
+import subprocess
 import tempfile
 import unittest
+from unittest import mock
 
 import new_files
 
@@ -31,6 +33,23 @@ class NewFilesTest(unittest.TestCase):
         self.assertIn("modernize-use-override", found)
         self.assertNotIn("released.hpp:", found)
         self.assertEqual(new_files.tidy([good], FLAGS), "")
+
+    def test_a_file_that_has_passed_is_read_again_only_after_a_change(self) -> None:
+        self.enterContext(mock.patch.object(new_files, "PASSED", self.directory / "passed"))
+        tidy = self.enterContext(mock.patch.object(new_files, "tidy", wraps=new_files.tidy))
+        self.write("the base.hpp", "struct Base {};\n")
+        files = [self.write("new.cpp", '#include "the base.hpp"\n' + FAULT.format(name="New"))]
+        for flags, runs in ((FLAGS, 1), (FLAGS, 1), ([*FLAGS, "-DOTHER"], 2)):
+            self.assertEqual(new_files.tidy_unless_passed(files, flags), "")
+            self.assertEqual(tidy.call_count, runs)
+        self.write("the base.hpp", BASE)
+        for _ in range(2):
+            self.assertIn("modernize-use-override", new_files.tidy_unless_passed(files, FLAGS))
+
+    def test_a_killed_clang_tidy_is_a_failure(self) -> None:
+        killed = subprocess.CompletedProcess([], -9, "", "")
+        with mock.patch.object(subprocess, "run", return_value=killed):
+            self.assertIn("exited with code -9", new_files.tidy(["new.cpp"], FLAGS))
 
     def test_files_with_the_same_names_of_their_own_are_read_apart(self) -> None:
         helper = "namespace gavel {{\nnamespace {{\n\n{}\n}}  // namespace\n}}  // namespace gavel\n"
