@@ -124,6 +124,7 @@ class ServiceTest(MembersTest):
             if new_machine:
                 self.place(leader, new_machine)
             self.start(leader, "abc")
+            self.settled(leader, 3)  # Its writers now use other members, so they do not show that it is back.
             serve("abc")
 
         for name in "de":
