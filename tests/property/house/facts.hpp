@@ -46,7 +46,8 @@ struct Identity {
   /// A deletion erased the link to `unlinked_account`, so a restored sale may give its paddle to that account.
   bool may_be_account_again = false;
 
-  /// That, or a restore lost its confirmation and it has had another paddle, so that it looks like a namesake.
+  /// After a restore, the house may take it for someone else: for its former account, or, if its confirmation was lost
+  /// and it has had another paddle, for a namesake.
   bool is_in_doubt() const {
     return may_be_account_again || (confirmed_as != nullptr && joined == nullptr && changed_paddle);
   }
